@@ -1,4 +1,4 @@
-# What a package of Cloister holds: the built files, the packages with native parts for the target platform only, and the
+# What a package of Cloister holds: the built files, wabt, the packages with native parts for the target platform only, and the
 # assets beside the archive. Everything else is bundled. Run it through `npm run package`, which names the Electron runtime.
 
 appId: org.cloister.app
@@ -25,13 +25,14 @@ files:
   - dist/**
   - '!dist/THIRD-PARTY-LICENCES.txt'
   - '!dist/browser-shell.js'
-  - '!**/node_modules/!(onnxruntime-node|onnxruntime-common|libsql|detect-libc|@libsql|@neon-rs|@napi-rs){,/**}'
+  - '!**/node_modules/!(onnxruntime-node|onnxruntime-common|wabt|libsql|detect-libc|@libsql|@neon-rs|@napi-rs){,/**}'
   - '!**/node_modules/onnxruntime-node/{lib,script,README.md}{,/**}'
   - '!**/node_modules/onnxruntime-node/bin/napi-v6/!(${platform}){,/**}'
   - '!**/node_modules/onnxruntime-node/bin/napi-v6/${platform}/!(${arch}){,/**}'
   # The same library once more; the binding asks for the other name.
   - '!**/node_modules/onnxruntime-node/bin/napi-v6/darwin/*/libonnxruntime.1.*.*.dylib'
   - '!**/node_modules/onnxruntime-common/{lib,dist/esm,README.md}{,/**}'
+  - '!**/node_modules/wabt/{bin,README.md}{,/**}'
   - '!**/node_modules/**/*.{d.ts,map}'
 
 # Native libraries are loaded by the system, which reads no archive.

@@ -36,7 +36,8 @@ function nodeConfig(entries: Readonly<Record<string, string>>, format: 'es' | 'c
       minify: false,
       rolldownOptions: {
         input: Object.fromEntries(Object.entries(entries).map(([name, path]) => [name, join(rootFolder, path)])),
-        external: [/^node:/, 'electron', /^(onnxruntime-node|libsql|@napi-rs\/keyring)(\/|$)/],
+        // Those with native parts, and wabt, which asks for `__dirname`.
+        external: [/^node:/, 'electron', /^(onnxruntime-node|libsql|wabt|@napi-rs\/keyring)(\/|$)/],
         output: {
           format,
           entryFileNames: format === 'cjs' ? '[name].cjs' : '[name].js',
@@ -64,6 +65,8 @@ const enclavePrograms = {
   graphics: 'src-enclave/client/graphics-process.ts',
   'document-worker': 'src-enclave/data/readers/document-worker.ts',
   'onnx-worker': 'src-enclave/engine/onnx/worker.ts',
+  'wasm-worker': 'src-enclave/engine/wasm/worker.ts',
+  'wasm-helper': 'src-enclave/engine/wasm/run/helper.ts',
   'ring-worker': 'src-enclave/engine/shielded/ring-worker.ts',
 };
 

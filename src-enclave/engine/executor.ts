@@ -1,7 +1,9 @@
 // What every executor of the tensor graph offers: compile a program once, run it many times. Weights are read through
 // the executor, so that several programs share one copy of them.
 
+import { elementCount } from '../base/named-tensors.ts';
 import type { Graph, Tensor } from '../tensor/graph.ts';
+import type { Shape } from '../tensor/operation.ts';
 import type { Int8Rows } from './int8-rows.ts';
 import type { WeightGroups } from './weight-groups.ts';
 import type { ParameterLayout } from './parameter-layout.ts';
@@ -11,6 +13,8 @@ export type WeightSource = {
   region(name: string): { readonly path: string; readonly offset: number; readonly byteLength: number } | null;
   /** The tensor's values, over a SharedArrayBuffer so that worker threads need no copy. */
   read(name: string): Float32Array;
+  /** The same in memory that is the caller's alone: for what is needed once, since V8 is in no hurry to free shared memory. */
+  readonly readOwn?: (name: string) => Float32Array;
   /**
    * The integers and scales of a matrix that is held as int8 rows, over shared memory; null for every other tensor. `read`
    * gives the same matrix as float32.
@@ -37,6 +41,18 @@ export type RunInputs = {
   /** Where outputs are written, by name, over shared memory; the others get memory of their own. */
   readonly targets?: ReadonlyMap<string, Float32Array>;
 };
+
+/** @throws RangeError when an input is missing or has the wrong length. */
+export function expectInputs(
+  inputs: RunInputs['inputs'],
+  wanted: readonly { readonly name: string; readonly shape: Shape }[],
+): void {
+  for (const { name, shape } of wanted) {
+    const given = inputs.get(name)?.length;
+    if (given !== elementCount(shape))
+      throw new RangeError(`input ${name}: ${given ?? 'no'} values for [${shape.join()}]`);
+  }
+}
 
 export type RunOutputs = {
   readonly outputs: ReadonlyMap<string, Float32Array>;

@@ -3,6 +3,7 @@ import { EngineLender } from '../../src-enclave/engine/lent/engine-lender.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { ReferenceExecutor } from '../../src-enclave/engine/reference/reference-executor.ts';
 import { TfjsExecutor } from '../../src-enclave/engine/tfjs/tfjs-executor.ts';
+import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { operatorCases } from '../support/operator-cases.ts';
 import { randomGraph } from '../support/random-graphs.ts';
@@ -12,10 +13,11 @@ import { noWeights, operatorProgram } from '../support/programs.ts';
 const reference = new ReferenceExecutor(noWeights);
 const onnx = new OnnxExecutor(noWeights, { threads: 1 });
 const tfjs = new TfjsExecutor(noWeights, { threads: 1 });
+const wasm = new WasmExecutor(noWeights, { threads: 2 });
 const lent = borrow(new EngineLender(onnx).lend());
-afterAll(async () => await Promise.all([onnx.dispose(), tfjs.dispose()]));
+afterAll(async () => await Promise.all([onnx.dispose(), tfjs.dispose(), wasm.dispose()]));
 
-describe.each([onnx, tfjs, lent])('$name equals the float64 reference', (executor) => {
+describe.each([onnx, tfjs, wasm, lent])('$name equals the float64 reference', (executor) => {
   it.each(operatorCases.map((operatorCase) => [operatorCase.name, operatorCase] as const))(
     '%s',
     async (_, operatorCase) => {
@@ -39,7 +41,7 @@ describe('all executors agree', () => {
   it.each(Array.from({ length: 60 }, (_, seed) => seed))('on random graph %i', async (seed) => {
     const { program, inputs } = operatorProgram(randomGraph(seed));
     const [expected, ...others] = await Promise.all(
-      [reference, onnx, tfjs].map(async (executor) => {
+      [reference, onnx, tfjs, wasm].map(async (executor) => {
         const compiled = await executor.compile(program);
         const { outputs, gradients } = await compiled.run(inputs);
         await compiled.dispose();
@@ -66,13 +68,16 @@ describe('TfjsExecutor', () => {
   });
 });
 
-describe('OnnxExecutor', () => {
+describe.each([
+  { open: onnx, Kind: OnnxExecutor },
+  { open: wasm, Kind: WasmExecutor },
+])('$open.name', ({ open, Kind }) => {
   const [first] = operatorCases;
   it('names an input of the wrong length', async () => {
     const gather = operatorCases.find(({ name }) => name === 'gather');
     if (!gather) throw new Error('no gather case');
     const { program, inputs } = operatorProgram(gather);
-    const compiled = await onnx.compile(program);
+    const compiled = await open.compile(program);
     await expect(compiled.run({ ...inputs, inputs: new Map([['ids', new Int32Array(2)]]) })).rejects.toThrow(
       /input ids/,
     );
@@ -82,7 +87,7 @@ describe('OnnxExecutor', () => {
   it('stops when the signal is aborted', async () => {
     if (!first) throw new Error('no cases');
     const { program, inputs } = operatorProgram(first);
-    const compiled = await onnx.compile(program);
+    const compiled = await open.compile(program);
     await expect(compiled.run(inputs, AbortSignal.abort())).rejects.toMatchObject({ code: 'cancelled' });
     const controller = new AbortController();
     const running = compiled.run(inputs, controller.signal);
@@ -93,7 +98,7 @@ describe('OnnxExecutor', () => {
 
   it('fails every later call after it was closed', async () => {
     if (!first) throw new Error('no cases');
-    const executor = new OnnxExecutor(noWeights, { threads: 1 });
+    const executor = new Kind(noWeights, { threads: 1 });
     const { program, inputs } = operatorProgram(first);
     const compiled = await executor.compile(program);
     await executor.dispose();

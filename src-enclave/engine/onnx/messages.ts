@@ -46,8 +46,6 @@ export type WorkerAnswer =
   | { readonly kind: 'largest-step'; readonly step: LargestStep }
   | { readonly kind: 'ran'; readonly outputs: ReadonlyMap<string, Float32Array>; readonly gradients: Float32Array };
 
-export type WorkerReply = { readonly id: number } & ({ readonly answer: WorkerAnswer } | { readonly error: string });
-
 export type WorkerOptions = {
   readonly threads: number;
   readonly restsAfterMs: number;

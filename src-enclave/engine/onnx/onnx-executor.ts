@@ -4,20 +4,26 @@
 
 import { basename, dirname } from 'node:path';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
-import { asError, Failure, throwIfCancelled } from '../../base/failure.ts';
 import { elementCount } from '../../base/named-tensors.ts';
 import { ownModule } from '../../base/source-program.ts';
 import type { Graph } from '../../tensor/graph.ts';
 import type { Arithmetic } from '../../protocol/run-events.ts';
-import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightSource } from '../executor.ts';
+import { EngineThread } from '../engine-thread.ts';
+import {
+  expectInputs,
+  type CompiledProgram,
+  type Executor,
+  type Program,
+  type RunInputs,
+  type RunOutputs,
+  type WeightSource,
+} from '../executor.ts';
 import { columnsOfRows, quantiseRows, type Int8Rows } from '../int8-rows.ts';
-import { unlessCancelled } from '../unless-cancelled.ts';
-import { startRuntimeThread, type RuntimeThread } from '../runtime-thread.ts';
 import type { WeightGroups } from '../weight-groups.ts';
 import { emitOnnx } from './emit.ts';
 import type { LargestStep } from './integer-products.ts';
 import { columnsOf, integersOf, scalesOf, type HeldForm, type WeightPlacement } from './emitted-program.ts';
-import type { MemorySetting, Provider, WorkerAnswer, WorkerOptions, WorkerReply, WorkerRequest } from './messages.ts';
+import type { MemorySetting, Provider, WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
 import { writeOnnxModel } from './model-writer.ts';
 import { onnxRuntimeVersion } from './runtime-version.ts';
 
@@ -44,8 +50,6 @@ const leastIntegerRows = 32;
 /** With at most so many frozen values, packed copies of them are cheap. */
 const mostPackedValues = 50_000_000;
 
-type Pending = { readonly resolve: (answer: WorkerAnswer) => void; readonly reject: (error: Error) => void };
-
 const workerFile = ownModule(import.meta.url, './worker.ts', 'onnx-worker');
 
 /** Names of the frozen matrices that are multiplied with many rows. */
@@ -69,20 +73,17 @@ function lookedUpWeights({ nodes }: Graph): ReadonlySet<string> {
 
 export class OnnxExecutor implements Executor {
   readonly name: string;
-  readonly #thread: RuntimeThread;
+  readonly #thread: EngineThread<WorkerRequest, WorkerAnswer>;
   readonly #weights: WeightSource;
   readonly #memory: MemorySetting | null;
   readonly #provider: Provider;
   readonly #arithmetic: Arithmetic;
   #largestStep: Promise<LargestStep> | null = null;
-  readonly #pending = new Map<number, Pending>();
-  readonly #inFlight = new Set<Promise<WorkerAnswer>>();
   readonly #sentWeights = new Set<string>();
   readonly #forms = new Map<string, HeldForm | null>();
   /** Integers and scales that the thread may ask for, by their names. */
   readonly #integers = new Map<string, () => Int8Array | Uint8Array | Float32Array>();
   #nextId = 0;
-  #fault: Error | null = null;
 
   constructor(weights: WeightSource, options: OnnxExecutorOptions) {
     this.#weights = weights;
@@ -95,42 +96,7 @@ export class OnnxExecutor implements Executor {
       restsAfterMs: options.restsAfterMs ?? 3000,
       provider: this.#provider,
     };
-    this.#thread = startRuntimeThread(workerFile, 'onnx', workerOptions);
-    const { worker } = this.#thread;
-    worker.on('message', (reply: WorkerReply) => {
-      const pending = expectDefined(this.#pending.get(reply.id), 'request');
-      this.#pending.delete(reply.id);
-      if (this.#pending.size === 0) worker.unref();
-      if ('answer' in reply) pending.resolve(reply.answer);
-      else pending.reject(new Failure('engine-failed', `The engine could not run this model: ${reply.error}`));
-    });
-    worker.on('error', (error) => this.#fail(error));
-    worker.on('messageerror', (error) => this.#fail(error));
-    worker.on('exit', () =>
-      this.#fail(new Failure('engine-failed', 'The engine stopped. Start the command again with --resume.')),
-    );
-    worker.unref();
-  }
-
-  #fail(error: unknown): void {
-    this.#fault ??= asError(error);
-    for (const pending of this.#pending.values()) pending.reject(this.#fault);
-    this.#pending.clear();
-  }
-
-  async #ask(request: WorkerRequest, signal?: AbortSignal): Promise<WorkerAnswer> {
-    if (this.#fault) throw this.#fault;
-    const id = this.#nextId++;
-    throwIfCancelled(signal);
-    const answer = new Promise<WorkerAnswer>((resolve, reject) => {
-      this.#pending.set(id, { resolve, reject });
-      this.#thread.worker.ref();
-      this.#thread.worker.postMessage({ id, request });
-    });
-    this.#inFlight.add(answer);
-    const settled = (): boolean => this.#inFlight.delete(answer);
-    answer.then(settled, settled);
-    return await unlessCancelled(answer, signal);
+    this.#thread = new EngineThread(workerFile, 'onnx', workerOptions);
   }
 
   #memoryFor({ graph }: Program): MemorySetting {
@@ -174,7 +140,7 @@ export class OnnxExecutor implements Executor {
   }
 
   async #findLargestStep(): Promise<LargestStep> {
-    const answer = await this.#ask({ kind: 'largest-step' });
+    const answer = await this.#thread.ask({ kind: 'largest-step' });
     if (answer.kind !== 'largest-step') throw new TypeError(`unexpected answer ${answer.kind}`);
     return answer.step;
   }
@@ -221,12 +187,16 @@ export class OnnxExecutor implements Executor {
     for (const name of [...constantWeights, ...fedWeights]) {
       if (this.#sentWeights.has(name)) continue;
       this.#sentWeights.add(name);
-      await this.#ask({ kind: 'weight', name, values: this.#integers.get(name)?.() ?? this.#weights.read(name) });
+      await this.#thread.ask({
+        kind: 'weight',
+        name,
+        values: this.#integers.get(name)?.() ?? this.#weights.read(name),
+      });
       this.#integers.delete(name);
     }
     const id = this.#nextId++;
     const { layout } = program;
-    await this.#ask({
+    await this.#thread.ask({
       kind: 'compile',
       program: id,
       model: writeOnnxModel(emitted.model),
@@ -245,24 +215,18 @@ export class OnnxExecutor implements Executor {
     const inputs = emitted.leaves.filter((leaf) => leaf.kind === 'input');
     return {
       run: async (values: RunInputs, signal?: AbortSignal): Promise<RunOutputs> => {
-        for (const { name, shape } of inputs) {
-          const given = values.inputs.get(name)?.length;
-          if (given !== elementCount(shape))
-            throw new RangeError(`input ${name}: ${given ?? 'no'} values for [${shape.join()}]`);
-        }
-        const answer = await this.#ask({ kind: 'run', program: id, ...values }, signal);
+        expectInputs(values.inputs, inputs);
+        const answer = await this.#thread.ask({ kind: 'run', program: id, ...values }, signal);
         if (answer.kind !== 'ran') throw new TypeError(`unexpected answer ${answer.kind}`);
         return answer;
       },
       dispose: async () => {
-        await this.#ask({ kind: 'release', program: id });
+        await this.#thread.ask({ kind: 'release', program: id });
       },
     };
   }
 
   async dispose(): Promise<void> {
-    this.#fault ??= new Failure('cancelled', 'The engine was closed.');
-    await Promise.allSettled(this.#inFlight);
     await this.#thread.end();
   }
 }

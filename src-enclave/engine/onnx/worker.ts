@@ -7,10 +7,11 @@ import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { expectDefined } from '../../base/expect.ts';
 import { elementCount } from '../../base/named-tensors.ts';
 import { dropoutDraws } from '../dropout.ts';
+import type { Question, Reply } from '../engine-thread.ts';
 import { inRuntime, leaveRuntime } from '../runtime-thread.ts';
 import type { LeafInput } from './emitted-program.ts';
 import { findLargestStep } from './largest-step.ts';
-import type { WorkerAnswer, WorkerOptions, WorkerReply, WorkerRequest } from './messages.ts';
+import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
 
 type CompileRequest = Extract<WorkerRequest, { kind: 'compile' }>;
 type RunRequest = Extract<WorkerRequest, { kind: 'run' }>;
@@ -202,11 +203,11 @@ leaveRuntime();
 let queue = Promise.resolve();
 let waiting = 0;
 let idle: NodeJS.Timeout | undefined;
-port.on('message', ({ id, request }: { readonly id: number; readonly request: WorkerRequest }) => {
+port.on('message', ({ id, request }: Question<WorkerRequest>) => {
   waiting++;
   clearTimeout(idle);
   queue = queue.then(async () => {
-    const reply: WorkerReply = await inRuntime(async () => await answerOnAnyRuntime(request)).then(
+    const reply: Reply<WorkerAnswer> = await inRuntime(async () => await answerOnAnyRuntime(request)).then(
       (result) => ({ id, answer: result }),
       (error: unknown) => ({ id, error: error instanceof Error ? error.message : String(error) }),
     );

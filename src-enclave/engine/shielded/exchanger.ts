@@ -2,7 +2,7 @@
 // answers is X·W, exactly, because no product leaves the range of 32 bits. Every answer is checked before it is used.
 
 import { Failure } from '../../base/failure.ts';
-import type { Block } from './block-heap.ts';
+import type { Block } from '../block-heap.ts';
 import type { Kernels } from './kernels.ts';
 import { drawMasks } from './mask-stream.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';

@@ -2,7 +2,7 @@
 // Each is one pass of SIMD code over its arguments (build/shielded-kernels.ts). Widths are multiples of 16.
 
 import { Failure } from '../../base/failure.ts';
-import { BlockHeap, type Block } from './block-heap.ts';
+import { BlockHeap, type Block } from '../block-heap.ts';
 import { ownKernelBytes, sharedKernelBytes } from './kernel-bytes.ts';
 
 type Functions = {

@@ -6,7 +6,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { onnxRuntimeVersion } from '../onnx/runtime-version.ts';
 import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { writeOnnxModel } from '../onnx/model-writer.ts';
-import type { Block } from './block-heap.ts';
+import type { Block } from '../block-heap.ts';
 import { Kernels } from './kernels.ts';
 import type { RingMatrix } from './multiplier.ts';
 import { productModel, type RingForm } from './ring-model.ts';

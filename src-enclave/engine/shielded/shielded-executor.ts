@@ -8,7 +8,7 @@ import type { Tensor } from '../../tensor/graph.ts';
 import { dropoutMask } from '../dropout.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
-import type { Block } from './block-heap.ts';
+import type { Block } from '../block-heap.ts';
 import { Exchanger, type MaskPage, type OnMisbehaviour, type ShieldingCosts } from './exchanger.ts';
 import { Kernels } from './kernels.ts';
 import { MaskBook } from './mask-book.ts';

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { expectDefined } from '../../base/expect.ts';
 import type { WeightSource } from '../executor.ts';
 import type { Int8Rows } from '../int8-rows.ts';
-import type { Block } from './block-heap.ts';
+import type { Block } from '../block-heap.ts';
 import type { Kernels } from './kernels.ts';
 import type { RingMatrix } from './multiplier.ts';
 import { padded } from './unfrozen.ts';

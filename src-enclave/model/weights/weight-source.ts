@@ -7,6 +7,7 @@ export function weightSource(store: WeightStore): WeightSource {
   return {
     region: (name) => store.tensors.get(name)?.region ?? null,
     read: (name) => store.read(name, true),
+    readOwn: (name) => store.read(name),
     int8Rows: (name) => store.int8Rows(name),
     groups: (name) => store.groups?.(name) ?? null,
   };

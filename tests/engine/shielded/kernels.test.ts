@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileKernels } from '../../../build/shielded-kernels.ts';
 import { createRandom } from '../../../src-enclave/base/random.ts';
-import { BlockHeap, type Block } from '../../../src-enclave/engine/shielded/block-heap.ts';
+import { BlockHeap, type Block } from '../../../src-enclave/engine/block-heap.ts';
 import { ownKernelBytes, sharedKernelBytes } from '../../../src-enclave/engine/shielded/kernel-bytes.ts';
 import { Kernels } from '../../../src-enclave/engine/shielded/kernels.ts';
 

@@ -1,0 +1,52 @@
+// A frozen matrix as 16-bit integers with one scale for each row. All rows get the same Euclidean length: the largest that leaves every
+// block of a column, which the backward pass sums along, within `weightLength`.
+
+import { blocksOf, weightLength } from './sizes.ts';
+
+const largestInteger = 32_767;
+
+/** Writes `integers` and `scales`, one of which stands for each row. @throws RangeError when a value is not finite. */
+export function roundToInt16(matrix: Float32Array, integers: Int16Array, scales: Float32Array): void {
+  const rows = scales.length;
+  const columns = matrix.length / rows;
+  const { terms } = blocksOf(rows);
+  const lengths = new Float64Array(rows);
+  const columnSquares = new Float64Array(columns);
+  let longestSquare = 0;
+  for (let row = 0; row < rows; row++) {
+    const values = matrix.subarray(row * columns, (row + 1) * columns);
+    const square = squareOf(values);
+    if (!Number.isFinite(square)) throw new RangeError(`row ${row} has a value that is not finite`);
+    lengths[row] = Math.sqrt(square);
+    if (square > 0) addSquares(values, 1 / square, columnSquares);
+    if ((row + 1) % terms > 0 && row + 1 < rows) continue;
+    longestSquare = columnSquares.reduce((most, one) => Math.max(most, one), longestSquare);
+    columnSquares.fill(0);
+  }
+  const wanted = Math.min(largestInteger, weightLength / Math.sqrt(longestSquare));
+  for (const [row, length] of lengths.entries()) {
+    scales[row] = length / wanted;
+    roundRow(matrix, length > 0 ? wanted / length : 0, integers, row * columns, (row + 1) * columns);
+  }
+}
+
+function squareOf(values: Float32Array): number {
+  let sum = 0;
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i] ?? 0;
+    sum += value * value;
+  }
+  return sum;
+}
+
+function addSquares(values: Float32Array, factor: number, sums: Float64Array): void {
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i] ?? 0;
+    sums[i] = (sums[i] ?? 0) + value * value * factor;
+  }
+}
+
+function roundRow(matrix: Float32Array, factor: number, integers: Int16Array, start: number, end: number): void {
+  // Math.round has a branch that the processor guesses wrong half of the time.
+  for (let i = start; i < end; i++) integers[i] = Math.floor((matrix[i] ?? 0) * factor + 0.5);
+}

@@ -1,0 +1,79 @@
+// Copies a piece of a product's right side into panels, so that one copy of a matrix serves the forward and the backward pass.
+// Arguments: words of the sum, columns, the piece's address and stride, that of the panels and the bytes of each.
+// It reads up to `rowsBeyond` rows too many, and fills panels up to a multiple of four words.
+
+import { lineBytes, panelColumns, vectorBytes } from '../sizes.ts';
+import { get, int, KernelWriter, plus, times, upTo } from './writer.ts';
+
+export type PanelCopy = {
+  readonly kind: 'panels';
+  /** What lies side by side in memory: the words of a column, or the columns of a row, which has words or halves of them. */
+  readonly from: 'columns' | 'rows' | 'half rows';
+};
+
+export const rowsBeyond = 3;
+
+const partsOf = (name: string, size: number): string => `(i32.div_u ${plus(get(name), int(size - 1))} ${int(size)})`;
+
+/** Pieces of `bytes` of two vectors in turn, from their lower or upper half. */
+function interleaved(a: string, b: string, bytes: number, half: number): string {
+  const places = upTo(16).map((place) => {
+    const piece = Math.floor(place / bytes);
+    return 16 * (piece % 2) + 8 * half + bytes * (piece >> 1) + (place % bytes);
+  });
+  return `(i8x16.shuffle ${places.join(' ')} ${a} ${b})`;
+}
+
+/** Squares of four columns and four words, turned. */
+function fromColumns(writer: KernelWriter): void {
+  const column = writer.local('i32', int(0));
+  writer.repeat(partsOf('columns', 4), () => {
+    const from = writer.local('i32', plus(get('source'), times(column, get('stride'))));
+    const panel = plus(get('target'), times(`(i32.div_u ${column} ${int(panelColumns)})`, get('panelBytes')));
+    const to = writer.local('i32', plus(panel, times(`(i32.rem_u ${column} ${int(panelColumns)})`, int(4))));
+    writer.repeat(partsOf('words', 4), () => {
+      const [a = '', b = '', c = '', d = ''] = upTo(4).map((row) =>
+        writer.local('v128', `(v128.load ${plus(from, times(get('stride'), int(row)))})`),
+      );
+      for (const word of upTo(4)) {
+        const turned = interleaved(interleaved(a, b, 4, word >> 1), interleaved(c, d, 4, word >> 1), 8, word % 2);
+        writer.line(`(v128.store offset=${word * lineBytes} ${to} ${turned})`);
+      }
+      writer.advance(from, int(16));
+      writer.advance(to, int(4 * lineBytes));
+    });
+    writer.advance(column, int(4));
+  });
+}
+
+function fromRows(writer: KernelWriter, rowsInWord: 1 | 2): void {
+  writer.repeat(get('words'), () => {
+    const [from, to] = [writer.local('i32', get('source')), writer.local('i32', get('target'))];
+    const paired = (vector: number, half: number): string => {
+      const load = (address: string): string => `(v128.load offset=${16 * vector} ${address})`;
+      return interleaved(load(from), load(plus(from, get('stride'))), 2, half);
+    };
+    writer.repeat(partsOf('columns', panelColumns), () => {
+      for (const vector of upTo(2)) {
+        const offset = vector * vectorBytes;
+        writer.store(
+          to,
+          offset,
+          rowsInWord === 1 ? writer.load(from, offset) : writer.vector((half) => paired(vector, half)),
+        );
+      }
+      writer.advance(from, int(lineBytes / rowsInWord));
+      writer.advance(to, get('panelBytes'));
+    });
+    writer.advance(get('source'), times(get('stride'), int(rowsInWord)));
+    writer.advance(get('target'), int(lineBytes));
+  });
+}
+
+export function panelKernel({ from }: PanelCopy): string {
+  const writer = new KernelWriter();
+  for (const name of ['words', 'columns', 'source', 'stride', 'target', 'panelBytes']) writer.parameter(name);
+  if (from === 'columns') fromColumns(writer);
+  else fromRows(writer, from === 'rows' ? 1 : 2);
+  return writer.text();
+}

@@ -1,0 +1,174 @@
+// Writes one kernel as WebAssembly text. WebAssembly has vectors of four words; a vector here is two of them, always treated alike and
+// stored side by side. That is the pattern which V8 joins into one AVX2 instruction (compile.ts).
+
+import { lanes, type Element } from '../sizes.ts';
+
+/** Expressions of its lower and its upper half. */
+export type Vector = readonly [string, string];
+
+export const int = (value: number): string => `(i32.const ${value})`;
+export const get = (name: string): string => `(local.get $${name})`;
+export const plus = (a: string, b: string): string => `(i32.add ${a} ${b})`;
+export const times = (a: string, b: string): string => `(i32.mul ${a} ${b})`;
+export const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
+
+type LocalType = 'i32' | 'f32' | 'v128';
+
+export class KernelWriter {
+  readonly #parameters: string[] = [];
+  readonly #locals: string[] = [];
+  /** Made once, before all loops: V8 does not move them out. */
+  readonly #constants = new Map<string, string>();
+  readonly #lines: string[] = [];
+
+  /** The next argument. */
+  parameter(name: string, type: LocalType = 'i32'): string {
+    this.#parameters.push(`(param $${name} ${type})`);
+    return get(name);
+  }
+
+  #declare(type: LocalType): string {
+    const name = `local${this.#locals.length}`;
+    this.#locals.push(`(local $${name} ${type})`);
+    return get(name);
+  }
+
+  line(text: string): void {
+    this.#lines.push(text);
+  }
+
+  /** Computes an expression here, and keeps it. */
+  local(type: LocalType, expression: string): string {
+    const local = this.#declare(type);
+    this.set(local, expression);
+    return local;
+  }
+
+  set(local: string, expression: string): void {
+    this.line(setting(local, expression));
+  }
+
+  advance(local: string, by: string): void {
+    this.set(local, plus(local, by));
+  }
+
+  /** @param count At least 1. */
+  repeat(count: string, body: () => void): void {
+    const left = this.local('i32', count);
+    this.line('(loop');
+    body();
+    this.advance(left, int(-1));
+    this.line(`(br_if 0 ${left}))`);
+  }
+
+  /** Once at least, and until the body has brought `pointer` to `end`. It needs no register for a count. */
+  until(pointer: string, end: string, body: () => void): void {
+    this.line('(loop');
+    body();
+    this.line(`(br_if 0 (i32.ne ${pointer} ${end})))`);
+  }
+
+  when(condition: string, body: () => void): void {
+    this.line(`(if ${condition} (then`);
+    body();
+    this.line('))');
+  }
+
+  vector(half: (index: 0 | 1) => string): Vector {
+    return [this.local('v128', half(0)), this.local('v128', half(1))];
+  }
+
+  /** A vector that `assign` may change. */
+  variable(start: Vector): Vector {
+    return this.vector((half) => start[half]);
+  }
+
+  assign(variable: Vector, value: Vector): void {
+    for (const half of [0, 1] as const) this.set(variable[half], value[half]);
+  }
+
+  /** Operands that are text, such as the bits of a shift, are the same for both halves. */
+  apply(instruction: string, ...operands: readonly (Vector | string)[]): Vector {
+    return this.vector(
+      (half) => `(${instruction} ${operands.map((one) => (typeof one === 'string' ? one : one[half])).join(' ')})`,
+    );
+  }
+
+  /** The same in both halves. */
+  twice(expression: string): Vector {
+    const local = this.local('v128', expression);
+    return [local, local];
+  }
+
+  /** These bits in every lane. */
+  bits(word: number): Vector {
+    const expression = `(i32x4.splat ${int(word)})`;
+    const local = this.#constants.get(expression) ?? this.#declare('v128');
+    this.#constants.set(expression, local);
+    return [local, local];
+  }
+
+  number(value: number): Vector {
+    return this.bits(bitsOf(value));
+  }
+
+  /** As float32. At the end of a row it reads on into what lies behind: such lanes must be neither stored nor summed. */
+  load(address: string, offset = 0, element: Element = 'float32'): Vector {
+    if (element === 'float32') return this.vector((half) => `(v128.load offset=${offset + 16 * half} ${address})`);
+    if (element === 'int16') {
+      const integers = this.vector((half) => `(v128.load16x4_s offset=${offset + 8 * half} ${address})`);
+      return this.apply('f32x4.convert_i32x4_s', integers);
+    }
+    const bytes = this.local('v128', `(v128.load8x8_u offset=${offset} ${address})`);
+    const integers = this.vector((half) => `(i32x4.extend_${half === 0 ? 'low' : 'high'}_i16x8_u ${bytes})`);
+    return this.apply('f32x4.convert_i32x4_s', integers);
+  }
+
+  /** One word in every lane. */
+  loadWord(address: string, offset = 0): Vector {
+    return this.twice(`(v128.load32_splat offset=${offset} ${address})`);
+  }
+
+  /** The first `count` lanes. */
+  store(address: string, offset: number, [lower, upper]: Vector, count = lanes): void {
+    if (count === lanes)
+      this.line(
+        `(v128.store offset=${offset} ${address} ${lower}) (v128.store offset=${offset + 16} ${address} ${upper})`,
+      );
+    else
+      for (const lane of upTo(count))
+        this.line(
+          `(i32.store offset=${offset + 4 * lane} ${address} (i32x4.extract_lane ${lane % 4} ${lane < 4 ? lower : upper}))`,
+        );
+  }
+
+  /** The first `count` lanes of `value`, then those of `filling`. */
+  first(count: number, value: Vector, filling: Vector): Vector {
+    if (count === lanes) return value;
+    const isKept = this.vector(
+      (half) =>
+        `(v128.const i32x4 ${upTo(4)
+          .map((lane) => (4 * half + lane < count ? -1 : 0))
+          .join(' ')})`,
+    );
+    return this.apply('v128.bitselect', value, filling, isKept);
+  }
+
+  /** A module that exports the kernel as `run`. */
+  text(): string {
+    return `(module
+      (import "host" "memory" (memory 1 65536 shared))
+      (import "host" "log" (func $log (param f32) (result f32)))
+      (func (export "run") ${this.#parameters.join(' ')} ${this.#locals.join(' ')}
+        ${[...this.#constants].map(([expression, local]) => setting(local, expression)).join('\n')}
+        ${this.#lines.join('\n')}))`;
+  }
+}
+
+function setting(local: string, expression: string): string {
+  return `${expression} ${local.replace('local.get', 'local.set')}`;
+}
+
+export function bitsOf(value: number): number {
+  return new Int32Array(Float32Array.of(value).buffer)[0] ?? 0;
+}

@@ -1,0 +1,88 @@
+// The step of a product: cut into tiles of rows and columns, whose panels fit a core's second cache. How its sums are cut depends on
+// their length alone, so that the bits of a result do not depend on the rest.
+
+import { elementCount } from '../../../base/named-tensors.ts';
+import { rowsBeyond } from '../kernels/panel-kernel.ts';
+import type { Sums } from '../kernels/product-kernel.ts';
+import { blocksOf, lineBytes, panelColumns, roundUp } from '../sizes.ts';
+import type { Cut, PlannedStep, Planning, Rows } from './steps.ts';
+import { inputOf, widthOf, type Value, type ValueOf } from './values.ts';
+
+const mostPanelBytes = 160 * 1024;
+const mostFloatWords = 256;
+/** With so many rows, copying the panels takes a few hundredths of a tile's time. */
+const usualRows = 512;
+/** Multiplications below which a tile is not worth handing to another thread. */
+const leastWork = 2 ** 18;
+
+const cutInto = (size: number, pieces: number, step: number): Cut => ({ size, piece: roundUp(size / pieces, step) });
+const piecesOf = ({ size, piece }: Cut): number => Math.ceil(size / piece);
+
+/** Tiles that the threads can share evenly. */
+function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut) {
+  const widest = Math.max(1, Math.floor(mostPanelBytes / (words.piece * lineBytes))) * panelColumns;
+  let [down, across] = [Math.max(1, Math.round(rows / usualRows)), Math.ceil(columns / widest)];
+  const isEven = (count: number): boolean => count >= 8 * threads || (count % threads === 0 && count >= 2 * threads);
+  while (threads > 1 && !isEven(matrices * down * across) && rows * columns * words.size > leastWork * down * across)
+    if (rows / down > (8 * columns) / across || columns / across < 2 * panelColumns) down++;
+    else across++;
+  return { rows: cutInto(rows, down, 8), columns: cutInto(columns, across, panelColumns) };
+}
+
+export function productStep(planning: Planning, value: ValueOf<'product'>): PlannedStep {
+  const { hasScales, factor, shape } = value;
+  const [left, right] = [inputOf(value, 0), inputOf(value, 1)];
+  const [others, addend] = [value.inputs.slice(0, hasScales ? 3 : 2), value.inputs[hasScales ? 3 : 2]];
+  const outer = shape.slice(0, -2);
+  const matrix = (of: Value, sizes = of.shape.slice(-2)): Rows & { readonly columnStride: number } => {
+    const { strides, ...place } = planning.locate(of, [...outer, ...sizes]);
+    return { ...place, outer: strides.slice(0, -2), stride: strides.at(-2) ?? 0, columnStride: strides.at(-1) ?? 0 };
+  };
+  const [a, b, depth] = [matrix(left), matrix(right), widthOf(left)];
+  const blocks = left.kind === 'rounded' ? blocksOf(depth) : null;
+  const sums: Sums = blocks ? { of: 'int16', stepOffset: 2 * blocks.terms, hasScales } : { of: 'float32' };
+  const words = blocks
+    ? { size: Math.ceil(depth / 2), piece: blocks.terms / 2 }
+    : cutInto(depth, Math.ceil(depth / mostFloatWords), 4);
+  const termsInWord = blocks ? 2 : 1;
+  const isByColumns = b.columnStride !== 4 / termsInWord;
+  const stride = isByColumns ? b.columnStride : b.stride;
+  const { rows, columns } = tiles(planning.threads, elementCount(outer), shape.at(-2) ?? 1, widthOf(value), words);
+  // One line more keeps the panels from beginning in the same set of a cache.
+  const panelBytes = (words.piece + 1) * lineBytes;
+  planning.needScratch(Math.max((columns.piece / panelColumns) * panelBytes, rowsBeyond * stride + lineBytes));
+  const kernelFor = (count: number): number =>
+    planning.kernel({
+      kind: 'product',
+      sums,
+      columns: count,
+      rowStride: a.stride,
+      wordStride: blocks ? 4 : a.columnStride,
+      wordsAtOnce: words.size % 4 === 0 ? 4 : 1,
+    });
+  const isAligned = addend?.shape.join() === shape.join();
+  return {
+    aligned: addend && isAligned ? [addend] : [],
+    others: addend && !isAligned ? [...others, addend] : others,
+    step: {
+      kind: 'product',
+      tasks: elementCount(outer) * piecesOf(rows) * piecesOf(columns),
+      kernels: [
+        planning.kernel({ kind: 'panels', from: isByColumns ? 'columns' : blocks ? 'half rows' : 'rows' }),
+        kernelFor(Math.min(columns.size, panelColumns)),
+        kernelFor(columns.size % panelColumns || panelColumns),
+      ],
+      outer,
+      rows,
+      columns,
+      words,
+      panelBytes,
+      factor,
+      left: { ...a, pieceStride: blocks?.bytes ?? words.piece * a.columnStride },
+      right: { ...b, stride, pieceStride: words.piece * termsInWord * b.stride },
+      result: matrix(value),
+      addend: addend ? matrix(addend, shape.slice(-2)) : null,
+      scales: hasScales ? planning.locate(inputOf(value, 2)) : null,
+    },
+  };
+}

@@ -1,0 +1,80 @@
+// What threads carry out, as plain data. Steps follow each other; the tasks of one step write different bytes, and any thread takes any.
+// Kernels and buffers are named by their places in the plan. Offsets and strides are bytes.
+
+import type { KernelDesign } from '../kernels/compile.ts';
+import type { Source, Value } from './values.ts';
+
+export type Place = { readonly buffer: number; readonly offset: number };
+/** With a stride for each of the step's `outer` axes. */
+export type Rows = Place & { readonly outer: readonly number[]; readonly stride: number };
+
+export type RowStep = {
+  readonly kind: 'rows';
+  readonly kernel: number;
+  /** The kernel goes along `rows`, once for each place on the `outer` axes. */
+  readonly outer: readonly number[];
+  readonly rows: number;
+  /** The result first. */
+  readonly operands: readonly (Rows & { readonly tableRows: number })[];
+};
+
+/** An axis of a product, and how much of it is worked on at once. */
+export type Cut = { readonly size: number; readonly piece: number };
+
+export type ProductStep = {
+  readonly kind: 'product';
+  /** For copying into panels, for whole panels, and for the columns that are left over. */
+  readonly kernels: readonly [copy: number, whole: number, rest: number];
+  readonly outer: readonly number[];
+  readonly rows: Cut;
+  readonly columns: Cut;
+  readonly words: Cut;
+  readonly panelBytes: number;
+  readonly factor: number;
+  /** `pieceStride`: from one piece of the words to the next. */
+  readonly left: Rows & { readonly pieceStride: number };
+  readonly right: Rows & { readonly pieceStride: number; readonly columnStride: number };
+  readonly result: Rows;
+  readonly addend: Rows | null;
+  readonly scales: Place | null;
+};
+
+export type ScatterStep = {
+  readonly kind: 'scatter';
+  readonly result: Place & { readonly rows: number };
+  readonly ids: Place;
+  readonly added: Place & { readonly rows: number };
+  readonly width: number;
+};
+
+type DrawStep = { readonly kind: 'draws'; readonly result: Place; readonly site: string; readonly count: number };
+
+export type Step = (RowStep | ProductStep | ScatterStep | DrawStep) & { readonly tasks: number };
+
+export type Plan = {
+  readonly kernels: readonly KernelDesign[];
+  readonly steps: readonly Step[];
+  /** Weights lie where they are kept, all others at `offset` in the arena. */
+  readonly buffers: readonly { readonly offset: number; readonly source: Source | null }[];
+  readonly results: readonly (Place & { readonly length: number })[];
+  readonly arenaBytes: number;
+  /** What each thread needs for itself. It lies behind all else, so that kernels may read so much beyond any buffer. */
+  readonly scratchBytes: number;
+};
+
+/** What steps are made with. */
+export type Planning = {
+  readonly threads: number;
+  readonly isStored: (value: Value) => boolean;
+  /** Of a stored value or a view, broadcast to `shape`. */
+  readonly locate: (value: Value, shape?: readonly number[]) => Place & { readonly strides: readonly number[] };
+  readonly kernel: (design: KernelDesign) => number;
+  readonly needScratch: (bytes: number) => void;
+};
+
+/** A step with what it reads; the result may take the place of an `aligned` value, whose every element is read just before it is written. */
+export type PlannedStep = {
+  readonly step: Step;
+  readonly aligned: readonly Value[];
+  readonly others: readonly Value[];
+};

@@ -1,0 +1,205 @@
+// The primitives of a tensor graph as values of this engine. Frozen matrices become integers here.
+
+import { expectDefined } from '../../../base/expect.ts';
+import { elementCount } from '../../../base/named-tensors.ts';
+import { reachableNodes, type Graph, type GraphNode, type Tensor } from '../../../tensor/graph.ts';
+import { lowerGraph } from '../../../tensor/lowering.ts';
+import type { OperationOf } from '../../../tensor/operation.ts';
+import { dropoutScale, dropoutThreshold } from '../../dropout.ts';
+import type { Program } from '../../executor.ts';
+import type { ParameterLayout } from '../../parameter-layout.ts';
+import { denseStrides, inputOf, isDense, Values, widthOf, windowOf, type Value } from './values.ts';
+
+/** From so many values on, a matrix is held in integers whatever is done with it. */
+const smallestHeldMatrix = 750_000;
+
+class Translation {
+  readonly values = new Values();
+  readonly #graph: Graph;
+  readonly #offsets: ReadonlyMap<string, number>;
+  readonly #parameters: Value;
+  readonly #uses = new Map<Tensor, number>();
+  readonly #made = new Map<Tensor, Value>();
+  /** Queries, keys and values are made of the same rounded rows. */
+  readonly #rounded = new Map<Value, Value>();
+
+  constructor(graph: Graph, outputs: readonly Tensor[], layout: ParameterLayout) {
+    this.#graph = graph;
+    this.#offsets = new Map(layout.entries.map(({ name, offset }) => [name, offset]));
+    this.#parameters = this.values.given({ kind: 'parameters' }, [layout.length]);
+    const nodes = reachableNodes(graph, outputs);
+    for (const tensor of [...nodes.flatMap(({ inputs }) => inputs), ...outputs])
+      this.#uses.set(tensor, (this.#uses.get(tensor) ?? 0) + 1);
+    for (const node of nodes) if (node.inputs.length > 0) this.of(expectDefined(node.outputs[0], 'result'));
+  }
+
+  of(tensor: Tensor): Value {
+    const value = this.#made.get(tensor) ?? this.#translate(tensor);
+    this.#made.set(tensor, value);
+    return value;
+  }
+
+  #matrix({ name, shape }: OperationOf<'weight'>): { readonly integers: Value; readonly scales: Value } {
+    return {
+      integers: this.values.given({ kind: 'weight', name, part: 'integers' }, shape),
+      scales: this.values.given({ kind: 'weight', name, part: 'scales' }, shape.slice(0, 1)),
+    };
+  }
+
+  /** The rows that `pick` takes. Of what is held in fewer bits, only they are made float32. */
+  #rowsOf(tensor: Tensor, pick: (table: Value) => Value): Value {
+    const { values } = this;
+    const [{ operation }, { shape }] = [tensor.node, tensor];
+    if (operation.kind === 'dropoutMask') {
+      const threshold = dropoutThreshold(operation.rate);
+      const draws = pick(values.add({ kind: 'draws', site: operation.site, shape, inputs: [] }));
+      const isKept = values.map('atLeast', draws, values.number(threshold));
+      return values.map('mul', isKept, values.number(dropoutScale(threshold)));
+    }
+    if (operation.kind !== 'weight') return pick(this.of(tensor));
+    if (shape.length !== 2 || elementCount(shape) < smallestHeldMatrix)
+      return pick(values.given({ kind: 'weight', name: operation.name, part: 'floats' }, shape));
+    const { integers, scales } = this.#matrix(operation);
+    return values.map('mul', pick(integers), pick(values.reshape(scales, [...scales.shape, 1])));
+  }
+
+  #round(rows: Value): Value {
+    const { values } = this;
+    const rounded =
+      this.#rounded.get(rows) ?? values.add({ kind: 'rounded', shape: rows.shape, inputs: [values.inRows(rows)] });
+    this.#rounded.set(rows, rounded);
+    return rounded;
+  }
+
+  #frozenLinear(x: Value, weight: Tensor, isTransposed: boolean): Value {
+    const { values } = this;
+    const { operation } = weight.node;
+    if (operation.kind !== 'weight' || weight.shape.includes(1))
+      return values.product(x, isTransposed ? this.of(weight) : values.turned(this.of(weight)));
+    const { integers, scales } = this.#matrix(operation);
+    // Each output of the layer has a scale of its own: on the way back these are terms of one sum.
+    return isTransposed
+      ? values.product(this.#round(values.map('mul', x, scales)), integers)
+      : values.product(this.#round(x), values.turned(integers), 1, scales);
+  }
+
+  /** The later of two products takes the other in. */
+  #add({ inputs }: GraphNode): Value {
+    const isFree = (tensor: Tensor): boolean =>
+      this.#uses.get(tensor) === 1 && ['matmul', 'frozenLinear'].includes(tensor.node.operation.kind);
+    const [product] = inputs.filter(isFree).toSorted((a, b) => b.node.id - a.node.id);
+    const addend = inputs.find((tensor) => tensor !== product);
+    if (product && addend) return this.values.sum(this.of(product), this.of(addend));
+    return this.values.map('add', ...inputs.map((tensor) => this.of(tensor)));
+  }
+
+  #softmax(x: Value): Value {
+    const { values } = this;
+    // The same rows in another shape: it is computed with what made them.
+    const whole = x.kind === 'view' && isDense(x) ? inputOf(x, 0) : x;
+    const rows =
+      widthOf(whole) === widthOf(x) && elementCount(whole.shape) === elementCount(x.shape) && whole.shape.length > 0
+        ? whole
+        : x;
+    const powers = values.map('exp', values.map('sub', rows, values.reduce('max', rows)));
+    return values.reshape(values.map('mul', powers, values.map('reciprocal', values.reduce('sum', powers))), x.shape);
+  }
+
+  #translate(result: Tensor): Value {
+    const { values } = this;
+    const { node, shape } = result;
+    const { operation } = node;
+    const tensor = (index: number): Tensor => expectDefined(node.inputs[index], operation.kind);
+    const input = (index: number): Value => this.of(tensor(index));
+    const inputs = (): readonly Value[] => node.inputs.map((one) => this.of(one));
+    const withAddend = (product: Value): Value => (node.inputs.length > 2 ? values.sum(product, input(2)) : product);
+
+    switch (operation.kind) {
+      case 'input':
+        return values.given({ kind: 'input', name: operation.name }, shape);
+      case 'parameter': {
+        const offset = expectDefined(this.#offsets.get(operation.name), `parameter ${operation.name}`);
+        return values.view(this.#parameters, shape, denseStrides(shape), offset);
+      }
+      case 'constant': {
+        const table = this.#graph.table(operation.label);
+        return shape.length === 0
+          ? values.number(table[0] ?? 0)
+          : values.given({ kind: 'table', values: table }, shape);
+      }
+      case 'weight':
+      case 'dropoutMask':
+        return this.#rowsOf(result, (all) => all);
+      case 'gather':
+      case 'selectRows':
+        return this.#rowsOf(tensor(0), (table) => values.lookup(table, input(1)));
+      case 'scatterAddRows':
+        return values.add({ kind: 'scatter', shape, inputs: inputs().map((one) => values.dense(one)) });
+      case 'add':
+        return this.#add(node);
+      case 'sub':
+      case 'mul':
+      case 'div':
+      case 'neg':
+      case 'exp':
+      case 'log':
+      case 'sqrt':
+      case 'reciprocal':
+      case 'sigmoid':
+      case 'tanh':
+      case 'erf':
+        return values.map(operation.kind, ...inputs());
+      case 'matmul': {
+        const side = (index: number, isTurned: boolean): Value =>
+          isTurned ? values.turned(input(index)) : input(index);
+        return withAddend(
+          values.product(side(0, operation.transposeA), side(1, operation.transposeB), operation.alpha),
+        );
+      }
+      case 'frozenLinear':
+        return withAddend(this.#frozenLinear(input(0), tensor(1), operation.transposed));
+      case 'toFloat':
+      case 'reshape':
+        return values.reshape(input(0), shape);
+      // What follows an `after` is late in the graph, and so here.
+      case 'after':
+      case 'expand':
+        return values.expand(input(0), shape);
+      case 'transpose':
+        return values.transpose(input(0), operation.permutation);
+      case 'slice': {
+        const { strides } = windowOf(input(0));
+        return values.view(input(0), shape, strides, operation.start * (strides[operation.axis] ?? 0));
+      }
+      case 'concat':
+        return values.add({
+          kind: 'joined',
+          axis: operation.axis,
+          shape,
+          inputs: inputs().map((one) => values.inRows(one)),
+        });
+      case 'reduceSum':
+      case 'reduceMax': {
+        const kind = operation.kind === 'reduceSum' ? 'sum' : 'max';
+        return operation.axes.toSorted((a, b) => b - a).reduce((x, axis) => values.reduce(kind, x, axis), input(0));
+      }
+      case 'softmax':
+        return this.#softmax(input(0));
+      case 'oneHot': {
+        const columns = Int32Array.from({ length: operation.depth }, (_, column) => column);
+        const ids = values.reshape(input(0), shape.with(1, 1));
+        return values.map('equals', ids, values.given({ kind: 'table', values: columns }, [operation.depth]));
+      }
+      default:
+        throw new TypeError(`the WebAssembly executor has no operator for ${operation.kind}`);
+    }
+  }
+}
+
+/** `results` are the program's outputs, then its gradients. */
+export function translate(program: Program): { readonly values: Values; readonly results: readonly Value[] } {
+  const { graph, outputs } = lowerGraph(program.graph, [...program.outputs.values(), ...program.gradients]);
+  const translation = new Translation(graph, outputs, program.layout);
+  const { values } = translation;
+  return { values, results: outputs.map((tensor) => values.dense(translation.of(tensor))) };
+}

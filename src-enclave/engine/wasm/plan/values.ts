@@ -1,0 +1,174 @@
+// A program as this engine sees it. Transposes, slices and broadcasts are views that copy nothing; ids are float32 like all else, which
+// holds whole numbers up to 2²⁴.
+
+import { expectDefined } from '../../../base/expect.ts';
+import { elementCount } from '../../../base/named-tensors.ts';
+import type { TableValues } from '../../../tensor/graph.ts';
+import type { Shape } from '../../../tensor/operation.ts';
+import { broadcastShapes } from '../../../tensor/shapes.ts';
+import type { Formula } from '../kernels/formulas.ts';
+import type { Element } from '../sizes.ts';
+
+export type Source =
+  | { readonly kind: 'input'; readonly name: string }
+  | { readonly kind: 'parameters' }
+  | { readonly kind: 'table'; readonly values: TableValues }
+  /** A matrix in integers has two parts. */
+  | { readonly kind: 'weight'; readonly name: string; readonly part: 'floats' | 'integers' | 'scales' };
+
+/** In elements. */
+type Window = { readonly offset: number; readonly strides: readonly number[] };
+
+export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] } & (
+  | { readonly kind: 'given'; readonly source: Source }
+  | { readonly kind: 'number'; readonly number: number }
+  /** The random bytes of a dropout mask. */
+  | { readonly kind: 'draws'; readonly site: string }
+  /** Into its input, which is no view. */
+  | ({ readonly kind: 'view' } & Window)
+  | { readonly kind: 'map'; readonly formula: Formula }
+  /** Over the last axis. */
+  | { readonly kind: 'sum' | 'max' }
+  /** (table [rows, width], ids […, 1]) */
+  | { readonly kind: 'lookup' }
+  /** (ids [n], rows [n, width]) */
+  | { readonly kind: 'scatter' }
+  | { readonly kind: 'joined'; readonly axis: number }
+  /** Rows as the left side of a product in integers. */
+  | { readonly kind: 'rounded' }
+  /** (left, right[, scales of the columns][, addend]) */
+  | { readonly kind: 'product'; readonly factor: number; readonly hasScales: boolean }
+);
+export type ValueOf<Kind extends Value['kind']> = Value & { readonly kind: Kind };
+
+export const widthOf = ({ shape }: Value): number => shape.at(-1) ?? 1;
+export const inputOf = ({ inputs, kind }: Value, index: number): Value => expectDefined(inputs[index], kind);
+
+export function elementOf(value: Value): Element {
+  if (value.kind === 'draws') return 'uint8';
+  const isIntegers = value.kind === 'given' && value.source.kind === 'weight' && value.source.part === 'integers';
+  return isIntegers ? 'int16' : 'float32';
+}
+
+export function denseStrides(shape: Shape): readonly number[] {
+  const strides = shape.map(() => 1);
+  for (let axis = shape.length - 1; axis > 0; axis--) strides[axis - 1] = (strides[axis] ?? 1) * (shape[axis] ?? 1);
+  return strides;
+}
+
+/** Where a value lies, broadcast to `shape`. An axis of one has the stride 0. */
+export function windowOf(value: Value, shape: Shape = value.shape): Window & { readonly whole: Value } {
+  const isView = value.kind === 'view';
+  const own = isView ? value.strides : denseStrides(value.shape);
+  const more = shape.length - value.shape.length;
+  return {
+    whole: isView ? inputOf(value, 0) : value,
+    offset: isView ? value.offset : 0,
+    strides: shape.map((_, axis) => ((value.shape[axis - more] ?? 1) === 1 ? 0 : (own[axis - more] ?? 0))),
+  };
+}
+
+export function isDense(value: Value): boolean {
+  if (value.kind !== 'view') return true;
+  return denseStrides(value.shape).every((stride, axis) => value.shape[axis] === 1 || stride === value.strides[axis]);
+}
+
+/** Makes values, and knows in which order: they are computed in it. */
+export class Values {
+  readonly all: Value[] = [];
+
+  add(value: Value): Value {
+    this.all.push(value);
+    return value;
+  }
+
+  given(source: Source, shape: Shape): Value {
+    return this.add({ kind: 'given', source, shape, inputs: [] });
+  }
+
+  number(number: number): Value {
+    return this.add({ kind: 'number', number, shape: [], inputs: [] });
+  }
+
+  /** @param skipped Elements from where `value` begins. */
+  view(value: Value, shape: Shape, strides: readonly number[] = denseStrides(shape), skipped = 0): Value {
+    const { whole, offset } = windowOf(value);
+    return this.add({ kind: 'view', shape, strides, offset: offset + skipped, inputs: [whole] });
+  }
+
+  /** With nothing between its elements: a copy where it has. */
+  dense(value: Value): Value {
+    if (isDense(value)) return value;
+    const { strides } = windowOf(value);
+    const rows = (strides.at(-1) ?? 0) > 1 ? this.view(value, [...value.shape, 1], [...strides, 0]) : value;
+    return this.view(this.add({ kind: 'joined', axis: 0, shape: rows.shape, inputs: [rows] }), value.shape);
+  }
+
+  /** As row kernels read it: a row's elements side by side, or all the same. */
+  inRows(value: Value): Value {
+    return value.kind === 'view' && (windowOf(value).strides.at(-1) ?? 0) > 1 ? this.dense(value) : value;
+  }
+
+  reshape(value: Value, shape: Shape): Value {
+    return value.shape.join() === shape.join() ? value : this.view(this.dense(value), shape);
+  }
+
+  expand(value: Value, shape: Shape): Value {
+    return this.view(value, shape, windowOf(value, shape).strides);
+  }
+
+  transpose(value: Value, permutation: readonly number[]): Value {
+    const permuted = (sizes: readonly number[]): readonly number[] => permutation.map((axis) => sizes[axis] ?? 0);
+    return this.view(value, permuted(value.shape), permuted(windowOf(value).strides));
+  }
+
+  /** The last two axes exchanged. */
+  turned(value: Value): Value {
+    const axes = [...value.shape.keys()];
+    return this.transpose(value, [...axes.slice(0, -2), ...axes.slice(-2).toReversed()]);
+  }
+
+  map(formula: Formula, ...inputs: readonly Value[]): Value {
+    const shape = inputs.map((input) => input.shape).reduce((a, b) => broadcastShapes(a, b));
+    return this.add({ kind: 'map', formula, shape, inputs: inputs.map((input) => this.inRows(input)) });
+  }
+
+  /** Keeps the axis with size 1. */
+  reduce(kind: 'sum' | 'max', value: Value, axis = value.shape.length - 1): Value {
+    const [size = 1, shape] = [value.shape[axis], value.shape.with(axis, 1)];
+    if (axis === shape.length - 1) return this.add({ kind, shape, inputs: [this.inRows(value)] });
+    const rows = this.reshape(value, [elementCount(shape.slice(0, axis)), size, elementCount(shape.slice(axis))]);
+    const reduced =
+      kind === 'sum'
+        ? this.product(this.expand(this.number(1), [1, size]), rows)
+        : this.reduce(kind, this.turned(rows));
+    return this.reshape(reduced, shape);
+  }
+
+  lookup(table: Value, ids: Value): Value {
+    const [rows = 1, ...rest] = table.shape;
+    const width = elementCount(rest);
+    const inputs = [this.inRows(this.reshape(table, [rows, width])), this.reshape(ids, [...ids.shape, 1])];
+    return this.reshape(this.add({ kind: 'lookup', shape: [...ids.shape, width], inputs }), [...ids.shape, ...rest]);
+  }
+
+  product(left: Value, right: Value, factor = 1, scales?: Value): Value {
+    const shape = [
+      ...broadcastShapes(left.shape.slice(0, -2), right.shape.slice(0, -2)),
+      left.shape.at(-2) ?? 1,
+      widthOf(right),
+    ];
+    const canBeCopied = windowOf(right).strides.slice(-2).includes(1);
+    const inputs = [left, canBeCopied ? right : this.dense(right), ...(scales ? [scales] : [])];
+    return this.add({ kind: 'product', shape, factor, hasScales: scales !== undefined, inputs });
+  }
+
+  /** `value` + `addend`. A product takes it in where it can, and must then have no other use. */
+  sum(value: Value, addend: Value): Value {
+    const isOpen = value.kind === 'product' && value.inputs.length === (value.hasScales ? 3 : 2);
+    const fits = broadcastShapes(value.shape, addend.shape).join() === value.shape.join();
+    return isOpen && fits && windowOf(addend, value.shape).strides.at(-1) === 1
+      ? this.add({ ...value, inputs: [...value.inputs, addend] })
+      : this.map('add', value, addend);
+  }
+}

@@ -1,0 +1,9 @@
+// A further thread of a machine (machine.ts).
+
+import { parentPort, workerData } from 'node:worker_threads';
+import { Runner, type Order } from './runner.ts';
+
+const { memory, thread }: { readonly memory: WebAssembly.Memory; readonly thread: number } = workerData;
+const runner = new Runner(memory, thread);
+parentPort?.on('message', (order: Order) => runner.obey(order));
+parentPort?.postMessage('ready');

@@ -1,0 +1,141 @@
+// Runs plans on this thread, which it blocks, and on helpers. They share one memory: first what is kept, then the arena of whichever plan
+// runs, then each thread's scratch. It grows to the largest plan and is given back with the threads.
+
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import { expectDefined } from '../../../base/expect.ts';
+import { ownModule, sourceOptions } from '../../../base/source-program.ts';
+import type { RunInputs } from '../../executor.ts';
+import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
+import type { Plan } from '../plan/steps.ts';
+import type { Source } from '../plan/values.ts';
+import { lineBytes, roundUp, zerosAddress } from '../sizes.ts';
+import { hasFailed, Runner, startProgress, type Order } from './runner.ts';
+
+type WeightPart = Extract<Source, { kind: 'weight' }>['part'];
+
+const pageBytes = 65_536;
+/** One less than there could be, so that no address is 2³². */
+const mostPages = 65_535;
+const helperFile = ownModule(import.meta.url, './helper.ts', 'wasm-helper');
+
+async function startHelper(memory: WebAssembly.Memory, thread: number): Promise<Worker> {
+  const helper = new Worker(helperFile, {
+    workerData: { memory, thread },
+    name: 'kernels',
+    execArgv: [...sourceOptions],
+    resourceLimits: { maxYoungGenerationSizeMb: 3 },
+  });
+  await once(helper, 'message');
+  helper.unref();
+  return helper;
+}
+
+export class Machine {
+  readonly #memory: WebAssembly.Memory;
+  readonly #runner: Runner;
+  readonly #helpers: readonly Worker[];
+  readonly #compile: CompileKernel;
+  readonly #kernels = new Map<string, number>();
+  readonly #weights = new Map<string, number>();
+  readonly #plans = new Map<number, Omit<Plan, 'kernels' | 'steps'>>();
+  #arena = zerosAddress + lineBytes;
+
+  private constructor(memory: WebAssembly.Memory, helpers: readonly Worker[], compile: CompileKernel) {
+    this.#memory = memory;
+    this.#runner = new Runner(memory, 0);
+    this.#helpers = helpers;
+    this.#compile = compile;
+  }
+
+  static async open(threads: number): Promise<Machine> {
+    const memory = new WebAssembly.Memory({ initial: 1, maximum: mostPages, shared: true });
+    const starting = Array.from({ length: threads - 1 }, async (_, index) => await startHelper(memory, index + 1));
+    const [compile, ...helpers] = await Promise.all([openCompiler(), ...starting]);
+    return new Machine(memory, helpers, compile);
+  }
+
+  #order(order: Order): void {
+    for (const helper of this.#helpers) helper.postMessage(order);
+    this.#runner.obey(order);
+  }
+
+  /** @throws RangeError beyond what WebAssembly can address. */
+  #reach(end: number): ArrayBufferLike {
+    const pages = Math.ceil(end / pageBytes);
+    if (pages > mostPages) throw new RangeError('model and batch need more than the 4 GB that int16 can use');
+    const missing = pages - this.#memory.buffer.byteLength / pageBytes;
+    if (missing > 0) this.#memory.grow(missing);
+    return this.#memory.buffer;
+  }
+
+  #keep(name: string, part: WeightPart, bytes: number): readonly [ArrayBufferLike, number] {
+    const address = this.#arena;
+    const memory = this.#reach(address + bytes);
+    this.#weights.set(`${part} ${name}`, address);
+    this.#arena += roundUp(bytes, lineBytes);
+    return [memory, address];
+  }
+
+  /** Room for a weight, which the caller fills. */
+  keepFloats(name: string, part: 'floats' | 'scales', length: number): Float32Array {
+    return new Float32Array(...this.#keep(name, part, 4 * length), length);
+  }
+
+  keepIntegers(name: string, length: number): Int16Array {
+    return new Int16Array(...this.#keep(name, 'integers', 2 * length), length);
+  }
+
+  #kernel(design: KernelDesign): number {
+    const key = JSON.stringify(design);
+    const known = this.#kernels.get(key);
+    if (known !== undefined) return known;
+    this.#order({ kind: 'kernel', module: this.#compile(design) });
+    return this.#kernels.set(key, this.#kernels.size).size - 1;
+  }
+
+  load(id: number, { kernels, steps, ...plan }: Plan): void {
+    this.#order({ kind: 'plan', plan: id, steps, kernels: kernels.map((design) => this.#kernel(design)) });
+    this.#plans.set(id, plan);
+  }
+
+  release(id: number): void {
+    if (this.#plans.delete(id)) this.#order({ kind: 'release', plan: id });
+  }
+
+  /**
+   * The plan's results, until the next call. Inputs have the lengths that it was made for.
+   * @throws RangeError where memory does not suffice, or an id names a row that is not there.
+   */
+  run(id: number, { inputs, parameters, dropout }: RunInputs): readonly Float32Array[] {
+    const { buffers, results, arenaBytes, scratchBytes } = expectDefined(this.#plans.get(id), 'plan');
+    const scratchOf = (thread: number): number => this.#arena + arenaBytes + thread * scratchBytes;
+    const scratches = Array.from({ length: this.#helpers.length + 1 }, (_, thread) => scratchOf(thread));
+    const memory = this.#reach(scratchOf(scratches.length));
+    const addresses = Uint32Array.from(buffers, ({ offset, source }) =>
+      source?.kind === 'weight'
+        ? expectDefined(this.#weights.get(`${source.part} ${source.name}`), source.name)
+        : this.#arena + offset,
+    );
+    for (const [buffer, { source }] of buffers.entries()) {
+      if (source === null || source.kind === 'weight') continue;
+      const values =
+        source.kind === 'input'
+          ? expectDefined(inputs.get(source.name), source.name)
+          : source.kind === 'table'
+            ? source.values
+            : parameters;
+      new Float32Array(memory, addresses[buffer], values.length).set(values);
+    }
+    const progress = startProgress();
+    this.#order({ kind: 'run', plan: id, progress, addresses, scratches, dropout });
+    if (hasFailed(progress)) throw new RangeError('an id names a row that its table does not have');
+    return results.map(
+      ({ buffer, offset, length }) => new Float32Array(memory, (addresses[buffer] ?? 0) + offset, length),
+    );
+  }
+
+  async dispose(): Promise<void> {
+    await Promise.all(this.#helpers.map(async (helper) => await helper.terminate()));
+  }
+}

@@ -1,0 +1,112 @@
+// One task of a step: its addresses are worked out, and its kernels called.
+
+import { expectDefined } from '../../../base/expect.ts';
+import { dropoutDraws } from '../../dropout.ts';
+import type { RunInputs } from '../../executor.ts';
+import type { Place, ProductStep, Rows, RowStep, ScatterStep, Step } from '../plan/steps.ts';
+import { lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
+
+export type Kernel = (...values: readonly number[]) => void;
+
+/** What a thread has for one run. */
+export type Workplace = {
+  readonly memory: ArrayBufferLike;
+  readonly kernels: readonly Kernel[];
+  /** Of each buffer. */
+  readonly addresses: Uint32Array;
+  readonly scratch: number;
+  readonly dropout: RunInputs['dropout'];
+};
+
+const addressOf = ({ addresses }: Workplace, { buffer, offset }: Place): number => (addresses[buffer] ?? 0) + offset;
+
+/** @param place On the axes of `sizes`, counted through. */
+function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: number, row: number): number {
+  let address = addressOf(at, rows) + row * rows.stride;
+  for (let [axis, rest] = [sizes.length - 1, place]; axis >= 0; axis--) {
+    const size = sizes[axis] ?? 1;
+    address += (rest % size) * (rows.outer[axis] ?? 0);
+    rest = Math.floor(rest / size);
+  }
+  return address;
+}
+
+function computeRows(at: Workplace, { kernel, outer, rows, operands }: RowStep, task: number, tasks: number): void {
+  const run = expectDefined(at.kernels[kernel], 'kernel');
+  const all = outer.reduce((product, size) => product * size, rows);
+  const end = Math.floor((all * (task + 1)) / tasks);
+  for (let next = Math.floor((all * task) / tasks); next < end;) {
+    const [place, row] = [Math.floor(next / rows), next % rows];
+    const count = Math.min(rows - row, end - next);
+    const values = [count, at.scratch];
+    for (const operand of operands) {
+      const { stride, tableRows } = operand;
+      values.push(rowAddress(at, operand, outer, place, tableRows > 0 ? 0 : row), stride, tableRows);
+    }
+    run(...values);
+    next += count;
+  }
+}
+
+function multiplyTile(at: Workplace, step: ProductStep, task: number): void {
+  const { outer, rows, columns, words, left, right, result, panelBytes } = step;
+  const [across, down] = [Math.ceil(columns.size / columns.piece), Math.ceil(rows.size / rows.piece)];
+  const place = Math.floor(task / (across * down));
+  const [row, column] = [(Math.floor(task / across) % down) * rows.piece, (task % across) * columns.piece];
+  const [height, width] = [Math.min(rows.piece, rows.size - row), Math.min(columns.piece, columns.size - column)];
+  const wholePanels = Math.floor(width / panelColumns);
+  const kernel = (index: 0 | 1 | 2): Kernel => expectDefined(at.kernels[step.kernels[index]], 'kernel');
+  for (let piece = 0; piece * words.piece < words.size; piece++) {
+    const depth = Math.min(words.piece, words.size - piece * words.piece);
+    const source = rowAddress(at, right, outer, place, 0) + piece * right.pieceStride + column * right.columnStride;
+    kernel(0)(depth, width, source, right.stride, at.scratch, panelBytes);
+    const addend = piece === 0 ? step.addend : result;
+    const multiply = (run: Kernel, first: number, panels: number): void => {
+      const skipped = 4 * column + first * lineBytes;
+      run(
+        height,
+        panels,
+        depth,
+        rowAddress(at, left, outer, place, row) + piece * left.pieceStride,
+        at.scratch + first * panelBytes,
+        panelBytes,
+        rowAddress(at, result, outer, place, row) + skipped,
+        result.stride,
+        addend ? rowAddress(at, addend, outer, place, row) + skipped : zerosAddress,
+        addend?.stride ?? 0,
+        addend ? lineBytes : 0,
+        step.scales ? addressOf(at, step.scales) + skipped : zerosAddress,
+        step.factor,
+      );
+    };
+    if (wholePanels > 0) multiply(kernel(1), 0, wholePanels);
+    if (width % panelColumns > 0) multiply(kernel(2), wholePanels, 1);
+  }
+}
+
+function scatter(at: Workplace, { result, ids, added, width }: ScatterStep): void {
+  const floats = (place: Place, length: number): Float32Array =>
+    new Float32Array(at.memory, addressOf(at, place), length);
+  const [sums, terms] = [floats(result, result.rows * width).fill(0), floats(added, added.rows * width)];
+  for (const [row, id] of floats(ids, added.rows).entries()) {
+    if (!(id >= 0 && id < result.rows)) throw new RangeError('no such row');
+    for (let column = 0; column < width; column++)
+      sums[id * width + column] = (sums[id * width + column] ?? 0) + (terms[row * width + column] ?? 0);
+  }
+}
+
+/** @throws where an id names a row that is not there. */
+export function doTask(at: Workplace, step: Step, task: number): void {
+  switch (step.kind) {
+    case 'rows':
+      return computeRows(at, step, task, step.tasks);
+    case 'product':
+      return multiplyTile(at, step, task);
+    case 'scatter':
+      return scatter(at, step);
+    case 'draws':
+      new Uint8Array(at.memory, addressOf(at, step.result), step.count).set(
+        dropoutDraws(step.count, at.dropout, step.site),
+      );
+  }
+}

@@ -1,0 +1,101 @@
+// The executor of `--arithmetic int16`: frozen matrices in 16-bit integers, all else in float32, by WebAssembly kernels that are written
+// for each program (docs/decisions/0014-kernels-of-our-own.md). Results are the same to the bit on any number of threads.
+
+import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
+import { createInTurn } from '../../base/in-turn.ts';
+import { ownModule } from '../../base/source-program.ts';
+import type { Shape } from '../../tensor/operation.ts';
+import { EngineThread } from '../engine-thread.ts';
+import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
+import { sharedFloats } from '../parameter-layout.ts';
+import { makePlan } from './plan/make-plan.ts';
+import { translate } from './plan/translate.ts';
+import type { Source } from './plan/values.ts';
+import type { WasmAnswer, WasmRequest } from './worker.ts';
+
+const workerFile = ownModule(import.meta.url, './worker.ts', 'wasm-worker');
+
+export class WasmExecutor implements Executor {
+  readonly name = `WebAssembly on V8 ${process.versions.v8.split('.', 2).join('.')}`;
+  readonly #weights: WeightSource;
+  readonly #threads: number;
+  readonly #thread: EngineThread<WasmRequest, WasmAnswer>;
+  readonly #sent = new Set<string>();
+  readonly #inTurn = createInTurn();
+  #gradients = sharedFloats(0);
+  #nextId = 0;
+
+  constructor(weights: WeightSource, { threads }: { readonly threads: number }) {
+    this.#weights = weights;
+    this.#threads = expectPositiveInteger(threads, 'threads');
+    this.#thread = new EngineThread(workerFile, 'kernels', { threads });
+  }
+
+  async #send({ name, part }: Extract<Source, { kind: 'weight' }>, [rows = 1]: Shape): Promise<void> {
+    const key = `${part} ${name}`;
+    // Scales come with their integers.
+    if (part === 'scales' || this.#sent.has(key)) return;
+    const stored = part === 'integers' ? this.#weights.int8Rows(name) : null;
+    if (stored) await this.#thread.ask({ kind: 'int8 rows', name, ...stored });
+    else {
+      const own = this.#weights.readOwn?.(name);
+      const request = {
+        kind: part === 'floats' ? part : 'matrix',
+        name,
+        rows,
+        values: own ?? this.#weights.read(name),
+      } as const;
+      await this.#thread.ask(request, undefined, own?.buffer instanceof ArrayBuffer ? [own.buffer] : []);
+    }
+    this.#sent.add(key);
+  }
+
+  async compile(program: Program): Promise<CompiledProgram> {
+    const { values, results } = translate(program);
+    const given = values.all.filter((value) => value.kind === 'given');
+    await this.#inTurn(async () => {
+      for (const { source, shape } of given) if (source.kind === 'weight') await this.#send(source, shape);
+    });
+    const id = this.#nextId++;
+    await this.#thread.ask({ kind: 'load', id, plan: makePlan(values, results, this.#threads) });
+    return this.#compiled(id, {
+      inputs: given.flatMap(({ source, shape }) => (source.kind === 'input' ? [{ name: source.name, shape }] : [])),
+      outputs: [...program.outputs.keys()],
+      parameters: program.layout.length,
+      gradients: program.gradients.length > 0 ? program.layout.length : 0,
+    });
+  }
+
+  /** It keeps nothing of the graph. */
+  #compiled(id: number, signature: Signature): CompiledProgram {
+    if (signature.gradients > this.#gradients.length) this.#gradients = sharedFloats(signature.gradients);
+    return {
+      run: async ({ inputs, parameters, dropout, targets: named }, signal) => {
+        expectInputs(inputs, signature.inputs);
+        const given = { inputs, parameters: parameters.subarray(0, signature.parameters), dropout };
+        const targets = signature.outputs.map((name) => named?.get(name) ?? null);
+        const gradients = this.#gradients.subarray(0, signature.gradients);
+        const answer = await this.#thread.ask({ kind: 'run', id, given, targets, gradients }, signal);
+        const outputs = signature.outputs.map(
+          (name, index) => [name, expectDefined(targets[index] ?? answer[index], name)] as const,
+        );
+        return { outputs: new Map(outputs), gradients };
+      },
+      dispose: async () => {
+        await this.#thread.ask({ kind: 'release', id });
+      },
+    };
+  }
+
+  async dispose(): Promise<void> {
+    await this.#thread.end();
+  }
+}
+
+/** What a program takes and gives; of parameters and gradients, how many numbers. */
+type Signature = {
+  readonly inputs: readonly { readonly name: string; readonly shape: Shape }[];
+  readonly outputs: readonly string[];
+  readonly parameters: number;
+  readonly gradients: number;
+};

@@ -1,0 +1,86 @@
+// The thread that owns the machine of a WebAssembly executor. With it ends all memory that weights and steps took.
+
+import { parentPort, workerData } from 'node:worker_threads';
+import { expectDefined } from '../../base/expect.ts';
+import { asError } from '../../base/failure.ts';
+import type { Question, Reply } from '../engine-thread.ts';
+import type { RunInputs } from '../executor.ts';
+import type { Int8Rows } from '../int8-rows.ts';
+import { leaveRuntime } from '../runtime-thread.ts';
+import { roundToInt16 } from './int16-rows.ts';
+import type { Plan } from './plan/steps.ts';
+import { Machine } from './run/machine.ts';
+
+export type WasmRequest =
+  | { readonly kind: 'floats'; readonly name: string; readonly values: Float32Array }
+  | { readonly kind: 'matrix'; readonly name: string; readonly values: Float32Array; readonly rows: number }
+  | ({ readonly kind: 'int8 rows'; readonly name: string } & Int8Rows)
+  | { readonly kind: 'load'; readonly id: number; readonly plan: Plan }
+  | { readonly kind: 'release'; readonly id: number }
+  | {
+      readonly kind: 'run';
+      readonly id: number;
+      readonly given: RunInputs;
+      /** Over shared memory, where each output is written; null for one that is to come back as the answer. */
+      readonly targets: readonly (Float32Array | null)[];
+      /** Over shared memory: the results after these, one behind the other. */
+      readonly gradients: Float32Array;
+    };
+export type WasmAnswer = readonly (Float32Array | null)[];
+
+// WebAssembly can be ended wherever it is.
+leaveRuntime();
+const { threads }: { readonly threads: number } = workerData;
+const port = expectDefined(parentPort, 'parent port');
+const machine = await Machine.open(threads);
+
+function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'run' }>): WasmAnswer {
+  const results = machine.run(id, given);
+  let offset = 0;
+  for (const values of results.slice(targets.length)) {
+    gradients.set(values, offset);
+    offset += values.length;
+  }
+  return targets.map((target, index) => {
+    const values = expectDefined(results[index], 'result');
+    target?.set(values);
+    return target ? null : values.slice();
+  });
+}
+
+function answer(request: WasmRequest): WasmAnswer {
+  switch (request.kind) {
+    case 'run':
+      return run(request);
+    case 'floats':
+      machine.keepFloats(request.name, 'floats', request.values.length).set(request.values);
+      break;
+    case 'matrix': {
+      const { name, values, rows } = request;
+      roundToInt16(values, machine.keepIntegers(name, values.length), machine.keepFloats(name, 'scales', rows));
+      break;
+    }
+    case 'int8 rows':
+      machine.keepIntegers(request.name, request.values.length).set(request.values);
+      machine.keepFloats(request.name, 'scales', request.scales.length).set(request.scales);
+      break;
+    case 'load':
+      machine.load(request.id, request.plan);
+      break;
+    case 'release':
+      machine.release(request.id);
+  }
+  return [];
+}
+
+// A request that cannot be read would be waited for without end.
+port.on('messageerror', (error) => {
+  throw error;
+});
+port.on('message', ({ id, request }: Question<WasmRequest>) => {
+  try {
+    port.postMessage({ id, answer: answer(request) } satisfies Reply<WasmAnswer>);
+  } catch (error) {
+    port.postMessage({ id, error: asError(error).message } satisfies Reply<WasmAnswer>);
+  }
+});
