@@ -53,6 +53,7 @@ function section(folder: string): { readonly title: string; readonly text: strin
 const shippedPackages = [
   'onnxruntime-node',
   'onnxruntime-common',
+  'wabt',
   'libsql',
   'libsql/node_modules/detect-libc',
   'detect-libc',

@@ -20,11 +20,13 @@ export function dropoutScale(threshold: number): number {
 /** What is encrypted into a keystream: kept, since making it anew takes longer than the rest. */
 let zeros = Buffer.alloc(0);
 
-/** `count` random bytes, one an element of the site's mask. */
-export function dropoutDraws(count: number, source: DropoutSource, site: string): Uint8Array {
+/** `count` random bytes, one an element of the site's mask. @param from The first element, a multiple of AES's 16 bytes. */
+export function dropoutDraws(count: number, source: DropoutSource, site: string, from = 0): Uint8Array {
   const key = createHash('sha256').update(`cloister dropout ${source.seed} ${source.step} ${site}`).digest();
   if (zeros.length < count) zeros = Buffer.alloc(count);
-  return createCipheriv('aes-256-ctr', key, Buffer.alloc(16)).update(zeros.subarray(0, count));
+  const counter = Buffer.alloc(16);
+  counter.writeUInt32BE(from / 16, 12);
+  return createCipheriv('aes-256-ctr', key, counter).update(zeros.subarray(0, count));
 }
 
 /** The mask of a site: 0 for a dropped element, else the scale. @throws RangeError when the rate is not in [0, 1). */

@@ -9,6 +9,7 @@ const entries = [
   'src-enclave/client/client-enclave.ts',
   'src-enclave/client/hospital/hospital-process.ts',
   'src-enclave/engine/onnx/worker.ts',
+  'src-enclave/engine/wasm/worker.ts',
 ];
 const forbidden =
   /^(node:)?(net|http|https|http2|tls|dgram|dns|dns\/promises|cluster|inspector|child_process)$|^(undici|ws|node-fetch|axios|got|electron)$/;

@@ -7,7 +7,9 @@ import type { Tensor } from '../../src-enclave/tensor/graph.ts';
 import type { Operators } from '../../src-enclave/tensor/operators.ts';
 import type { OperatorCase } from './operator-cases.ts';
 
-const sizes = [2, 3, 4, 6];
+const smallSizes = [2, 3, 4, 6];
+/** Around the widths of vectors and panels. */
+export const wideSizes = [1, 8, 13, 16, 43];
 const rowsOf = (x: Tensor): number => expectDefined(x.shape[0], 'rows');
 const columnsOf = (x: Tensor): number => expectDefined(x.shape[1], 'columns');
 
@@ -55,7 +57,7 @@ function walk(op: Operators, pool: Tensor[], random: Random, steps: number): Ten
 }
 
 /** A case like those of single operators, made of `steps` of them. */
-export function randomGraph(seed: number, steps = 14): OperatorCase {
+export function randomGraph(seed: number, steps = 14, sizes = smallSizes): OperatorCase {
   const shapes = createRandom(seed, 'shapes');
   const size = (): number => expectDefined(sizes[shapes.integer(sizes.length)], 'size');
   const parameters = Object.fromEntries(['a', 'b', 'c', 'd'].map((name) => [name, [size(), size()]]));

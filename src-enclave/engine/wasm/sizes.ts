@@ -1,7 +1,7 @@
 // Sizes that plans and kernels agree on. Products work on words of 32 bits: a float32, or two int16 that follow each other in a sum.
 
-export type Element = 'float32' | 'int16' | 'uint8';
-export const elementBytes: Readonly<Record<Element, number>> = { float32: 4, int16: 2, uint8: 1 };
+export type Element = 'float32' | 'int16' | 'int8' | 'uint8';
+export const elementBytes: Readonly<Record<Element, number>> = { float32: 4, int16: 2, int8: 1, uint8: 1 };
 
 /** Words that kernels compute with at once. */
 export const lanes = 8;
@@ -35,3 +35,6 @@ export function blocksOf(depth: number): Blocks {
   const terms = roundUp(depth / Math.ceil(depth / mostTerms), 16);
   return { count: Math.ceil(depth / terms), terms, bytes: 2 * terms + vectorBytes };
 }
+
+/** Random bytes of one task: so few that the C library has memory for them at hand. */
+export const drawsTogether = 65_536;

@@ -21,9 +21,14 @@ function polynomial(writer: KernelWriter, x: Vector, factors: readonly number[])
   return factors.map((factor) => writer.number(factor)).reduce((sum, factor) => multiplyAdd(writer, sum, x, factor));
 }
 
-/** 2ⁿ · exp(x − n·ln 2). At the bounds the bits of 2ⁿ are those of 0 and of infinity; pmin and pmax hand a first operand's NaN on. */
+/** NaN stays so: pmin and pmax hand that of their first operand on. */
+function between(writer: KernelWriter, x: Vector, least: number, most: number): Vector {
+  return writer.apply('f32x4.pmin', writer.apply('f32x4.pmax', x, writer.number(least)), writer.number(most));
+}
+
+/** 2ⁿ · exp(x − n·ln 2). At the bounds the bits of 2ⁿ are those of 0 and of infinity. */
 function exp(writer: KernelWriter, given: Vector): Vector {
-  const x = writer.apply('f32x4.pmin', writer.apply('f32x4.pmax', given, writer.number(-88)), writer.number(89));
+  const x = between(writer, given, -88, 89);
   const shift = writer.number(roundingShift + 127);
   const exponent = multiplyAdd(writer, x, writer.number(Math.LOG2E), shift);
   const n = writer.apply('f32x4.sub', exponent, shift);
@@ -39,13 +44,14 @@ function sigmoid(writer: KernelWriter, x: Vector): Vector {
   return reciprocal(writer, writer.apply('f32x4.add', exp(writer, negative(writer, x)), writer.number(1)));
 }
 
-/** Abramowitz & Stegun 1964, 7.1.26. */
-function erf(writer: KernelWriter, x: Vector): Vector {
-  const sign = writer.apply('v128.and', x, writer.bits(signBit));
-  const t = reciprocal(writer, polynomial(writer, writer.apply('v128.xor', x, sign), [0.3275911, 1]));
-  const series = polynomial(writer, t, [-1.061405429, 1.453152027, -1.421413741, 0.284496736, -0.254829592, 0]);
-  const bell = exp(writer, negative(writer, writer.apply('f32x4.mul', x, x)));
-  return writer.apply('v128.xor', multiplyAdd(writer, series, bell, writer.number(1)), sign);
+/** A ratio of polynomials, fitted to within 2 · 10⁻⁸ up to 3.9, where float32 takes erf for 1. */
+function erf(writer: KernelWriter, given: Vector): Vector {
+  const x = between(writer, given, -3.9, 3.9);
+  const square = writer.apply('f32x4.mul', x, x);
+  const above = [2.05035449e-6, 2.87457885e-4, 3.83695767e-3, 0.0529671612, 0.191943065, 1.12837903];
+  const below = [3.82304382e-5, 1.18175209e-3, 0.0151093668, 0.114759025, 0.50343689, 1];
+  const odd = writer.apply('f32x4.mul', x, polynomial(writer, square, above));
+  return writer.apply('f32x4.div', odd, polynomial(writer, square, below));
 }
 
 /** By JavaScript: a model takes one or two logarithms for each label. */

@@ -2,13 +2,15 @@
 // Arguments: words of the sum, columns, the piece's address and stride, that of the panels and the bytes of each.
 // It reads up to `rowsBeyond` rows too many, and fills panels up to a multiple of four words.
 
-import { lineBytes, panelColumns, vectorBytes } from '../sizes.ts';
+import { elementBytes, lanes, lineBytes, panelColumns, vectorBytes, type Element } from '../sizes.ts';
 import { get, int, KernelWriter, plus, times, upTo } from './writer.ts';
 
 export type PanelCopy = {
   readonly kind: 'panels';
-  /** What lies side by side in memory: the words of a column, or the columns of a row, which has words or halves of them. */
-  readonly from: 'columns' | 'rows' | 'half rows';
+  /** What lies side by side in memory: the words of a column, or the columns of a row. */
+  readonly from: 'columns' | 'rows';
+  /** Bytes can come from rows only. */
+  readonly element: Element;
 };
 
 export const rowsBeyond = 3;
@@ -46,11 +48,13 @@ function fromColumns(writer: KernelWriter): void {
   });
 }
 
-function fromRows(writer: KernelWriter, rowsInWord: 1 | 2): void {
+function fromRows(writer: KernelWriter, element: Element): void {
+  const [rowsInWord, bytes] = [element === 'float32' ? 1 : 2, elementBytes[element]];
+  const instruction = element === 'int8' ? 'v128.load8x8_s' : 'v128.load';
   writer.repeat(get('words'), () => {
     const [from, to] = [writer.local('i32', get('source')), writer.local('i32', get('target'))];
     const paired = (vector: number, half: number): string => {
-      const load = (address: string): string => `(v128.load offset=${16 * vector} ${address})`;
+      const load = (address: string): string => `(${instruction} offset=${lanes * bytes * vector} ${address})`;
       return interleaved(load(from), load(plus(from, get('stride'))), 2, half);
     };
     writer.repeat(partsOf('columns', panelColumns), () => {
@@ -62,7 +66,7 @@ function fromRows(writer: KernelWriter, rowsInWord: 1 | 2): void {
           rowsInWord === 1 ? writer.load(from, offset) : writer.vector((half) => paired(vector, half)),
         );
       }
-      writer.advance(from, int(lineBytes / rowsInWord));
+      writer.advance(from, int(panelColumns * bytes));
       writer.advance(to, get('panelBytes'));
     });
     writer.advance(get('source'), times(get('stride'), int(rowsInWord)));
@@ -70,10 +74,10 @@ function fromRows(writer: KernelWriter, rowsInWord: 1 | 2): void {
   });
 }
 
-export function panelKernel({ from }: PanelCopy): string {
+export function panelKernel({ from, element }: PanelCopy): string {
   const writer = new KernelWriter();
   for (const name of ['words', 'columns', 'source', 'stride', 'target', 'panelBytes']) writer.parameter(name);
   if (from === 'columns') fromColumns(writer);
-  else fromRows(writer, from === 'rows' ? 1 : 2);
+  else fromRows(writer, element);
   return writer.text();
 }

@@ -18,21 +18,23 @@ export type Term = {
   | { readonly kind: 'sum' | 'max'; readonly width: number }
 );
 
+/** How rows become blocks of int16, for a product. Halves are those of words that hold whole numbers: lower + 2¹⁶ · upper, mod 2³². */
+export type Narrowing = 'rounded' | 'lower halves' | 'upper halves';
+
 export type RowFormula = {
   readonly kind: 'rows';
   /** The last is the result. */
   readonly terms: readonly Term[];
   readonly width: number;
-  /** `rounded`: in blocks of int16, for a product. */
-  readonly storedAs: 'float32' | 'rounded';
+  readonly storedAs: 'float32' | Narrowing;
 };
 
 /** Offsets in the memory that a thread has to itself. It begins with room for one vector. */
 type RowScratch = {
   /** By term: rows that one pass computes and a later one needs. */
   readonly kept: ReadonlyMap<number, number>;
-  /** The result before it is rounded. */
-  readonly unrounded: number;
+  /** The result before it is narrowed. */
+  readonly wide: number;
   readonly bytes: number;
 };
 
@@ -55,5 +57,5 @@ export function scratchOf({ terms, width, storedAs }: RowFormula): RowScratch {
     if ('width' in term) for (const input of term.inputs) visit(input, pass, term.width);
   visit(terms.length - 1, terms.length, width);
   const blocks = blocksOf(width);
-  return { kept, unrounded: bytes, bytes: bytes + (storedAs === 'rounded' ? 4 * blocks.count * blocks.terms : 0) };
+  return { kept, wide: bytes, bytes: bytes + (storedAs === 'float32' ? 0 : 4 * blocks.count * blocks.terms) };
 }

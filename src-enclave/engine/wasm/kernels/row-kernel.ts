@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { activationLength, blocksOf, elementBytes, lanes, roundUp, vectorBytes } from '../sizes.ts';
 import { applyFormula, multiplyAdd, roundingShift } from './formulas.ts';
-import { scratchOf, type RowFormula, type Term } from './row-formula.ts';
+import { scratchOf, type Narrowing, type RowFormula, type Term } from './row-formula.ts';
 import { int, KernelWriter, plus, times, upTo, type Vector } from './writer.ts';
 
 type Operand = { readonly address: string; readonly stride: string; readonly rows: string };
@@ -52,7 +52,7 @@ class RowKernel {
         }
         if (!term.isWide) this.#numbers.set(place, this.#forRow(term, place));
       }
-      if (storedAs === 'rounded') this.#round(result.address);
+      if (storedAs !== 'float32') this.#narrow(result.address, storedAs);
       else
         this.#pass(terms.length - 1, width, (value, at, count) =>
           writer.store(this.#at(result.address, at), 0, value, count),
@@ -156,13 +156,12 @@ class RowKernel {
       if (known.has(term)) this.#rows.set(term, plus(this.#scratch, int(offset)));
   }
 
-  /** Each block is scaled to the same Euclidean length, and rounded. A number that is not finite makes its step so. */
-  #round(result: string): void {
+  #narrow(result: string, narrowing: Narrowing): void {
     const writer = this.#writer;
     const { terms, width } = this.#formula;
     const blocks = blocksOf(width);
     const zero = writer.number(0);
-    const from = this.#at(this.#scratch, int(this.#offsets.unrounded));
+    const from = this.#at(this.#scratch, int(this.#offsets.wide));
     this.#pass(terms.length - 1, width, (value, at, count) =>
       writer.store(this.#at(from, at), 0, writer.first(count, value, zero)),
     );
@@ -170,18 +169,29 @@ class RowKernel {
       writer.store(from, 4 * column, zero);
     const to = writer.local('i32', result);
     writer.repeat(int(blocks.count), () => {
-      const step = writer.local('f32', `(f32.div ${this.#length(from, blocks.terms)} (f32.const ${activationLength}))`);
-      const scale = writer.twice(`(f32x4.splat (f32.div (f32.const 1) ${step}))`);
-      const shift = writer.number(roundingShift);
+      const wholeOf = this.#wholeNumbers(narrowing, from, to, blocks.terms);
       writer.repeat(int(blocks.terms / lanes), () => {
-        const whole = writer.apply('i32x4.sub', multiplyAdd(writer, writer.load(from), scale, shift), shift);
+        const whole = wholeOf(writer.load(from));
         writer.line(`(v128.store ${to} (i16x8.narrow_i32x4_s ${whole.join(' ')}))`);
         writer.advance(from, int(vectorBytes));
         writer.advance(to, int(2 * lanes));
       });
-      writer.line(`(f32.store ${to} ${step})`);
       writer.advance(to, int(blocks.bytes - 2 * blocks.terms));
     });
+  }
+
+  /** For one block. To be rounded, each is scaled to the same Euclidean length; a number that is not finite makes its step so. */
+  #wholeNumbers(narrowing: Narrowing, from: string, to: string, terms: number): (words: Vector) => Vector {
+    const writer = this.#writer;
+    const upper = (words: Vector): Vector => writer.apply('i32x4.shr_s', words, int(16));
+    if (narrowing === 'lower halves') return (words) => upper(writer.apply('i32x4.shl', words, int(16)));
+    // The lower half has a sign.
+    if (narrowing === 'upper halves') return (words) => upper(writer.apply('i32x4.add', words, writer.bits(2 ** 15)));
+    const step = writer.local('f32', `(f32.div ${this.#length(from, terms)} (f32.const ${activationLength}))`);
+    writer.line(`(f32.store offset=${2 * terms} ${to} ${step})`);
+    const scale = writer.twice(`(f32x4.splat (f32.div (f32.const 1) ${step}))`);
+    const shift = writer.number(roundingShift);
+    return (words) => writer.apply('i32x4.sub', multiplyAdd(writer, words, scale, shift), shift);
   }
 
   /** In two sums, so that neither waits for its last term. */
@@ -196,7 +206,7 @@ class RowKernel {
       }
       writer.advance(at, int(sums.length * vectorBytes));
     });
-    return `(f32.sqrt (f32x4.extract_lane 0 ${this.#acrossLanes('f32x4.add', writer.apply('f32x4.add', ...sums))}))`;
+    return `(f32x4.extract_lane 0 (f32x4.sqrt ${this.#acrossLanes('f32x4.add', writer.apply('f32x4.add', ...sums))}))`;
   }
 }
 

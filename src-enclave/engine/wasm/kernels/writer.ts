@@ -119,8 +119,8 @@ export class KernelWriter {
       const integers = this.vector((half) => `(v128.load16x4_s offset=${offset + 8 * half} ${address})`);
       return this.apply('f32x4.convert_i32x4_s', integers);
     }
-    const bytes = this.local('v128', `(v128.load8x8_u offset=${offset} ${address})`);
-    const integers = this.vector((half) => `(i32x4.extend_${half === 0 ? 'low' : 'high'}_i16x8_u ${bytes})`);
+    const bytes = this.local('v128', `(v128.load8x8_${element === 'int8' ? 's' : 'u'} offset=${offset} ${address})`);
+    const integers = this.vector((half) => `(i32x4.extend_${half === 0 ? 'low' : 'high'}_i16x8_s ${bytes})`);
     return this.apply('f32x4.convert_i32x4_s', integers);
   }
 
@@ -157,8 +157,8 @@ export class KernelWriter {
   /** A module that exports the kernel as `run`. */
   text(): string {
     return `(module
-      (import "host" "memory" (memory 1 65536 shared))
-      (import "host" "log" (func $log (param f32) (result f32)))
+      (import "Runner" "memory" (memory 1 65536 shared))
+      (import "Runner" "log" (func $log (param f32) (result f32)))
       (func (export "run") ${this.#parameters.join(' ')} ${this.#locals.join(' ')}
         ${[...this.#constants].map(([expression, local]) => setting(local, expression)).join('\n')}
         ${this.#lines.join('\n')}))`;

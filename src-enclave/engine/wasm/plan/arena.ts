@@ -8,7 +8,7 @@ import type { PlannedStep } from './steps.ts';
 import { elementOf, isDense, widthOf, windowOf, type Value } from './values.ts';
 
 export function rowBytesOf(value: Value): number {
-  if (value.kind !== 'rounded') return widthOf(value) * elementBytes[elementOf(value)];
+  if (value.kind !== 'narrowed') return widthOf(value) * elementBytes[elementOf(value)];
   const { count, bytes } = blocksOf(widthOf(value));
   return count * bytes;
 }

@@ -3,7 +3,7 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
-import { elementBytes, lineBytes, roundUp } from '../sizes.ts';
+import { drawsTogether, elementBytes, lineBytes, roundUp } from '../sizes.ts';
 import { layOutArena, rowBytesOf } from './arena.ts';
 import { productStep } from './product-step.ts';
 import { rowStep } from './row-step.ts';
@@ -19,8 +19,10 @@ function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
       return [];
     case 'product':
       return [productStep(planning, value)];
-    case 'draws':
-      return alone({ kind: 'draws', tasks: 1, result, site: value.site, count: elementCount(value.shape) });
+    case 'draws': {
+      const count = elementCount(value.shape);
+      return alone({ kind: 'draws', tasks: Math.ceil(count / drawsTogether), result, site: value.site, count });
+    }
     case 'scatter': {
       const rowsOf = (rows: Value) => ({ ...planning.locate(rows), rows: rows.shape[0] ?? 0 });
       const [ids, added] = [planning.locate(inputOf(value, 0)), rowsOf(inputOf(value, 1))];
@@ -34,7 +36,7 @@ function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
         return rowStep(planning, value, part, { ...result, offset });
       });
     }
-    case 'rounded':
+    case 'narrowed':
       return [rowStep(planning, value, inputOf(value, 0), result)];
     default:
       return [rowStep(planning, value, value, result)];
@@ -57,7 +59,7 @@ export function makePlan(values: Values, results: readonly Value[], threads: num
       return {
         buffer: expectDefined(buffers.get(whole), 'buffer'),
         offset: offset * bytes,
-        strides: value.kind === 'rounded' ? [rowBytesOf(value), 0] : strides.map((stride) => stride * bytes),
+        strides: value.kind === 'narrowed' ? [rowBytesOf(value), 0] : strides.map((stride) => stride * bytes),
       };
     },
     kernel: (design) => {

@@ -4,11 +4,11 @@
 import { elementCount } from '../../../base/named-tensors.ts';
 import { rowsBeyond } from '../kernels/panel-kernel.ts';
 import type { Sums } from '../kernels/product-kernel.ts';
-import { blocksOf, lineBytes, panelColumns, roundUp } from '../sizes.ts';
-import type { Cut, PlannedStep, Planning, Rows } from './steps.ts';
-import { inputOf, widthOf, type Value, type ValueOf } from './values.ts';
+import { blocksOf, elementBytes, lineBytes, panelColumns, roundUp } from '../sizes.ts';
+import { mostTasks, type Cut, type PlannedStep, type Planning, type Rows } from './steps.ts';
+import { elementOf, inputOf, widthOf, windowOf, type Value, type ValueOf } from './values.ts';
 
-const mostPanelBytes = 160 * 1024;
+const mostPanelBytes = 112 * 1024;
 const mostFloatWords = 256;
 /** With so many rows, copying the panels takes a few hundredths of a tile's time. */
 const usualRows = 512;
@@ -22,11 +22,18 @@ const piecesOf = ({ size, piece }: Cut): number => Math.ceil(size / piece);
 function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut) {
   const widest = Math.max(1, Math.floor(mostPanelBytes / (words.piece * lineBytes))) * panelColumns;
   let [down, across] = [Math.max(1, Math.round(rows / usualRows)), Math.ceil(columns / widest)];
-  const isEven = (count: number): boolean => count >= 8 * threads || (count % threads === 0 && count >= 2 * threads);
-  while (threads > 1 && !isEven(matrices * down * across) && rows * columns * words.size > leastWork * down * across)
+  const isEven = (count: number): boolean =>
+    threads === 1 || count >= 8 * threads || (count % threads === 0 && count >= 2 * threads);
+  while (!isEven(matrices * down * across) && rows * columns * words.size > leastWork * down * across)
     if (rows / down > (8 * columns) / across || columns / across < 2 * panelColumns) down++;
     else across++;
   return { rows: cutInto(rows, down, 8), columns: cutInto(columns, across, panelColumns) };
+}
+
+function sumsOf(left: Value, hasScales: boolean): Sums {
+  if (left.kind !== 'narrowed') return { of: 'float32' };
+  if (left.narrowing !== 'rounded') return { of: 'halves' };
+  return { of: 'int16', stepOffset: 2 * blocksOf(widthOf(left)).terms, hasScales };
 }
 
 export function productStep(planning: Planning, value: ValueOf<'product'>): PlannedStep {
@@ -39,13 +46,13 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
     return { ...place, outer: strides.slice(0, -2), stride: strides.at(-2) ?? 0, columnStride: strides.at(-1) ?? 0 };
   };
   const [a, b, depth] = [matrix(left), matrix(right), widthOf(left)];
-  const blocks = left.kind === 'rounded' ? blocksOf(depth) : null;
-  const sums: Sums = blocks ? { of: 'int16', stepOffset: 2 * blocks.terms, hasScales } : { of: 'float32' };
+  const blocks = left.kind === 'narrowed' ? blocksOf(depth) : null;
+  const element = elementOf(windowOf(right).whole);
   const words = blocks
     ? { size: Math.ceil(depth / 2), piece: blocks.terms / 2 }
     : cutInto(depth, Math.ceil(depth / mostFloatWords), 4);
   const termsInWord = blocks ? 2 : 1;
-  const isByColumns = b.columnStride !== 4 / termsInWord;
+  const isByColumns = b.columnStride !== elementBytes[element];
   const stride = isByColumns ? b.columnStride : b.stride;
   const { rows, columns } = tiles(planning.threads, elementCount(outer), shape.at(-2) ?? 1, widthOf(value), words);
   // One line more keeps the panels from beginning in the same set of a cache.
@@ -54,21 +61,23 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
   const kernelFor = (count: number): number =>
     planning.kernel({
       kind: 'product',
-      sums,
+      sums: sumsOf(left, hasScales),
       columns: count,
       rowStride: a.stride,
       wordStride: blocks ? 4 : a.columnStride,
       wordsAtOnce: words.size % 4 === 0 ? 4 : 1,
     });
+  const allTiles = elementCount(outer) * piecesOf(rows) * piecesOf(columns);
   const isAligned = addend?.shape.join() === shape.join();
   return {
     aligned: addend && isAligned ? [addend] : [],
     others: addend && !isAligned ? [...others, addend] : others,
     step: {
       kind: 'product',
-      tasks: elementCount(outer) * piecesOf(rows) * piecesOf(columns),
+      tasks: Math.min(allTiles, mostTasks(planning)),
+      tiles: allTiles,
       kernels: [
-        planning.kernel({ kind: 'panels', from: isByColumns ? 'columns' : blocks ? 'half rows' : 'rows' }),
+        planning.kernel({ kind: 'panels', from: isByColumns ? 'columns' : 'rows', element }),
         kernelFor(Math.min(columns.size, panelColumns)),
         kernelFor(columns.size % panelColumns || panelColumns),
       ],

@@ -3,7 +3,7 @@
 import { elementCount } from '../../../base/named-tensors.ts';
 import { scratchOf, type RowFormula, type Term } from '../kernels/row-formula.ts';
 import { bitsOf } from '../kernels/writer.ts';
-import type { Place, PlannedStep, Planning } from './steps.ts';
+import { mostTasks, type Place, type PlannedStep, type Planning } from './steps.ts';
 import { elementOf, inputOf, widthOf, windowOf, type Value } from './values.ts';
 
 /** Fewer are done before another thread has heard of them. */
@@ -25,7 +25,7 @@ function joinedAxes(sizes: readonly number[], operands: readonly Operand[]) {
   return axes;
 }
 
-/** @param made The stored value that the step writes: `value`, or what that is rounded to or a part of. */
+/** @param made The stored value that the step writes: `value`, or what that is narrowed to or a part of. */
 export function rowStep(planning: Planning, made: Value, value: Value, target: Target): PlannedStep {
   const sizes = value.shape.slice(0, -1);
   const terms: Term[] = [];
@@ -58,7 +58,7 @@ export function rowStep(planning: Planning, made: Value, value: Value, target: T
   };
   placeOf(value);
 
-  const storedAs = made.kind === 'rounded' ? made.kind : 'float32';
+  const storedAs = made.kind === 'narrowed' ? made.narrowing : 'float32';
   const formula: RowFormula = { kind: 'rows', terms, width: widthOf(value), storedAs };
   planning.needScratch(scratchOf(formula).bytes);
   const outer = joinedAxes(sizes, operands);
@@ -70,7 +70,7 @@ export function rowStep(planning: Planning, made: Value, value: Value, target: T
     others,
     step: {
       kind: 'rows',
-      tasks: Math.min(allRows, Math.ceil((allRows * widest) / taskElements), 16 * planning.threads),
+      tasks: Math.min(allRows, Math.ceil((allRows * widest) / taskElements), mostTasks(planning)),
       kernel: planning.kernel(formula),
       outer: outer.map(({ size }) => size),
       rows: inner?.size ?? 1,

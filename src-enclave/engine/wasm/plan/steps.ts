@@ -26,6 +26,8 @@ export type ProductStep = {
   /** For copying into panels, for whole panels, and for the columns that are left over. */
   readonly kernels: readonly [copy: number, whole: number, rest: number];
   readonly outer: readonly number[];
+  /** Of rows and columns, over all places on the `outer` axes. */
+  readonly tiles: number;
   readonly rows: Cut;
   readonly columns: Cut;
   readonly words: Cut;
@@ -47,7 +49,12 @@ export type ScatterStep = {
   readonly width: number;
 };
 
-type DrawStep = { readonly kind: 'draws'; readonly result: Place; readonly site: string; readonly count: number };
+export type DrawStep = {
+  readonly kind: 'draws';
+  readonly result: Place;
+  readonly site: string;
+  readonly count: number;
+};
 
 export type Step = (RowStep | ProductStep | ScatterStep | DrawStep) & { readonly tasks: number };
 
@@ -71,6 +78,9 @@ export type Planning = {
   readonly kernel: (design: KernelDesign) => number;
   readonly needScratch: (bytes: number) => void;
 };
+
+/** Enough for threads to end together; each costs a look at a counter that all share. */
+export const mostTasks = ({ threads }: Planning): number => 16 * threads;
 
 /** A step with what it reads; the result may take the place of an `aligned` value, whose every element is read just before it is written. */
 export type PlannedStep = {

@@ -11,7 +11,7 @@ function haveSameRows({ shape: a }: Value, { shape: b }: Value): boolean {
 }
 
 function canBeInside(user: Value, input: Value): boolean {
-  if (user.kind === 'joined' || user.kind === 'rounded') return isOfRows(input) || input.kind === 'number';
+  if (user.kind === 'joined' || user.kind === 'narrowed') return isOfRows(input) || input.kind === 'number';
   if (!isOfRows(user) || user.kind === 'lookup') return false;
   return input.kind === 'number' || (isOfRows(input) && haveSameRows(user, input));
 }

@@ -41,7 +41,7 @@ class Translation {
 
   #matrix({ name, shape }: OperationOf<'weight'>): { readonly integers: Value; readonly scales: Value } {
     return {
-      integers: this.values.given({ kind: 'weight', name, part: 'integers' }, shape),
+      integers: this.values.given({ kind: 'weight', name, part: 'integers' }, shape, 'int16'),
       scales: this.values.given({ kind: 'weight', name, part: 'scales' }, shape.slice(0, 1)),
     };
   }
@@ -64,9 +64,7 @@ class Translation {
   }
 
   #round(rows: Value): Value {
-    const { values } = this;
-    const rounded =
-      this.#rounded.get(rows) ?? values.add({ kind: 'rounded', shape: rows.shape, inputs: [values.inRows(rows)] });
+    const rounded = this.#rounded.get(rows) ?? this.values.narrowed(rows, 'rounded');
     this.#rounded.set(rows, rounded);
     return rounded;
   }

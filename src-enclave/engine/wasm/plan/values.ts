@@ -7,6 +7,7 @@ import type { TableValues } from '../../../tensor/graph.ts';
 import type { Shape } from '../../../tensor/operation.ts';
 import { broadcastShapes } from '../../../tensor/shapes.ts';
 import type { Formula } from '../kernels/formulas.ts';
+import type { Narrowing } from '../kernels/row-formula.ts';
 import type { Element } from '../sizes.ts';
 
 export type Source =
@@ -20,7 +21,7 @@ export type Source =
 type Window = { readonly offset: number; readonly strides: readonly number[] };
 
 export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] } & (
-  | { readonly kind: 'given'; readonly source: Source }
+  | { readonly kind: 'given'; readonly source: Source; readonly element: Element }
   | { readonly kind: 'number'; readonly number: number }
   /** The random bytes of a dropout mask. */
   | { readonly kind: 'draws'; readonly site: string }
@@ -35,7 +36,7 @@ export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] }
   | { readonly kind: 'scatter' }
   | { readonly kind: 'joined'; readonly axis: number }
   /** Rows as the left side of a product in integers. */
-  | { readonly kind: 'rounded' }
+  | { readonly kind: 'narrowed'; readonly narrowing: Narrowing }
   /** (left, right[, scales of the columns][, addend]) */
   | { readonly kind: 'product'; readonly factor: number; readonly hasScales: boolean }
 );
@@ -46,8 +47,7 @@ export const inputOf = ({ inputs, kind }: Value, index: number): Value => expect
 
 export function elementOf(value: Value): Element {
   if (value.kind === 'draws') return 'uint8';
-  const isIntegers = value.kind === 'given' && value.source.kind === 'weight' && value.source.part === 'integers';
-  return isIntegers ? 'int16' : 'float32';
+  return value.kind === 'given' ? value.element : 'float32';
 }
 
 export function denseStrides(shape: Shape): readonly number[] {
@@ -82,8 +82,8 @@ export class Values {
     return value;
   }
 
-  given(source: Source, shape: Shape): Value {
-    return this.add({ kind: 'given', source, shape, inputs: [] });
+  given(source: Source, shape: Shape, element: Element = 'float32'): Value {
+    return this.add({ kind: 'given', source, element, shape, inputs: [] });
   }
 
   number(number: number): Value {
@@ -150,6 +150,10 @@ export class Values {
     const width = elementCount(rest);
     const inputs = [this.inRows(this.reshape(table, [rows, width])), this.reshape(ids, [...ids.shape, 1])];
     return this.reshape(this.add({ kind: 'lookup', shape: [...ids.shape, width], inputs }), [...ids.shape, ...rest]);
+  }
+
+  narrowed(rows: Value, narrowing: Narrowing): Value {
+    return this.add({ kind: 'narrowed', narrowing, shape: rows.shape, inputs: [this.inRows(rows)] });
   }
 
   product(left: Value, right: Value, factor = 1, scales?: Value): Value {

@@ -127,7 +127,7 @@ export class Machine {
             : parameters;
       new Float32Array(memory, addresses[buffer], values.length).set(values);
     }
-    const progress = startProgress();
+    const progress = startProgress(scratches.length);
     this.#order({ kind: 'run', plan: id, progress, addresses, scratches, dropout });
     if (hasFailed(progress)) throw new RangeError('an id names a row that its table does not have');
     return results.map(

@@ -1,9 +1,9 @@
-// One thread's share of a run. Threads take the next task from a common counter, so nobody waits for one that is late or was not given a
-// core: the first thread alone gets through as well.
+// One thread's part in a run. Each has a share of every step's tasks, mostly the rows that its cache still holds, and then takes what is
+// left of the others' shares: nobody waits for a thread that is late or was not given a core.
 
 import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
-import { doTask, type Kernel, type Workplace } from './tasks.ts';
+import { doTask, startOf, type Kernel, type Workplace } from './tasks.ts';
 
 /** Told to every thread. Kernels are numbered in the order in which they come. */
 export type Order =
@@ -23,12 +23,14 @@ export type Order =
       readonly scratches: readonly number[];
     } & Pick<Workplace, 'addresses' | 'dropout'>);
 
-/** Counters of tasks, each in a cache line of its own. */
-const [taken, done, failed] = [0, 16, 32];
+/** Counters of tasks, each in cache lines of its own: those that are done, those that failed, and the next of each share. */
+const [done, failed] = [0, 32];
+const nextOf = (share: number): number => 32 * (2 + share);
 /** Looks at the counter before a thread sleeps: a tenth of a millisecond or two, which waking it would take as well. */
 const looks = 20_000;
 
-export const startProgress = (): Int32Array => new Int32Array(new SharedArrayBuffer(4 * (failed + 1)));
+export const startProgress = (threads: number): Int32Array =>
+  new Int32Array(new SharedArrayBuffer(4 * nextOf(threads)));
 export const hasFailed = (progress: Int32Array): boolean => Atomics.load(progress, failed) > 0;
 
 function waitUntilDone(progress: Int32Array, tasks: number): void {
@@ -36,22 +38,38 @@ function waitUntilDone(progress: Int32Array, tasks: number): void {
     if (look > looks) Atomics.wait(progress, done, seen);
 }
 
+/** The next task from `start` to `end`, counted over all steps, that no other thread has; null where none is left. */
+function claim(progress: Int32Array, share: number, start: number, end: number): number | null {
+  for (;;) {
+    const seen = Atomics.load(progress, nextOf(share));
+    const task = Math.max(seen, start);
+    if (task >= end) return null;
+    if (Atomics.compareExchange(progress, nextOf(share), seen, task + 1) === seen) return task;
+  }
+}
+
 /** Returns when all tasks are done, by whoever. */
-function takePart(at: Workplace, steps: readonly Step[], progress: Int32Array): void {
+function takePart(at: Workplace, steps: readonly Step[], progress: Int32Array, thread: number, threads: number): void {
   let first = 0;
   for (const step of steps) {
-    const end = first + step.tasks;
-    for (let next = 0; (next = Atomics.load(progress, taken)) < end;) {
-      if (Atomics.compareExchange(progress, taken, next, next + 1) !== next) continue;
-      try {
-        if (!hasFailed(progress)) doTask(at, step, next - first);
-      } catch {
-        Atomics.add(progress, failed, 1);
+    const all = first + step.tasks;
+    for (let turn = 0; turn < threads; turn++) {
+      const share = (thread + turn) % threads;
+      const [start, end] = [
+        first + startOf(share, threads, step.tasks),
+        first + startOf(share + 1, threads, step.tasks),
+      ];
+      for (let task: number | null; (task = claim(progress, share, start, end)) !== null;) {
+        try {
+          if (!hasFailed(progress)) doTask(at, step, task - first);
+        } catch {
+          Atomics.add(progress, failed, 1);
+        }
+        if (Atomics.add(progress, done, 1) + 1 === all) Atomics.notify(progress, done);
       }
-      if (Atomics.add(progress, done, 1) + 1 === end) Atomics.notify(progress, done);
     }
-    waitUntilDone(progress, end);
-    first = end;
+    waitUntilDone(progress, all);
+    first = all;
   }
 }
 
@@ -71,7 +89,7 @@ export class Runner {
   obey(order: Order): void {
     switch (order.kind) {
       case 'kernel': {
-        const { run } = new WebAssembly.Instance(order.module, { host: { memory: this.#memory, log: Math.log } })
+        const { run } = new WebAssembly.Instance(order.module, { Runner: { memory: this.#memory, log: Math.log } })
           .exports;
         if (!isKernel(run)) throw new TypeError('a kernel exports run');
         this.#kernels.push(run);
@@ -89,7 +107,13 @@ export class Runner {
         const { steps, kernels } = expectDefined(this.#plans.get(order.plan), 'plan');
         const { addresses, dropout, scratches, progress } = order;
         const scratch = expectDefined(scratches[this.#thread], 'scratch');
-        takePart({ memory: this.#memory.buffer, kernels, addresses, scratch, dropout }, steps, progress);
+        takePart(
+          { memory: this.#memory.buffer, kernels, addresses, scratch, dropout },
+          steps,
+          progress,
+          this.#thread,
+          scratches.length,
+        );
       }
     }
   }

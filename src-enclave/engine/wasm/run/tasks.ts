@@ -3,8 +3,8 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { dropoutDraws } from '../../dropout.ts';
 import type { RunInputs } from '../../executor.ts';
-import type { Place, ProductStep, Rows, RowStep, ScatterStep, Step } from '../plan/steps.ts';
-import { lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
+import type { DrawStep, Place, ProductStep, Rows, RowStep, ScatterStep, Step } from '../plan/steps.ts';
+import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
 
 export type Kernel = (...values: readonly number[]) => void;
 
@@ -20,6 +20,9 @@ export type Workplace = {
 
 const addressOf = ({ addresses }: Workplace, { buffer, offset }: Place): number => (addresses[buffer] ?? 0) + offset;
 
+/** Where one of several even parts of `all` begins. */
+export const startOf = (part: number, parts: number, all: number): number => Math.floor((all * part) / parts);
+
 /** @param place On the axes of `sizes`, counted through. */
 function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: number, row: number): number {
   let address = addressOf(at, rows) + row * rows.stride;
@@ -34,8 +37,8 @@ function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: 
 function computeRows(at: Workplace, { kernel, outer, rows, operands }: RowStep, task: number, tasks: number): void {
   const run = expectDefined(at.kernels[kernel], 'kernel');
   const all = outer.reduce((product, size) => product * size, rows);
-  const end = Math.floor((all * (task + 1)) / tasks);
-  for (let next = Math.floor((all * task) / tasks); next < end;) {
+  const end = startOf(task + 1, tasks, all);
+  for (let next = startOf(task, tasks, all); next < end;) {
     const [place, row] = [Math.floor(next / rows), next % rows];
     const count = Math.min(rows - row, end - next);
     const values = [count, at.scratch];
@@ -48,11 +51,11 @@ function computeRows(at: Workplace, { kernel, outer, rows, operands }: RowStep, 
   }
 }
 
-function multiplyTile(at: Workplace, step: ProductStep, task: number): void {
+function multiplyTile(at: Workplace, step: ProductStep, tile: number): void {
   const { outer, rows, columns, words, left, right, result, panelBytes } = step;
   const [across, down] = [Math.ceil(columns.size / columns.piece), Math.ceil(rows.size / rows.piece)];
-  const place = Math.floor(task / (across * down));
-  const [row, column] = [(Math.floor(task / across) % down) * rows.piece, (task % across) * columns.piece];
+  const place = Math.floor(tile / (across * down));
+  const [row, column] = [(Math.floor(tile / across) % down) * rows.piece, (tile % across) * columns.piece];
   const [height, width] = [Math.min(rows.piece, rows.size - row), Math.min(columns.piece, columns.size - column)];
   const wholePanels = Math.floor(width / panelColumns);
   const kernel = (index: 0 | 1 | 2): Kernel => expectDefined(at.kernels[step.kernels[index]], 'kernel');
@@ -95,18 +98,24 @@ function scatter(at: Workplace, { result, ids, added, width }: ScatterStep): voi
   }
 }
 
+function draw(at: Workplace, { result, site, count }: DrawStep, task: number): void {
+  const from = task * drawsTogether;
+  const draws = dropoutDraws(Math.min(drawsTogether, count - from), at.dropout, site, from);
+  new Uint8Array(at.memory, addressOf(at, result) + from, draws.length).set(draws);
+}
+
 /** @throws where an id names a row that is not there. */
 export function doTask(at: Workplace, step: Step, task: number): void {
   switch (step.kind) {
     case 'rows':
       return computeRows(at, step, task, step.tasks);
     case 'product':
-      return multiplyTile(at, step, task);
+      for (let tile = startOf(task, step.tasks, step.tiles); tile < startOf(task + 1, step.tasks, step.tiles); tile++)
+        multiplyTile(at, step, tile);
+      return;
     case 'scatter':
       return scatter(at, step);
     case 'draws':
-      new Uint8Array(at.memory, addressOf(at, step.result), step.count).set(
-        dropoutDraws(step.count, at.dropout, step.site),
-      );
+      return draw(at, step, task);
   }
 }
