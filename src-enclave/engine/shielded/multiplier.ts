@@ -15,3 +15,8 @@ export interface Multiplier {
   multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void>;
   dispose(): Promise<void>;
 }
+
+/** What a multiplier computes with, on its own thread. Who asks again waits for the answer first. */
+export interface Ring extends Omit<Multiplier, 'load'> {
+  load(id: number, matrix: RingMatrix): void;
+}

@@ -3,24 +3,25 @@
 
 import { env, listSupportedBackends } from 'onnxruntime-node';
 import { Failure } from '../../base/failure.ts';
-import type { RingMatrix } from './multiplier.ts';
+import { HalfWordProduct } from './half-word-product.ts';
+import type { Ring, RingMatrix } from './multiplier.ts';
 import { RingProduct } from './ring-product.ts';
 
-/** What can be chosen from: RingProduct, or a test's. */
-export type RingCandidate = Pick<RingProduct, 'load' | 'multiply' | 'dispose'>;
+export type RingCandidate = Omit<Ring, 'name'>;
 
 /** @param where `processor`: masks may be seen by nothing else. @throws Failure engine-failed when nothing is exact. */
-export async function openRing(threads: number, where: 'processor' | 'any'): Promise<RingProduct> {
+export async function openRing(threads: number, where: 'processor' | 'any'): Promise<Ring> {
   // That there is no such card is no error to print; what goes wrong is thrown as well.
   if (where === 'any') env.logLevel = 'fatal';
   // WebGPU has neither form.
   const providers = listSupportedBackends().flatMap(({ name }) => (name === 'webgpu' ? [] : [name]));
   const chosen = where === 'any' ? providers : ['cpu'];
-  return await fastestExact(
-    chosen.flatMap((provider) =>
+  return await fastestExact<Ring>([
+    ...chosen.flatMap((provider) =>
       (['int8', 'float64'] as const).map((form) => async () => await RingProduct.create(provider, form, threads)),
     ),
-  );
+    async () => await HalfWordProduct.create(threads),
+  ]);
 }
 
 /** Opens each; those that cannot be opened are passed over. @throws Failure engine-failed when none is exact. */
@@ -65,12 +66,12 @@ async function isExact(candidate: RingCandidate): Promise<boolean> {
   });
 }
 
-/** Of a product as large as those of a small model; the best of three, since others use the computer too. */
+/** Of a product as large as those of a small model; the best of eight, since others use the computer too and V8 has to warm up. */
 async function timeOf(candidate: RingCandidate): Promise<number> {
   const [rows, inner, outer] = [256, 384, 768];
   const [x, values] = [new Int32Array(rows * inner).fill(1 << 30), new Int8Array(inner * outer).fill(99)];
   let best = Infinity;
-  for (let trial = 0; trial < 3; trial++) {
+  for (let trial = 0; trial < 8; trial++) {
     const startedMs = performance.now();
     await product(candidate, x, { values, inner, outer });
     best = Math.min(best, performance.now() - startedMs);

@@ -8,7 +8,7 @@ import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { writeOnnxModel } from '../onnx/model-writer.ts';
 import type { Block } from '../block-heap.ts';
 import { Kernels } from './kernels.ts';
-import type { RingMatrix } from './multiplier.ts';
+import type { Ring, RingMatrix } from './multiplier.ts';
 import { productModel, type RingForm } from './ring-model.ts';
 
 const ROWS_TOGETHER = 512;
@@ -39,9 +39,7 @@ function tiled({ values, inner, outer }: RingMatrix): TiledMatrix {
   return { inner, outer, strips };
 }
 
-/** Multiplies one after another: who asks again waits for the answer first. */
-export class RingProduct {
-  /** For people and records. */
+export class RingProduct implements Ring {
   readonly name: string;
   readonly #form: RingForm;
   readonly #session: InferenceSession;
@@ -79,7 +77,6 @@ export class RingProduct {
     this.#matrices.set(id, tiled(matrix));
   }
 
-  /** As Multiplier.multiply. */
   async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
     const { inner, outer, strips } = expectDefined(this.#matrices.get(id), 'matrix');
     for (const { from, length: count } of pieces(answer.length / (4 * outer), ROWS_TOGETHER)) {

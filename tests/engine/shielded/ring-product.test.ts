@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/base/random.ts';
+import { HalfWordProduct } from '../../../src-enclave/engine/shielded/half-word-product.ts';
 import { Kernels } from '../../../src-enclave/engine/shielded/kernels.ts';
 import { fastestExact, openRing, type RingCandidate } from '../../../src-enclave/engine/shielded/ring-choice.ts';
 import { RingProduct } from '../../../src-enclave/engine/shielded/ring-product.ts';
@@ -8,14 +9,18 @@ import { ringProduct, wordsOf } from '../../support/multipliers.ts';
 const random = createRandom(11, 'ring');
 const words = (length: number): Int32Array => Int32Array.from({ length }, () => random.integer(2 ** 32));
 
-describe('ring products', () => {
+describe.each([
+  ['as they are chosen', async () => await openRing(1, 'processor')],
+  ['in float64', async () => await RingProduct.create('cpu', 'float64', 1)],
+  ['of half words', async () => await HalfWordProduct.create(2)],
+])('ring products %s', (_, open) => {
   it.each([
     [3, 48, 32],
-    [70, 16, 16],
+    [570, 16, 16],
     // More terms than one sum of float64 holds exactly.
     [2, 8192 + 64, 16],
   ])('are exact mod 2^32: %i rows, %i to %i', async (rows, inner, outer) => {
-    const ring = await openRing(1, 'processor');
+    const ring = await open();
     const values = Int8Array.from({ length: inner * outer }, () => random.integer(255) - 127).fill(127, 0, 2 * outer);
     const x = words(rows * inner).fill(-(2 ** 31), 0, inner);
     ring.load(5, { values, inner, outer });
@@ -24,7 +29,9 @@ describe('ring products', () => {
     expect(wordsOf(answer)).toEqual(ringProduct(x, { values, inner, outer }));
     await ring.dispose();
   });
+});
 
+describe('ring products', () => {
   it('come from the bytes of the rows, put together', () => {
     const kernels = new Kernels();
     const [rows, inner, outer] = [3, 32, 16];
