@@ -1,6 +1,8 @@
 // How a process or a thread of ours is started from its source. Node strips types by itself, but not under node_modules,
 // where an installed Cloister lies; what the build made needs nothing.
 
+import { setFlagsFromString } from 'node:v8';
+
 const isInstalledSource = import.meta.url.includes('/node_modules/') && import.meta.url.endsWith('.ts');
 
 /** What Node has to be told before the name of a source file. */
@@ -13,6 +15,11 @@ export const sourceOptions: readonly string[] = isInstalledSource
  * 280 MB less together.
  */
 export const smallYoungHeap = '--max-semi-space-size=2';
+
+/** The like for a process that runs already: its room for new objects, which would grow to 128 MB, stays as it is. */
+export function keepYoungHeapSmall(): void {
+  setFlagsFromString('--semi-space-growth-factor=1');
+}
 
 const compiledFolder = process.env['NODE_COMPILE_CACHE'];
 

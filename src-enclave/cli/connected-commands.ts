@@ -1,5 +1,7 @@
 // Connects each command to the module that does its work, imported only when the command runs.
 
+import { flushCompileCache } from 'node:module';
+import { keepYoungHeapSmall } from '../base/source-program.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
 import type { OpenEngine } from '../runs/run-engine.ts';
 import type { CommandTable } from './commands.ts';
@@ -27,6 +29,9 @@ export function connectedCommands(ledger: string): CommandTable {
       const { roundsOnProcesses } = await import('../simulation/process-rounds.ts');
       const openEngine = await localEngines(ledger);
       await findGraphics(options);
+      // Node would write it when this process ends: at the first time, server and hospitals would each compile the same sources.
+      flushCompileCache();
+      keepYoungHeapSmall();
       yield* simulate(options, signal, { runRounds: roundsOnProcesses, datasets, openEngine, onReading });
     },
     async *train(options, signal, datasets, onReading) {

@@ -8,7 +8,7 @@ import { ChannelError } from '../channel/errors.ts';
 import { nameOfSealed, openRecords, openRecordsFile, type SealedRecords } from '../storage/sealed-records.ts';
 import { areWithin, partAboutSchema, textsBehindCut, type CutLimits } from '../training/cut-parts.ts';
 import type { EncodedText } from '../training/encode.ts';
-import type { CutStates } from '../training/model-session.ts';
+import type { CutStates } from '../training/cut-states.ts';
 import { decodeStates, type StateFormat } from '../training/state-bytes.ts';
 
 export type Offer = { readonly key: Uint8Array; readonly parts: readonly string[] };

@@ -8,6 +8,7 @@ import { EngineLender } from '../engine/lent/engine-lender.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import type { Exchanged, RunEvent } from '../protocol/run-events.ts';
 import { simulatedMeasurement } from '../server/evidence/simulated.ts';
+import { executorToLend } from '../training/kept-states.ts';
 import { hasRoundRules } from '../training/round-rules.ts';
 import type { TrainerSnapshot } from '../training/trainer.ts';
 import { readTrainingPosition } from '../training/training-position.ts';
@@ -39,7 +40,10 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
         if (learning !== null) await registered.spend(learning);
       },
     };
-    const engine = new EngineLender(prepared.executor);
+    const { keptLayers = 0 } = study.terms.recipe;
+    const engine = new EngineLender(
+      executorToLend(prepared.session, prepared.executor, keptLayers, Object.values(prepared.texts)),
+    );
     const federation = new ProcessFederation({ study, signal, turns, hooks: schedule, data, engine });
     state.roundSince ??= context.seconds;
     const events = await folder.events();

@@ -3,10 +3,13 @@
 import { expectDefined } from '../base/expect.ts';
 import { groupBy } from '../base/group-by.ts';
 import type { Executor } from '../engine/executor.ts';
+import { LentExecutor } from '../engine/lent/lent-executor.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { gridLength } from './batch-inputs.ts';
+import type { CutStates } from './cut-states.ts';
 import type { EncodedText } from './encode.ts';
-import { ModelSession, type CutStates } from './model-session.ts';
+import { withStates } from './lent-states.ts';
+import { ModelSession } from './model-session.ts';
 
 /** For more than this, all layers are computed each time. */
 const mostBytes = 5e8;
@@ -69,5 +72,19 @@ export function openSession(
   const tokens = parts.flat().reduce((sum, { ids }) => sum + ids.length, 0);
   const bytes = tokens * definition.config.hiddenSize * Float32Array.BYTES_PER_ELEMENT;
   if (kept === 0 || bytes > mostBytes) return new ModelSession(definition, executor);
+  if (executor instanceof LentExecutor) return new ModelSession(definition, executor, { cut: kept, read: null });
   return new ModelSession(definition, executor, new KeptStates(new ModelSession(definition, executor), kept, parts));
+}
+
+/** A session's executor as it is lent to those who open a session with the same `kept` layers, on some of the same `parts`. */
+export function executorToLend(
+  { definition, states }: ModelSession,
+  executor: Executor,
+  kept: number,
+  parts: readonly (readonly EncodedText[])[],
+): Executor {
+  if (kept === 0) return executor;
+  // All texts together may be too many to keep where a borrower's are not: then only those are that are asked for.
+  const lent = states?.read ? states : new KeptStates(new ModelSession(definition, executor), kept, []);
+  return withStates(executor, lent, parts.flat(), definition.config.hiddenSize);
 }

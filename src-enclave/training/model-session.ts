@@ -3,20 +3,13 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine/executor.ts';
-import { sharedFloats } from '../engine/parameter-layout.ts';
 import type { Bucket, ModelDefinition, ProgramMode } from '../model/model-definition.ts';
 import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batch-inputs.ts';
+import { StateBatches, type BorrowedStates, type CutStates } from './cut-states.ts';
 import type { EncodedText } from './encode.ts';
 import { leadProgram } from '../model/lead-program.ts';
 import { KeptPrograms } from './kept-programs.ts';
 import { TextGenerator } from './generation.ts';
-
-/** Hidden states behind a cut, which stand for the words of texts that stayed elsewhere. */
-export type CutStates = {
-  readonly cut: number;
-  /** Of one text: [tokens, hidden]. */
-  readonly read: (text: EncodedText) => Promise<Float32Array>;
-};
 
 type StepResult = { readonly loss: number; readonly gradients: Float32Array; readonly tokens: number };
 type Prediction = {
@@ -36,18 +29,18 @@ export class ModelSession {
   readonly definition: ModelDefinition;
   /** Writes text with this model, where it is a decoder with a language head. */
   readonly generator: TextGenerator;
+  readonly states: CutStates | BorrowedStates | null;
   readonly #executor: Executor;
-  readonly #states: CutStates | null;
+  readonly #stateBatches: StateBatches | null;
   readonly #programs: KeptPrograms;
-  /** For the hidden states of a batch, while no run reads them. Fresh memory for each would have V8 collect garbage all the time. */
-  #freeStates: Float32Array[] = [];
 
   /** With `states`, only the layers behind their cut are computed, and texts need no words. */
-  constructor(definition: ModelDefinition, executor: Executor, states: CutStates | null = null) {
+  constructor(definition: ModelDefinition, executor: Executor, states: CutStates | BorrowedStates | null = null) {
     this.definition = definition;
     this.#executor = executor;
     this.#programs = new KeptPrograms(executor, keptPrograms);
-    this.#states = states;
+    this.states = states;
+    this.#stateBatches = states && new StateBatches(states, definition.config.hiddenSize);
     this.generator = new TextGenerator(definition, executor);
   }
 
@@ -58,7 +51,7 @@ export class ModelSession {
 
   async #program(bucket: Bucket, mode: ProgramMode): Promise<CompiledProgram> {
     const key = `${mode} ${bucket.batch} ${bucket.tokens} ${bucket.labelled} ${bucket.packed ?? ''}`;
-    return await this.#programs.compiled(key, () => this.definition.program(bucket, mode, this.#states?.cut));
+    return await this.#programs.compiled(key, () => this.definition.program(bucket, mode, this.states?.cut));
   }
 
   /** Runs a program on a batch of texts: with hidden states in the place of words where the model is cut. */
@@ -69,19 +62,8 @@ export class ModelSession {
     given: RunInputs,
     signal?: AbortSignal,
   ): Promise<RunOutputs> {
-    const all = new Map([...inputs, ...given.inputs]);
-    if (this.#states === null) return await program.run({ ...given, inputs: all }, signal);
-    const rowLength = bucket.tokens * this.definition.config.hiddenSize;
-    const length = bucket.batch * rowLength;
-    const free = this.#freeStates.pop();
-    const memory = free !== undefined && free.length >= length ? free : sharedFloats(length);
-    const hidden = memory.subarray(0, length).fill(0);
-    try {
-      for (const [row, text] of texts.entries()) hidden.set(await this.#states.read(text), row * rowLength);
-      return await program.run({ ...given, inputs: all.set('hidden', hidden) }, signal);
-    } finally {
-      this.#freeStates.push(memory);
-    }
+    const all = { ...given, inputs: new Map([...inputs, ...given.inputs]) };
+    return await (this.#stateBatches?.run(program, texts, bucket, all, signal) ?? program.run(all, signal));
   }
 
   /** The hidden states [tokens, hidden] of each text behind the first `cut` layers. */

@@ -3,8 +3,10 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { Executor } from '../../src-enclave/engine/executor.ts';
+import { EngineLender } from '../../src-enclave/engine/lent/engine-lender.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { openSession } from '../../src-enclave/training/kept-states.ts';
+import { executorToLend, openSession } from '../../src-enclave/training/kept-states.ts';
+import { borrow } from '../support/borrow.ts';
 import { makeExecutor, openGolden } from '../support/golden-models.ts';
 import { lora, meanHead, someParameters, tinyTexts } from './tiny-models.ts';
 
@@ -82,4 +84,19 @@ it('gives a text the same bits whatever was asked for before it', async () => {
   await once.predict(texts.toReversed(), 16, parameters);
   const [one, other] = [await once.predict(asked, 4, parameters), await again.predict(asked, 4, parameters)];
   expect(one.logits).toEqual(other.logits);
+});
+
+it('a borrower of the engine gets the same bits from the states of its lender, who computes them once for both', async () => {
+  const { definition, executor, parameters, ran } = opened();
+  const texts = tinyTexts(meanHead(), 6);
+  const own = openSession(definition, executor, kept, [texts]);
+  const lent = borrow(new EngineLender(executorToLend(own, executor, kept, [texts])).lend());
+  const borrower = openSession(definition, lent, kept, []);
+  const found = await borrower.step(structuredClone(texts.slice(1)), 8, 5, parameters, dropout);
+  expect(found).toEqual(await own.step(texts.slice(1), 8, 5, parameters, dropout));
+  expect(ran).toEqual(['front', 'front released', 'back', 'back']);
+  const others = tinyTexts(meanHead(), 2, 99);
+  expect((await borrower.predict(others, 8, parameters)).logits).toEqual(
+    (await own.predict(others, 8, parameters)).logits,
+  );
 });
