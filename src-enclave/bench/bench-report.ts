@@ -1,6 +1,7 @@
 // What the benchmark found, and how its numbers are summed up.
 
 import type { Graphics } from '../engine/graphics-answer.ts';
+import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/run-events.ts';
 
 export type WayResult = {
   /** Median. */
@@ -23,8 +24,10 @@ export type CaseResult = WayResult & {
   readonly others: readonly (WayResult & { readonly way: Way })[];
 };
 
-/** int8: frozen layers in integers. The others are graphics processors. */
-export type Way = 'int8' | Graphics;
+/** Frozen layers in integers, or all on a graphics processor. */
+export type Way = Integers | Graphics;
+
+export const isOnProcessor = (way: 'float32' | Way): way is Arithmetic => arithmeticSchema.safeParse(way).success;
 
 export type BenchReport = {
   readonly machine: { readonly processor: string; readonly threads: number; readonly onnxRuntime: string };

@@ -10,6 +10,7 @@ import { graphicsSchema } from '../engine/graphics-answer.ts';
 import { noWeights } from '../engine/self-test.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { layOutParameters, sharedFloats } from '../engine/parameter-layout.ts';
+import { processorExecutor } from '../engine/processor-executor.ts';
 import { openCheckpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
@@ -20,6 +21,7 @@ import { Graph } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
 import { initAdamW, updateAdamW } from '../training/adamw.ts';
 import { adapterConfig, benchCases, caseInputs, productOperations } from './bench-cases.ts';
+import { isOnProcessor } from './bench-report.ts';
 
 /** Absent: as in training. */
 const memory = z.enum(['speed', 'low']).optional();
@@ -30,8 +32,7 @@ const request = z.discriminatedUnion('op', [
     threads: z.int(),
     memory,
     case: z.string(),
-    arithmetic: arithmeticSchema,
-    provider: z.union([z.literal('cpu'), graphicsSchema]),
+    way: z.union([arithmeticSchema, graphicsSchema]),
   }),
   z.object({ op: z.enum(['step', 'info']) }),
   z.object({ op: z.literal('gemm'), threads: z.int() }),
@@ -65,22 +66,19 @@ async function load({
   threads,
   memory: setting,
   case: name,
-  arithmetic,
-  provider,
+  way,
 }: Extract<Request, { op: 'load' }>): Promise<object> {
   const benchCase = expectDefined(
     benchCases.find((candidate) => candidate.name === name),
     'case',
   );
   const checkpoint = openCheckpoint(model);
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), {
-    threads,
-    ...(setting && { memory: setting }),
-    // Between two of its steps the others take theirs.
-    restsAfterMs: 60_000,
-    arithmetic,
-    provider,
-  });
+  const weights = weightSource(checkpoint.weights);
+  // Between two of its steps the others take theirs.
+  const options = { threads, ...(setting && { memory: setting }), restsAfterMs: 60_000 };
+  const executor = isOnProcessor(way)
+    ? processorExecutor(way, weights, options)
+    : new OnnxExecutor(weights, { ...options, provider: way });
   const { config } = checkpoint;
   const definition = new ModelDefinition(
     isEncoder(config) ? { ...config, hiddenDropout: 0 } : config,

@@ -11,6 +11,7 @@ import { sourceOptions } from '../base/source-program.ts';
 import type { Graphics } from '../engine/graphics-answer.ts';
 import type { MemorySetting } from '../engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../engine/onnx/runtime-version.ts';
+import { arithmeticSchema } from '../protocol/run-events.ts';
 import { benchCases, type BenchCase } from './bench-cases.ts';
 import { median, type BenchReport, type CaseResult, type Way, type WayResult } from './bench-report.ts';
 import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.ts';
@@ -34,6 +35,7 @@ type BenchOptions = {
 /** How far the first loss may be from PyTorch's: rounding to integers moves it. */
 const tolerances: Readonly<Record<'float32' | Way, number>> = {
   float32: 1e-3,
+  int16: 1e-2,
   int8: 0.3,
   cuda: 1e-2,
   dml: 1e-2,
@@ -46,7 +48,7 @@ const warmUpSteps = 2;
 const peerSleepsAfterMs = 300;
 
 function waysOf({ graphics }: Pick<BenchOptions, 'graphics'>): readonly ('float32' | Way)[] {
-  return ['float32', 'int8', ...(graphics === null ? [] : [graphics])];
+  return [...arithmeticSchema.options, ...(graphics === null ? [] : [graphics])];
 }
 
 function hasPeer(python: string): boolean {
@@ -82,8 +84,7 @@ async function measure(
           threads,
           ...(memory && { memory }),
           case: benchCase.name,
-          arithmetic: way === 'int8' ? way : 'float32',
-          provider: way === 'int8' || way === 'float32' ? 'cpu' : way,
+          way,
         }),
       );
     const { operations, trainable } = expectDefined(answers[0], 'answer');

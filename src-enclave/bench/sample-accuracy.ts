@@ -6,14 +6,13 @@ import { join } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import { resolveRunOptions, trainSchema } from '../protocol/run-options.ts';
 import { train } from '../runs/train.ts';
-import type { Way } from './bench-report.ts';
+import { isOnProcessor, type Way } from './bench-report.ts';
 
 /** Test accuracy of a whole training, as `cloister train` does it. */
 export async function sampleAccuracy(way: 'float32' | Way, threads: number, storeRoot: string): Promise<number> {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-bench-'));
   try {
-    const isGraphics = way !== 'float32' && way !== 'int8';
-    const chosen = { engine: isGraphics ? 'gpu' : 'onnx', arithmetic: way === 'int8' ? way : 'float32' };
+    const chosen = isOnProcessor(way) ? { engine: 'auto', arithmetic: way } : { engine: 'gpu', arithmetic: 'float32' };
     const choices = trainSchema.parse({ ...chosen, out: join(folder, 'run'), threads: String(threads) });
     const options = resolveRunOptions('train', choices, { cores: threads, storeRoot, given: [] });
     for await (const event of train(options, new AbortController().signal))

@@ -31,7 +31,16 @@ export async function benchShielded({ given, context, print }: Asked): Promise<v
   print(table, describe(table));
 }
 
-function describe({ model, batch, tokens, steps, threads, accelerator, rows }: CostTable): readonly string[] {
+function describe({
+  model,
+  batch,
+  tokens,
+  steps,
+  threads,
+  accelerator,
+  arithmetic,
+  rows,
+}: CostTable): readonly string[] {
   const milliseconds = (value: number): string => `${Math.round(value)} ms`;
   const cells = rows.map((row) => [
     names[row.kind],
@@ -52,6 +61,7 @@ function describe({ model, batch, tokens, steps, threads, accelerator, rows }: C
   return [
     `${model}, ${batch} texts of ${tokens} tokens, medians of ${steps} steps taken in turn, ${threads} threads`,
     `Accelerator: ${accelerator}, a process on this computer`,
+    `The plain step multiplies frozen matrices in ${arithmetic}.`,
     '',
     ...alignColumns([heads, ...cells]),
     '',

@@ -1,6 +1,6 @@
 // The flags of cloister bench and cloister accelerator.
 
-import { output, modelFlag, type FlagGroup, threadsFlag } from './flags.ts';
+import { arithmeticFlag, output, modelFlag, type FlagGroup, threadsFlag } from './flags.ts';
 
 export const benchFlags: readonly FlagGroup[] = [
   [
@@ -24,6 +24,7 @@ export const benchShieldedFlags: readonly FlagGroup[] = [
     ['--batch <n>', 'texts in a step', '16'],
     ['--max-tokens <n>', 'tokens of each text', '128'],
     ['--steps <n>', 'steps of each kind', '5'],
+    arithmeticFlag,
     threadsFlag,
   ],
   output,

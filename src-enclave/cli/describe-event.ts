@@ -4,7 +4,7 @@ import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
 import { describeCombining } from '../report/describe-combining.ts';
 import { describeNoiseCost, describePrivacy } from '../report/describe-privacy.ts';
-import type { Metrics, RunEvent, RunPlan, Setting } from '../protocol/run-events.ts';
+import { integerBits, type Metrics, type RunEvent, type RunPlan, type Setting } from '../protocol/run-events.ts';
 import { areTooFewToTell } from '../protocol/certainty.ts';
 import { combiningNames } from '../protocol/combining.ts';
 import { findingOf, isGuessing } from '../protocol/run-finding.ts';
@@ -97,7 +97,8 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   );
   if (data.truncated > 0)
     lines.push(`         ${plural(data.truncated, 'example is', 'examples are')} cut to ${data.maxTokens} tokens`);
-  if (plan.arithmetic === 'int8') lines.push('Compute  frozen layers in 8-bit integers, the rest in float32');
+  if (plan.arithmetic)
+    lines.push(`Compute  frozen layers in ${integerBits[plan.arithmetic]}-bit integers, the rest in float32`);
   if (plan.shielding !== undefined)
     lines.push(
       `Shield   frozen layers on an accelerator that sees one-time-masked numbers; masks: ${plan.shielding === 'book' ? 'this process' : 'a second accelerator, which must not share what it sees'}`,

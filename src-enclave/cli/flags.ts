@@ -49,9 +49,9 @@ const engineFlag: Flag = [
   'auto',
 ];
 
-const arithmeticFlag: Flag = [
+export const arithmeticFlag: Flag = [
   '--arithmetic <kind>',
-  'for the frozen matrices: float32, int8 (faster, rounded), or auto: int8 where a self-test finds it better',
+  'for the frozen matrices: float32, int16, int8 (coarser), or auto: what a self-test finds right and fast',
   'auto',
 ];
 

@@ -1,156 +1,64 @@
-// Integers or float32 for the frozen matrices: which of them is faster on this computer, and whether integers come out right. A
-// small network with its gradients is computed both ways. The answer is kept, so that runs of one computer agree.
+// Which integers are right on this computer and faster than float32, and which models bear 8 bits. The answers are kept, so that runs of
+// one computer agree.
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { expectDefined } from '../base/expect.ts';
-import { createRandom } from '../base/random.ts';
-import { arithmeticSchema, type Arithmetic } from '../protocol/run-events.ts';
-import { gradients } from '../tensor/gradient.ts';
-import { Graph } from '../tensor/graph.ts';
-import { operators } from '../tensor/operators.ts';
-import type { Program, RunInputs, RunOutputs, WeightSource } from './executor.ts';
-import { dequantiseRows, quantiseRows, type Int8Rows } from './int8-rows.ts';
+import { integersSchema, type Integers } from '../protocol/run-events.ts';
+import { tryIntegers, type IntegerTrial } from './integer-trial.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
-import { OnnxExecutor } from './onnx/onnx-executor.ts';
-import { layOutParameters, sharedFloats } from './parameter-layout.ts';
-import { relativeDistance } from './relative-distance.ts';
 
-const [rows, width, inner] = [256, 384, 1536];
-const laps = 7;
-/** Less gained than this is not worth the rounding. */
-const largestShare = 0.9;
+/** Less gained than this is not worth the rounding: beside float32, and for 8 bits beside 16, which round a hundred times finer. */
+const [largestShare, largestShareOfInt16] = [0.9, 0.75];
 /**
- * Between the numbers of both, as a share of their length. Activations are rounded to 1/63 of the largest in their row: 1 to 2 % of
- * the usual one, which four products in a row add up to a few. Sums that overflow are wrong by far more.
+ * From the numbers of float32, as a share of their length. Rounding moves a product by 2 · 10⁻⁴ in 16 bits and by 1 to 2 % in 7, and the
+ * trial has eight in a row. Sums that overflow are wrong by far more.
  */
-const tolerance = 0.1;
-/** Of a model's texts. A little more than the built-in model's, which learns as well in integers. */
+const tolerances: Readonly<Record<Integers, number>> = { int16: 0.002, int8: 0.1 };
+/** Of a model's texts. A little more than the built-in model's, which learns as well in 7 bits. */
 const mostMoved = 0.15;
 
-/** A prime number of them repeats, so that no two rows are the same: to draw each would take longer than the trial. */
-function normalNumbers(length: number, deviation: number): Float32Array {
-  const random = createRandom(1, 'arithmetic');
-  const drawn = Array.from({ length: 4099 }, () => deviation * random.normal());
-  return Float32Array.from({ length }, (_, index) => drawn[index % drawn.length] ?? 0);
-}
-
-function frozenMatrices(): WeightSource {
-  const matrix = (outputs: number, inputs: number): Int8Rows =>
-    quantiseRows(normalNumbers(outputs * inputs, 1 / Math.sqrt(inputs)), outputs);
-  const matrices = new Map([
-    ['up', matrix(inner, width)],
-    ['down', matrix(width, inner)],
-  ]);
-  return {
-    region: () => null,
-    int8Rows: (name) => matrices.get(name) ?? null,
-    read: (name) => {
-      const rounded = expectDefined(matrices.get(name), name);
-      const values = sharedFloats(rounded.values.length);
-      dequantiseRows(rounded, values);
-      return values;
-    },
-  };
-}
-
-/** Two frozen layers behind a trained one. */
-function network(): { readonly program: Program; readonly inputs: RunInputs } {
-  const graph = new Graph();
-  const op = operators(graph);
-  const layout = layOutParameters([['trained', [width, width]]]);
-  const trained = graph.parameter('trained', [width, width]);
-  const x = op.matmul(graph.input('x', [rows, width]), trained);
-  const hidden = op.gelu(op.frozenLinear(x, graph.weight('up', [inner, width])), 'none');
-  const y = op.frozenLinear(hidden, graph.weight('down', [width, inner]));
-  const loss = op.reshape(op.reduceSum(op.mul(y, y), 0, 1), []);
-  const parameters = sharedFloats(layout.length);
-  parameters.set(normalNumbers(layout.length, 1 / Math.sqrt(width)));
-  return {
-    program: { graph, outputs: new Map([['y', y]]), layout, gradients: gradients(graph, loss, [trained]) },
-    inputs: {
-      inputs: new Map([['x', normalNumbers(rows * width, 1)]]),
-      parameters,
-      dropout: { seed: 0, step: 0 },
-    },
-  };
-}
-
-type ArithmeticTrial = {
-  /** The larger of the distances of outputs and gradients from those of float32. */
-  readonly distance: number;
-  /** Time of a step in integers, in times of one in float32. */
-  readonly ratio: number;
-};
-
-/** Computes both in turns. @throws Failure engine-failed. */
-export async function tryIntegers(): Promise<ArithmeticTrial> {
-  const weights = frozenMatrices();
-  const executors = (['float32', 'int8'] as const).map(
-    (arithmetic) => new OnnxExecutor(weights, { threads: 1, arithmetic }),
-  );
-  try {
-    const { program, inputs } = network();
-    const steps = await Promise.all(executors.map(async (executor) => await executor.compile(program)));
-    const [plain, integers] = [expectDefined(steps[0], 'float32'), expectDefined(steps[1], 'int8')];
-    const timed = async (step: typeof plain): Promise<{ readonly ms: number; readonly result: RunOutputs }> => {
-      const start = performance.now();
-      const result = await step.run(inputs);
-      return { ms: performance.now() - start, result };
-    };
-    let far = 0;
-    const ratios: number[] = [];
-    for (let lap = 0; lap < laps; lap++) {
-      const [a, b] = [await timed(plain), await timed(integers)];
-      const [y, found] = [a, b].map(({ result }) => expectDefined(result.outputs.get('y'), 'output'));
-      far = Math.max(
-        relativeDistance(expectDefined(found, 'integers'), expectDefined(y, 'float32')),
-        relativeDistance(b.result.gradients, a.result.gradients),
-      );
-      // The first has to fetch its memory.
-      if (lap > 0) ratios.push(b.ms / a.ms);
-    }
-    return { distance: far, ratio: expectDefined(ratios.toSorted((a, b) => a - b)[laps >> 1], 'ratio') };
-  } finally {
-    for (const executor of executors) await executor.dispose();
-  }
-}
-
 const answerSchema = z.object({
-  arithmetic: arithmeticSchema,
-  /** By the hash of their weights. */
-  models: z.record(z.string(), arithmeticSchema).optional(),
+  faster: z.array(integersSchema),
+  /** Versions of V8, which compiles the kernels of int16: the app has another than the command line. */
+  triedOn: z.array(z.string()),
+  /** By the hash of a model's weights. */
+  bearsInt8: z.record(z.string(), z.boolean()).optional(),
 });
 
 const fileIn = (folder: string): string => join(folder, '.arithmetic.json');
 
-/**
- * What this computer is to use, from the file that a folder keeps of it, or found out and kept there. `trial` stands in for the
- * self-test.
- */
-export async function chooseArithmetic(folder: string, trial: typeof tryIntegers = tryIntegers): Promise<Arithmetic> {
+function ranked(trial: IntegerTrial): Integers[] {
+  const ratioOf = (integers: Integers): number => {
+    const found = trial[integers];
+    return found !== undefined && found.distance < tolerances[integers] ? found.ratio : Infinity;
+  };
+  const order: Integers[] =
+    ratioOf('int8') < largestShareOfInt16 * ratioOf('int16') ? ['int8', 'int16'] : ['int16', 'int8'];
+  return order.filter((integers) => ratioOf(integers) < largestShare);
+}
+
+/** The better first: from the file that a folder keeps of it, or found out and kept there. `trial` stands in for the self-test. */
+export async function fasterIntegers(
+  folder: string,
+  trial: typeof tryIntegers = tryIntegers,
+): Promise<readonly Integers[]> {
   const known = await keptAnswer(fileIn(folder), answerSchema);
-  if (known) return known.arithmetic;
-  const found = await trial().catch(() => null);
-  const isBetter = found !== null && found.distance < tolerance && found.ratio < largestShare;
-  const arithmetic = isBetter ? 'int8' : 'float32';
-  await keepAnswer(fileIn(folder), { arithmetic });
-  return arithmetic;
+  const { v8 } = process.versions;
+  if (known && (known.triedOn.includes(v8) || !known.faster.includes('int16'))) return known.faster;
+  const faster = ranked(await trial().catch(() => ({})));
+  await keepAnswer(fileIn(folder), { ...known, faster, triedOn: [...(known?.triedOn ?? []), v8] });
+  return faster;
 }
 
 /**
- * What a model is to use on a computer that is good at integers. Kept like the computer's own answer.
+ * Kept with the computer's own answer.
  * @param moved How far rounding moves what the model makes of texts, in times of how far these are apart.
  */
-export async function chooseModelArithmetic(
-  folder: string,
-  modelSha256: string,
-  moved: () => Promise<number>,
-): Promise<Arithmetic> {
-  const known = (await keptAnswer(fileIn(folder), answerSchema)) ?? { arithmetic: 'int8' };
-  const ofModel = known.models?.[modelSha256];
-  if (ofModel) return ofModel;
-  const arithmetic = (await moved()) < mostMoved ? 'int8' : 'float32';
-  await keepAnswer(fileIn(folder), { ...known, models: { ...known.models, [modelSha256]: arithmetic } });
-  return arithmetic;
+export async function bearsInt8(folder: string, modelSha256: string, moved: () => Promise<number>): Promise<boolean> {
+  const known = await keptAnswer(fileIn(folder), answerSchema);
+  const ofModel = known?.bearsInt8?.[modelSha256];
+  if (ofModel !== undefined) return ofModel;
+  const bears = (await moved()) < mostMoved;
+  await keepAnswer(fileIn(folder), { ...known, bearsInt8: { ...known?.bearsInt8, [modelSha256]: bears } });
+  return bears;
 }

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { Arithmetic } from '../protocol/run-events.ts';
-import { chooseArithmetic } from './choose-arithmetic.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { graphicsSchema, knownGraphics, type Graphics } from './graphics-answer.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
+import { processorExecutor } from './processor-executor.ts';
 import { agreesWithReference, noWeights } from './self-test.ts';
 import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
 
@@ -27,9 +27,10 @@ export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32'
 /** On so many threads. */
 export function createExecutor({ engine, arithmetic }: Computing, weights: WeightSource, threads: number): Executor {
   if (engine === 'tfjs') return new TfjsExecutor(weights, { threads });
-  const processor = (): Executor => new OnnxExecutor(weights, { threads, arithmetic });
-  if (engine === 'onnx') return processor();
-  return new FallbackExecutor(new OnnxExecutor(weights, { threads, provider: engine }), processor);
+  const plain = (): Executor => new OnnxExecutor(weights, { threads });
+  if (engine !== 'onnx') return new FallbackExecutor(new OnnxExecutor(weights, { threads, provider: engine }), plain);
+  const executor = processorExecutor(arithmetic, weights, { threads });
+  return arithmetic === 'int16' ? new FallbackExecutor(executor, plain) : executor;
 }
 
 /** Whether an engine loads and passes the self-test; what it threw instead, if it did. */
@@ -52,18 +53,24 @@ export type ComputingChoice = {
   readonly storeRoot: string;
 };
 
-/** The engine and the arithmetic that are named, or what suits this computer. @throws Failure engine-failed, option-invalid. */
-export async function resolveComputing({ engine: asked, arithmetic, storeRoot }: ComputingChoice): Promise<Computing> {
+/**
+ * The engine and the arithmetic that are named, or what suits this computer.
+ * @param suiting What `auto` means on the processor, which depends on the model.
+ * @throws Failure engine-failed, option-invalid.
+ */
+export async function resolveComputing(
+  { engine: asked, arithmetic, storeRoot }: ComputingChoice,
+  suiting: () => Promise<Arithmetic> = async () => 'float32',
+): Promise<Computing> {
   // Whoever names an arithmetic means the processor; so does a run that goes on as it began there.
   const graphics = asked === 'auto' && arithmetic === 'auto' ? await knownGraphics(storeRoot) : null;
   if (graphics) return { engine: graphics, arithmetic: 'float32' };
   const engine = await resolveEngine(asked, storeRoot);
-  if (engine === 'onnx')
-    return { engine, arithmetic: arithmetic === 'auto' ? await chooseArithmetic(storeRoot) : arithmetic };
-  if (arithmetic === 'int8')
+  if (engine === 'onnx') return { engine, arithmetic: arithmetic === 'auto' ? await suiting() : arithmetic };
+  if (arithmetic !== 'auto' && arithmetic !== 'float32')
     throw new Failure(
       'option-invalid',
-      `--arithmetic int8 is for ONNX Runtime on the processor, and ${engine} computes here. Leave it out.`,
+      `--arithmetic ${arithmetic} does not go with ${engine}, which computes here. Leave it out.`,
     );
   return { engine, arithmetic: 'float32' };
 }

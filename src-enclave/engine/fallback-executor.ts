@@ -1,5 +1,5 @@
-// A graphics processor that may go away: the computer sleeps, its driver is updated or gives up. What it can no longer compute the
-// processor does, from the very call that failed, so that a run goes on.
+// An executor that may fail: a graphics processor goes away when the computer sleeps or its driver gives up, and a batch may be too large
+// for the memory of int16. Another one takes over from the very call that failed, so that a run goes on.
 
 import { Failure } from '../base/failure.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs } from './executor.ts';

@@ -97,8 +97,12 @@ export type Split = z.infer<typeof splitSchema>;
 export const maskModeSchema = z.enum(['book', 'two-accelerators']);
 export type MaskMode = z.infer<typeof maskModeSchema>;
 
-/** How frozen matrices are multiplied: `int8` rounds what goes through them to 8 bits or, where the processor asks for it, 7. */
-export const arithmeticSchema = z.enum(['float32', 'int8']);
+/** What goes through frozen matrices is rounded to 16 bits, or to 8 (7 where the processor asks for it). */
+export const integersSchema = z.enum(['int8', 'int16']);
+export type Integers = z.infer<typeof integersSchema>;
+export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16: 16 };
+/** How frozen matrices are multiplied. */
+export const arithmeticSchema = z.enum(['float32', ...integersSchema.options]);
 export type Arithmetic = z.infer<typeof arithmeticSchema>;
 
 /** Everything that decides a run's numbers, as approved before it starts. Written to plan.json. */
@@ -158,7 +162,7 @@ export const planSchema = z.object({
     cut: z.int().positive().optional(),
   }),
   /** Absent where everything is computed in float32. */
-  arithmetic: z.literal('int8').optional(),
+  arithmetic: integersSchema.optional(),
   /** Absent when no accelerator took part. */
   shielding: maskModeSchema.optional(),
   /** Absent where no noise hides single people. */

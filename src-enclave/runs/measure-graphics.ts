@@ -1,10 +1,12 @@
 // Whether a graphics processor trains the built-in model right, and faster than the processor does: by a step of it on both.
 
 import { expectDefined } from '../base/expect.ts';
-import { chooseArithmetic } from '../engine/choose-arithmetic.ts';
+import { fasterIntegers } from '../engine/choose-arithmetic.ts';
 import { chooseGraphics } from '../engine/choose-engine.ts';
+import type { Executor, WeightSource } from '../engine/executor.ts';
 import type { Graphics } from '../engine/graphics-answer.ts';
-import { OnnxExecutor, type OnnxExecutorOptions } from '../engine/onnx/onnx-executor.ts';
+import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
+import { processorExecutor } from '../engine/processor-executor.ts';
 import { relativeDistance } from '../engine/relative-distance.ts';
 import { openCheckpoint } from '../model/checkpoint.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
@@ -21,9 +23,9 @@ const [rows, tokens] = [16, 64];
 type Step = { readonly seconds: number; readonly gradients: Float32Array };
 
 /** The faster of two steps, once its program is there. */
-async function timedStep(options: OnnxExecutorOptions): Promise<Step> {
+async function timedStep(open: (weights: WeightSource) => Executor): Promise<Step> {
   const checkpoint = openCheckpoint(expectDefined(embeddedModels()['minilm-med'], 'embedded model'));
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), options);
+  const executor = open(weightSource(checkpoint.weights));
   try {
     const choices = resolveRunOptions('train', trainSchema.parse({}), { cores: 1, storeRoot: '', given: [] });
     const definition = defineModel(checkpoint, choices, { task: 'pair', classes: 2 });
@@ -52,12 +54,15 @@ async function timedStep(options: OnnxExecutorOptions): Promise<Step> {
 export async function fasterGraphics(storeRoot: string, threads: number): Promise<Graphics | null> {
   const graphics = await chooseGraphics().catch(() => null);
   if (graphics === null) return null;
-  const found = await timedStep({ threads, provider: graphics }).catch(() => null);
+  const found = await timedStep((weights) => new OnnxExecutor(weights, { threads, provider: graphics })).catch(
+    () => null,
+  );
   if (found === null) return null;
-  const plain = await timedStep({ threads });
+  const plain = await timedStep((weights) => new OnnxExecutor(weights, { threads }));
   if (!(relativeDistance(found.gradients, plain.gradients) < tolerance) || found.seconds > largestShare * plain.seconds)
     return null;
-  if ((await chooseArithmetic(storeRoot)) === 'float32') return graphics;
-  const integers = await timedStep({ threads, arithmetic: 'int8' });
+  const [best] = await fasterIntegers(storeRoot);
+  if (best === undefined) return graphics;
+  const integers = await timedStep((weights) => processorExecutor(best, weights, { threads }));
   return found.seconds > largestShare * integers.seconds ? null : graphics;
 }

@@ -1,14 +1,16 @@
-// What a model is computed with. Integers that a computer multiplies well are not right for every model: in some, a few huge numbers of
+// What a model is computed with. Integers of 8 bits are not right for every model: in some, a few huge numbers of
 // a row leave the others hardly a step of the rounding (Dettmers et al. 2022, LLM.int8(), section 3). So each is tried before they are
 // taken: texts go through it both ways.
 
-import { chooseModelArithmetic } from '../engine/choose-arithmetic.ts';
+import { elementCount } from '../base/named-tensors.ts';
+import { bearsInt8, fasterIntegers } from '../engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../engine/choose-engine.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
+import { integersSchema, type Arithmetic, type Integers } from '../protocol/run-events.ts';
 import { encodeExamples } from '../training/encode.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { embeddedModels, initialParameters } from './run-model.ts';
@@ -59,14 +61,38 @@ export async function movedByRounding(checkpoint: Checkpoint, threads: number): 
   return Math.sqrt(moved / apart);
 }
 
+/** In 16 bits they leave a step more than half of the 4 GB that WebAssembly addresses. */
+const mostInt16Values = 800_000_000;
+
+/** A model that is held in 4 bits is so for the memory's sake. */
+function fitsInt16({ weights }: Checkpoint): boolean {
+  const tensors = [...weights.tensors.values()];
+  const values = tensors.reduce((sum, { shape }) => sum + elementCount(shape), 0);
+  return values <= mostInt16Values && tensors.every(({ format }) => format !== 'INT4_GROUPS');
+}
+
+/** On the processor: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */
+export async function suitingArithmetic(
+  checkpoint: Checkpoint,
+  { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
+  among: readonly Integers[] = integersSchema.options,
+): Promise<Arithmetic> {
+  const suits = async (integers: Integers): Promise<boolean> => {
+    if (integers === 'int16') return fitsInt16(checkpoint);
+    if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
+    return await bearsInt8(storeRoot, checkpoint.sha256(), async () => await movedByRounding(checkpoint, threads));
+  };
+  for (const integers of await fasterIntegers(storeRoot))
+    if (among.includes(integers) && (await suits(integers))) return integers;
+  return 'float32';
+}
+
 /** What is asked for, or what suits this computer and this model. @throws Failure engine-failed, option-invalid. */
 export async function computingFor(
   checkpoint: Checkpoint,
   choice: ComputingChoice & { readonly threads: number },
 ): Promise<Computing> {
-  const computing = await resolveComputing(choice);
-  const isKnown = Object.values(embeddedModels()).includes(checkpoint.path);
-  if (choice.arithmetic !== 'auto' || computing.arithmetic === 'float32' || isKnown) return computing;
-  const moved = async (): Promise<number> => await movedByRounding(checkpoint, choice.threads);
-  return { ...computing, arithmetic: await chooseModelArithmetic(choice.storeRoot, checkpoint.sha256(), moved) };
+  // Whoever names ONNX Runtime gets it.
+  const among = choice.engine === 'onnx' ? (['int8'] as const) : integersSchema.options;
+  return await resolveComputing(choice, async () => await suitingArithmetic(checkpoint, choice, among));
 }

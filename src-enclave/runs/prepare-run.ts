@@ -225,7 +225,7 @@ async function prepareWith(
       ...(command === 'train' && options.restarts !== null ? { restarts: options.restarts } : {}),
       ...(cut === null ? {} : { cut }),
     },
-    ...(computing.arithmetic === 'int8' ? { arithmetic: computing.arithmetic } : {}),
+    ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
     ...(shielding === null ? {} : { shielding }),
     federation:
       'hospitals' in options && hospitals

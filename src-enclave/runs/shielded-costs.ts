@@ -10,11 +10,14 @@ import type { Multiplier } from '../engine/shielded/multiplier.ts';
 import { RingThread } from '../engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../engine/shielded/shielded-executor.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
+import { processorExecutor } from '../engine/processor-executor.ts';
 import type { Accelerators } from '../host/accelerator-host.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
+import type { Arithmetic } from '../protocol/run-events.ts';
 import type { TrainOptions } from '../protocol/run-options.ts';
 import { batchInputs } from '../training/batch-inputs.ts';
 import { ModelSession } from '../training/model-session.ts';
+import { suitingArithmetic } from './model-computing.ts';
 import { checkLength, defineModel, initialParameters, openNamedModel } from './run-model.ts';
 
 /** `ready`: masks were prepared before the step, which is left out of its time and told apart. */
@@ -31,6 +34,8 @@ type StepCost = ShieldingCosts & {
 export type CostTable = {
   readonly model: string;
   readonly accelerator: string;
+  /** Of the plain step. */
+  readonly arithmetic: Arithmetic;
   readonly batch: number;
   readonly tokens: number;
   readonly steps: number;
@@ -61,9 +66,11 @@ export async function measureShieldedCosts(
   const definition = defineModel(checkpoint, options, { task, classes: 2 });
   checkLength(checkpoint.config, tokens, definition.virtualTokens);
   const weights = weightSource(checkpoint.weights);
+  const arithmetic = options.arithmetic === 'auto' ? await suitingArithmetic(checkpoint, options) : options.arithmetic;
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
   const [first = '', second] = host.addresses;
-  const plain = new OnnxExecutor(weights, { threads, memory: 'low' });
+  // Between two of its steps the others take theirs.
+  const plain = processorExecutor(arithmetic, weights, { threads, restsAfterMs: 60_000 });
   const accelerator = new Accelerator(first);
   const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
     new ShieldedExecutor({
@@ -122,7 +129,7 @@ export async function measureShieldedCosts(
         waitingMs: middle(({ costs }) => costs.waitingMs),
       };
     });
-    return { model: checkpoint.name, accelerator: accelerator.name, batch, tokens, steps, threads, rows };
+    return { model: checkpoint.name, accelerator: accelerator.name, arithmetic, batch, tokens, steps, threads, rows };
   } finally {
     await Promise.all([plain.dispose(), book.dispose(), two?.dispose()]);
     await host.stop();

@@ -105,6 +105,7 @@ const tasks: Readonly<Record<string, () => Data>> = {
   ade: () => stored('ade', '--task classification --text sentence --label adverse'),
   symptoms: () => stored('symptoms', '--task classification --text symptoms --label condition'),
   rqe: () => stored('rqe', '--task pair --text chq --pair faq --label entails'),
+  qtype: () => stored('medquad_qtype', '--task classification --text question --label qtype'),
   abstracts: () => stored('medical_abstracts', '--task classification --text medical_abstract --label condition_label'),
   kinds: kindsOfAnswers,
 };

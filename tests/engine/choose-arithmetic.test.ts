@@ -1,43 +1,55 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { chooseArithmetic, tryIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
+import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../src-enclave/engine/choose-engine.ts';
+import { tryIntegers } from '../../src-enclave/engine/integer-trial.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const answer = (distance: number, ratio: number) => async () => ({ distance, ratio });
+const answer =
+  (int16: number, int8: number, distance = 0.001) =>
+  async () => ({ int16: { distance, ratio: int16 }, int8: { distance, ratio: int8 } });
 const never = async (): Promise<never> => {
   throw new Error('asked again');
 };
 
 it('integers come out right on this computer', async () => {
-  const { distance, ratio } = await tryIntegers();
-  expect(distance).toBeLessThan(0.1);
-  expect(ratio).toBeGreaterThan(0);
+  const { int8, int16 } = await tryIntegers();
+  expect(int8?.distance).toBeLessThan(0.1);
+  expect(int16?.distance).toBeLessThan(0.001);
+  for (const found of [int8, int16]) expect(found?.ratio).toBeGreaterThan(0);
 });
 
-it('takes integers where they are right and faster, and float32 elsewhere', async () => {
-  expect(await chooseArithmetic(temporaryFolder(), answer(0.03, 0.6))).toBe('int8');
-  expect(await chooseArithmetic(temporaryFolder(), answer(0.03, 0.95))).toBe('float32');
-  expect(await chooseArithmetic(temporaryFolder(), answer(0.7, 0.3))).toBe('float32');
-  expect(await chooseArithmetic(temporaryFolder(), never)).toBe('float32');
+it.each([
+  ['the finer ones first', answer(0.7, 0.6), ['int16', 'int8']],
+  ['the coarser ones first where they are much faster', answer(0.7, 0.4), ['int8', 'int16']],
+  ['none that are slow', answer(1.3, 0.7), ['int8']],
+  ['none that gain little', answer(0.95, 0.95), []],
+  ['each by a tolerance of its own', answer(0.3, 0.7, 0.03), ['int8']],
+  ['none that are wrong', answer(0.3, 0.3, 0.7), []],
+  ['none that give no numbers', answer(0.3, 0.3, Number.NaN), []],
+  ['none where the trial fails', never, []],
+])('of integers it takes %s', async (_, trial, wanted) => {
+  expect(await fasterIntegers(temporaryFolder(), trial)).toEqual(wanted);
 });
 
-it('keeps its answer for this computer, and asks again where the file is of another or damaged', async () => {
+it.each([
+  ['of another computer', (kept: string) => kept.replace('ONNX', 'another ONNX')],
+  ['of another V8', (kept: string) => kept.replace(process.versions.v8, '12.0')],
+  ['of a release without int16', (kept: string) => kept.replace(/"faster".*}/, '"arithmetic":"int8"}')],
+  ['damaged', () => '{'],
+])('keeps its answer, and asks again where the file is %s', async (_, change) => {
   const folder = temporaryFolder();
-  expect(await chooseArithmetic(folder, answer(0.03, 0.6))).toBe('int8');
-  expect(await chooseArithmetic(folder, never)).toBe('int8');
+  expect(await fasterIntegers(folder, answer(0.6, 2))).toEqual(['int16']);
+  expect(await fasterIntegers(folder, never)).toEqual(['int16']);
   const file = join(folder, '.arithmetic.json');
-  const kept = await readFile(file, 'utf8');
-  await writeFile(file, kept.replace('ONNX', 'another ONNX'));
-  expect(await chooseArithmetic(folder, answer(0.03, 2))).toBe('float32');
-  await writeFile(file, '{');
-  expect(await chooseArithmetic(folder, answer(0.03, 0.6))).toBe('int8');
+  await writeFile(file, change(await readFile(file, 'utf8')));
+  expect(await fasterIntegers(folder, answer(2, 2))).toEqual([]);
 });
 
-it('refuses integers for what cannot compute with them', async () => {
+it.each(['int8', 'int16'] as const)('refuses %s for what cannot compute with it', async (arithmetic) => {
   const storeRoot = temporaryFolder();
-  await expect(resolveComputing({ engine: 'tfjs', arithmetic: 'int8', storeRoot })).rejects.toMatchObject({
+  await expect(resolveComputing({ engine: 'tfjs', arithmetic, storeRoot })).rejects.toMatchObject({
     code: 'option-invalid',
   });
   expect(await resolveComputing({ engine: 'tfjs', arithmetic: 'auto', storeRoot })).toEqual({

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { chooseArithmetic } from '../../src-enclave/engine/choose-arithmetic.ts';
+import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 
 /** For data folders whose results are compared: each would find out for itself whether integers are faster. */
 export async function inFloat32(home: string): Promise<void> {
-  await chooseArithmetic(join(home, 'models'), async () => await Promise.resolve({ distance: 1, ratio: 1 }));
+  await fasterIntegers(join(home, 'models'), async () => await Promise.resolve({}));
 }

@@ -10,7 +10,7 @@ import type { HospitalJob } from '../../protocol/hospital-job.ts';
 import type { Arithmetic } from '../../protocol/run-events.ts';
 import type { InvitationBody } from '../../protocol/study.ts';
 import { expectRegistered } from '../../registry/permission.ts';
-import { computingFor } from '../../runs/model-computing.ts';
+import { suitingArithmetic } from '../../runs/model-computing.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import type { DataQuestions } from './data-questions.ts';
 import { HospitalFolder } from './hospital-folder.ts';
@@ -38,8 +38,7 @@ export const adapterFolderIn = (folder: string, isSimulated: boolean): string =>
 async function arithmeticFor(model: string, { storeRoot, weights, threads }: HospitalJob): Promise<Arithmetic> {
   const checkpoint = await openNamedModel(storeRoot, model, weights);
   try {
-    const choice = { storeRoot, threads, engine: 'onnx', arithmetic: 'auto' } as const;
-    return (await computingFor(checkpoint, choice)).arithmetic;
+    return await suitingArithmetic(checkpoint, { storeRoot, threads });
   } finally {
     checkpoint.close();
   }

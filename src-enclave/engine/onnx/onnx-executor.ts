@@ -40,7 +40,7 @@ export type OnnxExecutorOptions = {
   /** The processor when it is not given. */
   readonly provider?: Provider;
   /** How frozen matrices are multiplied: float32 when it is not given. Integers are for the processor. */
-  readonly arithmetic?: Arithmetic;
+  readonly arithmetic?: Exclude<Arithmetic, 'int16'>;
 };
 
 /** From so many values on, a matrix that the source has as integers stays so: a quarter of the memory or less, a little more time. */

@@ -1,5 +1,6 @@
 // What decided the numbers: the plan as approved, warnings, the machine and the versions. Enough to run it again.
 
+import { integerBits } from '../../protocol/run-events.ts';
 import { noteInWords } from '../../protocol/note-words.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
@@ -27,7 +28,7 @@ function modelGroup(view: RunView): Html {
     [say.name, plan.model.name],
     [say.family, plan.model.modelType],
     [say.weights, plan.model.weights],
-    [say.arithmetic, plan.arithmetic === 'int8' ? say.integers : 'float32'],
+    [say.arithmetic, plan.arithmetic ? say.integers(integerBits[plan.arithmetic]) : 'float32'],
     [say.parameters, numbers.count(plan.model.parameters)],
     ['SHA-256', hash(plan.model.sha256, view)],
   ]);

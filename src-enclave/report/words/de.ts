@@ -251,7 +251,7 @@ export const de: ReportWords = {
     family: 'Familie',
     weights: 'Gewichte',
     arithmetic: 'Rechenart',
-    integers: 'ganze Zahlen, wo Schichten eingefroren sind, sonst float32',
+    integers: (bits) => `ganze Zahlen mit ${bits} Bit, wo Schichten eingefroren sind, sonst float32`,
     parameters: 'Parameter',
     task: 'Aufgabe',
     columns: 'Spalten',

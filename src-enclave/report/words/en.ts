@@ -252,7 +252,7 @@ export const en = {
     family: 'Family',
     weights: 'Weights',
     arithmetic: 'Arithmetic',
-    integers: 'integers where layers are frozen, float32 elsewhere',
+    integers: (bits: number) => `${bits}-bit integers where layers are frozen, float32 elsewhere`,
     parameters: 'Parameters',
     task: 'Task',
     columns: 'Columns',

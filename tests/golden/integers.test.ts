@@ -1,0 +1,55 @@
+// A training step in integers beside the same in float32, which the other golden tests hold to transformers and PEFT.
+
+import { expect, it, onTestFinished } from 'vitest';
+import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
+import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
+import { isEncoder } from '../../src-enclave/model/config.ts';
+import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/model-definition.ts';
+import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
+import type { Arithmetic } from '../../src-enclave/protocol/run-events.ts';
+import { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { goldenModels, openGolden } from '../support/golden-models.ts';
+import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';
+
+/** Of gradients, as a share of their length. Rounding moves a product by 10⁻⁴ in 16 bits and by 1 to 2 % in 7; a step has some thirty. */
+const tolerances = [
+  ['int16', 0.003],
+  ['int8', 0.3],
+] as const;
+
+const adapters: readonly AdapterConfig[] = [
+  { ...lora, dropout: 0.1 },
+  { kind: 'prefix', virtualTokens: 3, projectionSize: 8 },
+];
+const rarerAdapters: readonly AdapterConfig[] = [
+  { ...lora, trainsLengths: true, trainsBiases: true },
+  { kind: 'prompt', virtualTokens: 3 },
+];
+const families = new Map(goldenModels().map(({ modelType, name }) => [modelType, name]));
+
+it.each([...families])('%s has the gradients of float32, with each adapter', async (family, name) => {
+  const checkpoint = openGolden(name);
+  const head = isEncoder(checkpoint.config) ? meanHead(0.1) : languageModel;
+  const texts = tinyTexts(head, 4);
+  const stepsIn = async (arithmetic: Arithmetic): Promise<readonly Float32Array[]> => {
+    const executor = processorExecutor(arithmetic, weightSource(checkpoint.weights), { threads: 1 });
+    onTestFinished(async () => await executor.dispose());
+    const steps: Float32Array[] = [];
+    for (const adapter of [...adapters, ...(['bert', 'llama'].includes(family) ? rarerAdapters : [])]) {
+      const definition = new ModelDefinition(checkpoint.config, adapter, head);
+      const session = new ModelSession(definition, executor);
+      const given = [someParameters(definition), { seed: 1, step: 2 }] as const;
+      steps.push((await session.step(texts, 4, 4, ...given)).gradients.slice());
+      if (adapter !== adapters[0] || !['bert', 'llama'].includes(family)) continue;
+      const bounded = await session.stepByPerson(texts, [0, 0, 1, 2], { batchSize: 4, mostLength: 0.1 }, ...given);
+      steps.push(bounded.gradients.slice());
+    }
+    return steps;
+  };
+  const plain = await stepsIn('float32');
+  for (const [integers, tolerance] of tolerances)
+    for (const [index, found] of (await stepsIn(integers)).entries())
+      expect(relativeDistance(found, plain[index] ?? new Float32Array()), `${integers} ${index}`).toBeLessThan(
+        tolerance,
+      );
+});
