@@ -14,10 +14,17 @@ export async function localEngines(ledger: string): Promise<OpenEngine> {
   return anyEngine({ start: startAccelerators, log: openAuditLog(ledger, () => Date.now()) });
 }
 
-/** Once for each driver, before a run. Whoever chose what computes does not wait for it. */
-async function findGraphics({ engine, arithmetic, storeRoot, threads }: SimulateOptions | TrainOptions): Promise<void> {
+/** Once for each computer and driver, before a run. Whoever chose what computes does not wait for it. */
+async function findWhatIsFast({
+  engine,
+  arithmetic,
+  storeRoot,
+  threads,
+}: SimulateOptions | TrainOptions): Promise<void> {
   if (engine !== 'auto' || arithmetic !== 'auto') return;
-  const { tryGraphics } = await import('../host/try-graphics.ts');
+  const { tryGraphics, tryIntegersApart } = await import('../host/trials.ts');
+  const { areIntegersTried } = await import('../engine/choose-arithmetic.ts');
+  if (!(await areIntegersTried(storeRoot))) await tryIntegersApart(storeRoot);
   await tryGraphics(storeRoot, threads);
 }
 
@@ -28,15 +35,15 @@ export function connectedCommands(ledger: string): CommandTable {
       const { simulate } = await import('../simulation/simulate.ts');
       const { roundsOnProcesses } = await import('../simulation/process-rounds.ts');
       const openEngine = await localEngines(ledger);
-      await findGraphics(options);
       // Node would write it when this process ends: at the first time, server and hospitals would each compile the same sources.
       flushCompileCache();
+      await findWhatIsFast(options);
       keepYoungHeapSmall();
       yield* simulate(options, signal, { runRounds: roundsOnProcesses, datasets, openEngine, onReading });
     },
     async *train(options, signal, datasets, onReading) {
       const { train } = await import('../runs/train.ts');
-      await findGraphics(options);
+      await findWhatIsFast(options);
       yield* train(options, signal, datasets, await localEngines(ledger), onReading);
     },
     async *evaluate(options, signal, datasets, onReading) {

@@ -37,16 +37,23 @@ function ranked(trial: IntegerTrial): Integers[] {
   return order.filter((integers) => ratioOf(integers) < largestShare);
 }
 
+const holdsHere = ({ faster, triedOn }: z.output<typeof answerSchema>): boolean =>
+  triedOn.includes(process.versions.v8) || !faster.includes('int16');
+
+export async function areIntegersTried(folder: string): Promise<boolean> {
+  const known = await keptAnswer(fileIn(folder), answerSchema);
+  return known !== null && holdsHere(known);
+}
+
 /** The better first: from the file that a folder keeps of it, or found out and kept there. `trial` stands in for the self-test. */
 export async function fasterIntegers(
   folder: string,
   trial: typeof tryIntegers = tryIntegers,
 ): Promise<readonly Integers[]> {
   const known = await keptAnswer(fileIn(folder), answerSchema);
-  const { v8 } = process.versions;
-  if (known && (known.triedOn.includes(v8) || !known.faster.includes('int16'))) return known.faster;
+  if (known && holdsHere(known)) return known.faster;
   const faster = ranked(await trial().catch(() => ({})));
-  await keepAnswer(fileIn(folder), { ...known, faster, triedOn: [...(known?.triedOn ?? []), v8] });
+  await keepAnswer(fileIn(folder), { ...known, faster, triedOn: [...(known?.triedOn ?? []), process.versions.v8] });
   return faster;
 }
 

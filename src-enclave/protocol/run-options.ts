@@ -251,6 +251,8 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
     again?: Retraining;
   }
 >;
+export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 8));
+
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 
 /** Rows in a step where there are plenty; the default rates are for batches of this size. */
@@ -373,7 +375,7 @@ function resolveShared(
     task,
     split: choices.split ?? (choices.data === null ? null : defaultSplit),
     batch: choices.batch ?? usualBatch(task),
-    threads: choices.threads ?? Math.max(1, Math.min(surroundings.cores, 8)),
+    threads: choices.threads ?? usualThreads(surroundings.cores),
     storeRoot: surroundings.storeRoot,
     given: surroundings.given,
   };

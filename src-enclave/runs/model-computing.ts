@@ -2,7 +2,6 @@
 // a row leave the others hardly a step of the rounding (Dettmers et al. 2022, LLM.int8(), section 3). So each is tried before they are
 // taken: texts go through it both ways.
 
-import { elementCount } from '../base/named-tensors.ts';
 import { bearsInt8, fasterIntegers } from '../engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../engine/choose-engine.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
@@ -65,10 +64,8 @@ export async function movedByRounding(checkpoint: Checkpoint, threads: number): 
 const mostInt16Values = 800_000_000;
 
 /** A model that is held in 4 bits is so for the memory's sake. */
-function fitsInt16({ weights }: Checkpoint): boolean {
-  const tensors = [...weights.tensors.values()];
-  const values = tensors.reduce((sum, { shape }) => sum + elementCount(shape), 0);
-  return values <= mostInt16Values && tensors.every(({ format }) => format !== 'INT4_GROUPS');
+function fitsInt16({ parameters, weights }: Checkpoint): boolean {
+  return parameters <= mostInt16Values && [...weights.tensors.values()].every(({ format }) => format !== 'INT4_GROUPS');
 }
 
 /** On the processor: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */

@@ -83,6 +83,7 @@ export class CloisterApp {
       enclaveModule: join(import.meta.dirname, 'enclave.js'),
       hospitalModule: join(import.meta.dirname, 'hospital.js'),
       acceleratorModule: join(import.meta.dirname, 'accelerator.js'),
+      trialModule: join(import.meta.dirname, 'trial.js'),
       locale: systemLocale(),
       words: () => this.#words(),
       window: () => this.#main?.window ?? null,

@@ -17,6 +17,7 @@ type ElectronShellOptions = {
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
+  readonly trialModule: string;
   readonly locale: string;
   readonly words: () => Words;
   /** Null before it is open and after it closed. */
@@ -52,6 +53,7 @@ export function electronShell(options: ElectronShellOptions): Shell {
     enclaveModule,
     hospitalModule,
     acceleratorModule,
+    trialModule: options.trialModule,
     proxyOf,
     fetch: systemFetch(options.proxyLogin),
     chooseModel: (kind) =>

@@ -23,6 +23,7 @@ import { boundReports } from './bounded-reports.ts';
 import { describeFailure } from './described-failures.ts';
 import { EgressMeter } from './egress-meter.ts';
 import { EnclaveSupervisor } from './enclave-supervisor.ts';
+import { graphicsTrial } from './graphics-trial.ts';
 import { createHandlers } from './handlers.ts';
 import { ModelJobs } from './model-jobs.ts';
 import { proxyWithLogin } from './proxy-login.ts';
@@ -226,6 +227,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     studies,
     offices,
     updates,
+    tryGraphics: graphicsTrial(shell, folders.models),
     emit,
     startedAtMs,
   });

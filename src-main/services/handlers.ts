@@ -33,6 +33,7 @@ export type Parts = {
   readonly offices: OfficeRuns;
   /** Null where the shell replaces no program. */
   readonly updates: AppUpdates | null;
+  readonly tryGraphics: () => Promise<void>;
   readonly emit: Emit<AppContract>;
   readonly startedAtMs: number;
 };
@@ -73,6 +74,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     } finally {
       if (isOwned) await rm(path, { force: true }).catch(() => {});
     }
+  };
+  const startRun: typeof enclave.runs.start = async (choice) => {
+    await parts.tryGraphics();
+    return await enclave.runs.start(choice);
   };
   /** Saves a page of our own making where the person says. */
   const savePage = async (
@@ -148,7 +153,8 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     enclave: { status: () => supervisor.status, restart: () => supervisor.restart() },
     runs: {
       ...enclave.runs,
-      startSample: () => enclave.runs.start(sampleSimulation),
+      start: startRun,
+      startSample: () => startRun(sampleSimulation),
       remove: (input) => recorded('run-removed', input.id, enclave.runs.remove(input)),
       exportAdapter: ({ id }) =>
         recorded(

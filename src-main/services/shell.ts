@@ -12,6 +12,8 @@ export type Shell = {
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
+  /** Without one, no graphics processor is tried. */
+  readonly trialModule?: string;
   /** Address of the proxy that the system names for a server; empty for none. Null: what the environment names. */
   readonly proxyOf: ((server: string) => Promise<string>) | null;
   readonly fetch: typeof fetch;

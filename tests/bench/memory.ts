@@ -1,6 +1,6 @@
 // `node tests/bench/memory.ts 0.5b|1.5b`: the most memory that training a LoRA adapter takes on a model as large as Qwen2.5's,
 // loading included, with random weights: a step of 2 × 512 tokens, every position labelled. `--weights int8|int4` (int8 for the
-// smaller, int4 for the larger), `--keep FOLDER` keeps the model.
+// smaller, int4 for the larger), `--arithmetic` (float32), `--keep FOLDER` keeps the model.
 
 import { spawnSync } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync, writeSync } from 'node:fs';
@@ -10,7 +10,8 @@ import { parseArgs } from 'node:util';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { elementCount } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
+import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
+import { arithmeticSchema } from '../../src-enclave/protocol/run-events.ts';
 import { sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
 import { initialValues } from '../../src-enclave/model/adapters/adapter.ts';
 import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/model/checkpoint.ts';
@@ -89,7 +90,10 @@ function writeModel(folder: string, size: Size): void {
 
 async function measure(folder: string, threads: number, weights: string): Promise<void> {
   const checkpoint = (weights === 'int4' ? withInt4Weights : withInt8Weights)(openCheckpoint(folder));
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads, memory: 'low' });
+  const executor = processorExecutor(arithmeticSchema.parse(options.arithmetic), weightSource(checkpoint.weights), {
+    threads,
+    memory: 'low',
+  });
   const benchCase = expectDefined(
     benchCases.find(({ model }) => model === 'language'),
     'case',
@@ -121,6 +125,7 @@ async function measure(folder: string, threads: number, weights: string): Promis
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    arithmetic: { type: 'string', default: 'float32' },
     keep: { type: 'string' },
     measure: { type: 'string' },
     threads: { type: 'string', default: '2' },
@@ -135,7 +140,16 @@ else if (isSize(size)) {
     if (!existsSync(join(folder, 'model.safetensors'))) writeModel(folder, size);
     // A process of its own, so that writing the model does not count.
     const weights = options.weights ?? (size === '0.5b' ? 'int8' : 'int4');
-    const flags = ['--measure', folder, '--threads', options.threads, '--weights', weights];
+    const flags = [
+      '--measure',
+      folder,
+      '--threads',
+      options.threads,
+      '--weights',
+      weights,
+      '--arithmetic',
+      options.arithmetic,
+    ];
     spawnSync(process.execPath, [import.meta.filename, ...flags], { stdio: 'inherit' });
   } finally {
     if (options.keep === undefined) rmSync(folder, { recursive: true });

@@ -1,11 +1,21 @@
-// Steps on a graphics processor, where the environment names a driver: CI has one in software.
+// Golden cases and steps on a graphics processor, where the environment names a driver: CI has one in software.
 
 import { expect, it, onTestFinished } from 'vitest';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { openGolden } from '../support/golden-models.ts';
+import {
+  bareLanguageModel,
+  defaultPositions,
+  floats,
+  goldenIo,
+  goldenModels,
+  goldenTexts,
+  largestDifference,
+  openGolden,
+  runOnce,
+} from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';
 
 const isThere = process.env['VK_DRIVER_FILES'] !== undefined;
@@ -31,4 +41,16 @@ it.skipIf(!isThere).each([
     Math.abs(value - (found?.gradients[index] ?? Number.NaN)),
   );
   expect(Math.max(...far)).toBeLessThan(1e-4);
+});
+
+const ofEachFamily = new Map(goldenModels().map(({ modelType, name }) => [modelType, name]));
+
+it.skipIf(!isThere).each([...ofEachFamily])('%s gives the logits of transformers', async (_, name) => {
+  const [checkpoint, io] = [openGolden(name), goldenIo(name)];
+  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1, provider: 'webgpu' });
+  onTestFinished(async () => await executor.dispose());
+  const texts = goldenTexts(io);
+  const inputs = { ids: texts.ids, mask: texts.mask, typeIds: texts.typeIds, positions: defaultPositions(texts) };
+  const { outputs } = await runOnce(executor, bareLanguageModel(checkpoint.config).inspection(texts), inputs);
+  expect(largestDifference(outputs.get('logits'), floats(io, 'logits'), texts.mask)).toBeLessThan(1e-4);
 });

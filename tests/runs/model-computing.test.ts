@@ -38,7 +38,10 @@ it('16 bits are neither for a model that is too large for them, nor for one that
   onTestFinished(() => builtIn.close());
   const withMatrix = async (size: number, format: 'F16' | 'INT4_GROUPS'): Promise<string> => {
     const tensors = new Map([['w', { name: 'w', shape: [size, size], format, region: null }]]);
-    return await suitingArithmetic({ ...builtIn, weights: { ...builtIn.weights, tensors } }, place);
+    return await suitingArithmetic(
+      { ...builtIn, parameters: size * size, weights: { ...builtIn.weights, tensors } },
+      place,
+    );
   };
   expect(await withMatrix(20_000, 'F16')).toBe('int16');
   expect(await withMatrix(30_000, 'F16')).toBe('float32');

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { knownGraphics } from '../../../src-enclave/engine/graphics-answer.ts';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
 import { createClient, createListen } from '../../../src-enclave/protocol/contract.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
@@ -47,6 +48,15 @@ describe('a run', () => {
     expect(services.hasRunUnderWay()).toBe(false);
     expect(notified).toEqual(['run-finished']);
     expect(await kinds()).toEqual(['app-started', 'run-started', 'run-finished']);
+  });
+
+  it('begins after the graphics processor was tried', async () => {
+    vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
+    const trialModule = join(temporaryFolder(), 'trial.mjs');
+    await writeFile(trialModule, "process.send({ graphics: 'webgpu' });");
+    const { api, home } = await open({ trialModule });
+    await api.runs.startSample();
+    expect(await knownGraphics(join(home, 'models'))).toBe('webgpu');
   });
 
   it('that the person watches, or wants no word of, ends without a notification', async () => {

@@ -1,5 +1,5 @@
-// Finds out once for each driver whether the graphics processor of this computer is to be used (engine/graphics-answer.ts). A process of
-// its own tries it: where a driver takes that down, or keeps it too long, the answer is no.
+// Finds out what computes fast on this computer, in a process of its own: a graphics driver may take that down, and what a trial
+// took of memory ends with it.
 
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
@@ -15,33 +15,25 @@ const longestMs = 20_000;
 const driverVariables = ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
 const answerSchema = z.object({ graphics: graphicsSchema.nullable() });
 
-type Trial = { readonly fork: Fork; readonly modulePath: string; readonly milliseconds: number };
-const sourceTrial: Trial = {
-  fork: nodeFork,
-  modulePath: fileURLToPath(ownModule(import.meta.url, '../client/graphics-process.ts', 'graphics')),
-  milliseconds: longestMs,
-};
+type Trial = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
 
-/**
- * Does nothing where there is no such device, or the answer is known.
- * @param onTrying Called before it takes a while.
- */
-export async function tryGraphics(
-  storeRoot: string,
-  threads: number,
-  onTrying: () => void = () => undefined,
-  { fork, modulePath, milliseconds }: Trial = sourceTrial,
-): Promise<void> {
-  if ((await knownGraphics(storeRoot)) !== undefined) return;
-  onTrying();
+/** Null where the process ends without one, or takes too long. */
+async function answerOf(
+  args: readonly string[],
+  {
+    fork = nodeFork,
+    modulePath = fileURLToPath(ownModule(import.meta.url, '../client/trial-process.ts', 'trial')),
+    milliseconds = longestMs,
+  }: Trial,
+): Promise<unknown> {
   const drivers = driverVariables.flatMap((name) =>
     process.env[name] === undefined ? [] : [[name, process.env[name]]],
   );
   const child = fork({
     modulePath,
-    args: [storeRoot, String(threads)],
+    args,
     environment: { ...scrubbedEnvironment(process.env), ...Object.fromEntries(drivers) },
-    name: 'Cloister graphics trial',
+    name: 'Cloister trial',
     onOutput: () => {},
   });
   const answer = await new Promise<unknown>((resolve) => {
@@ -53,5 +45,17 @@ export async function tryGraphics(
     });
   });
   child.kill();
+  return answer;
+}
+
+/** Once for each driver (engine/graphics-answer.ts); no answer is a no. Does nothing where there is no such device. */
+export async function tryGraphics(storeRoot: string, threads: number, trial: Trial = {}): Promise<void> {
+  if ((await knownGraphics(storeRoot)) !== undefined) return;
+  const answer = await answerOf(['graphics', storeRoot, String(threads)], trial);
   await keepGraphics(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
+}
+
+/** The process keeps its answer in the store; where it has none, whoever needs one finds it out. */
+export async function tryIntegersApart(storeRoot: string, trial: Trial = {}): Promise<void> {
+  await answerOf(['integers', storeRoot], trial);
 }

@@ -1,0 +1,19 @@
+// The graphics processor is tried before the first simulation with its driver. The enclave, which starts no process, reads the answer.
+
+import { availableParallelism } from 'node:os';
+import { createInTurn } from '../../src-enclave/base/in-turn.ts';
+import { tryGraphics } from '../../src-enclave/host/trials.ts';
+import { usualThreads } from '../../src-enclave/protocol/run-options.ts';
+import type { Shell } from './shell.ts';
+
+export function graphicsTrial(
+  { fork, trialModule }: Pick<Shell, 'fork' | 'trialModule'>,
+  storeRoot: string,
+): () => Promise<void> {
+  // Two at once would each find the device slow.
+  const inTurn = createInTurn();
+  return async () => {
+    if (trialModule === undefined) return;
+    await inTurn(() => tryGraphics(storeRoot, usualThreads(availableParallelism()), { fork, modulePath: trialModule }));
+  };
+}
