@@ -18,9 +18,8 @@ const tolerances: Readonly<Record<Integers, number>> = { int16: 0.002, int8: 0.1
 const mostMoved = 0.15;
 
 const answerSchema = z.object({
-  faster: z.array(integersSchema),
-  /** Versions of V8, which compiles the kernels of int16: the app has another than the command line. */
-  triedOn: z.array(z.string()),
+  /** By the version of V8, which compiles the kernels of int16: the app has another than the command line. */
+  faster: z.record(z.string(), z.array(integersSchema)),
   /** By the hash of a model's weights. */
   bearsInt8: z.record(z.string(), z.boolean()).optional(),
 });
@@ -37,12 +36,14 @@ function ranked(trial: IntegerTrial): Integers[] {
   return order.filter((integers) => ratioOf(integers) < largestShare);
 }
 
-const holdsHere = ({ faster, triedOn }: z.output<typeof answerSchema>): boolean =>
-  triedOn.includes(process.versions.v8) || !faster.includes('int16');
+/** Null where they are still to be tried. Where none at all were faster, that is the processor's doing and holds for every V8. */
+function knownHere(known: z.output<typeof answerSchema> | null): readonly Integers[] | null {
+  const faster = known?.faster ?? {};
+  return faster[process.versions.v8] ?? Object.values(faster).find(({ length }) => length === 0) ?? null;
+}
 
 export async function areIntegersTried(folder: string): Promise<boolean> {
-  const known = await keptAnswer(fileIn(folder), answerSchema);
-  return known !== null && holdsHere(known);
+  return knownHere(await keptAnswer(fileIn(folder), answerSchema)) !== null;
 }
 
 /** The better first: from the file that a folder keeps of it, or found out and kept there. `trial` stands in for the self-test. */
@@ -51,9 +52,10 @@ export async function fasterIntegers(
   trial: typeof tryIntegers = tryIntegers,
 ): Promise<readonly Integers[]> {
   const known = await keptAnswer(fileIn(folder), answerSchema);
-  if (known && holdsHere(known)) return known.faster;
+  const here = knownHere(known);
+  if (here !== null) return here;
   const faster = ranked(await trial().catch(() => ({})));
-  await keepAnswer(fileIn(folder), { ...known, faster, triedOn: [...(known?.triedOn ?? []), process.versions.v8] });
+  await keepAnswer(fileIn(folder), { ...known, faster: { ...known?.faster, [process.versions.v8]: faster } });
   return faster;
 }
 

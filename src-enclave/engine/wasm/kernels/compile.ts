@@ -12,13 +12,14 @@ export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
 
 /**
  * Has V8 join halves of vectors where the processor has AVX2 (src/compiler/turboshaft/wasm-revec-reducer.cc), for the whole process.
- * That changes no bit of a result, and doubles the speed. Before 13.2 the compiler that does it has to be asked for too.
+ * That changes no bit of a result, and doubles the speed. The flag has one name in V8 13.6 and 14.6 and the other in 15.6. Versions
+ * between are told both: V8 passes over an unknown one with a line on standard error.
  */
 function widenVectors(): void {
   if (process.arch !== 'x64') return;
-  const [major = 0, minor = 0] = process.versions.v8.split('.').map(Number);
-  if (major === 13 && minor < 2) setFlagsFromString('--turboshaft-wasm --turboshaft-wasm-instruction-selection-staged');
-  if (major >= 13) setFlagsFromString('--experimental-wasm-revectorize');
+  const version = Number.parseFloat(process.versions.v8);
+  if (version >= 13.6 && version < 15.6) setFlagsFromString('--experimental-wasm-revectorize');
+  if (version > 14.6) setFlagsFromString('--wasm-revectorize');
 }
 
 function textOf(design: KernelDesign): string {
