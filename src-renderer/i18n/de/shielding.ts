@@ -9,7 +9,7 @@ export const shielding: Texts<typeof english> = {
     'Wie föderiert, aber ein Beschleuniger, dem niemand trauen muss, berechnet die festen Schichten. Er sieht nur Zahlen unter Einmalmasken. Langsamer.',
   slower: 'Langsamer als Training ohne Beschleuniger',
   unknown:
-    'Auf diesem Computer teilt sich der Beschleuniger den Prozessor, und gerechnet wird doppelt. Anderswo dauerte ein Schritt 3- bis 6-mal so lang. Messen Sie, um es zu wissen.',
+    'Auf diesem Computer teilt sich der Beschleuniger den Prozessor, und gerechnet wird doppelt. Anderswo dauerte ein Schritt 3- bis 8-mal so lang. Messen Sie, um es zu wissen.',
   measured:
     'Hier gemessen am {{date}}: Ein Trainingsschritt dauert {{shielded}} s statt {{plain}} s, {{ratio}}-mal so lang. Der Beschleuniger teilt sich den Prozessor dieses Computers.',
   measure: 'Hier messen',

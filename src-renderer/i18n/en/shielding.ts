@@ -8,7 +8,7 @@ export const shielding = defineTexts({
     'As federated, but an accelerator that nobody needs to trust computes the frozen layers. It sees only numbers under one-time masks. Slower.',
   slower: 'Slower than training without an accelerator',
   unknown:
-    'On this computer the accelerator shares the processor, and the arithmetic is done twice. Elsewhere a step took 3 to 6 times as long. Measure it to know.',
+    'On this computer the accelerator shares the processor, and the arithmetic is done twice. Elsewhere a step took 3 to 8 times as long. Measure it to know.',
   measured:
     'Measured here on {{date}}: a training step takes {{shielded}} s instead of {{plain}} s, {{ratio}} times as long. The accelerator shares the processor of this computer.',
   measure: 'Measure here',
