@@ -8,6 +8,7 @@ import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/mod
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import type { Arithmetic } from '../../src-enclave/protocol/run-events.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { greedy } from '../../src-enclave/training/sampling.ts';
 import { goldenModels, openGolden } from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';
 
@@ -52,4 +53,22 @@ it.each([...families])('%s has the gradients of float32, with each adapter', asy
       expect(relativeDistance(found, plain[index] ?? new Float32Array()), `${integers} ${index}`).toBeLessThan(
         tolerance,
       );
+});
+
+it.each(['llama_tied', 'gpt2'])('%s writes in 16 bits what it writes in float32', async (name) => {
+  const { config, weights } = openGolden(name);
+  const definition = new ModelDefinition(config, lora, languageModel);
+  const writtenIn = async (arithmetic: Arithmetic): Promise<readonly (number | null)[]> => {
+    const executor = processorExecutor(arithmetic, weightSource(weights), { threads: 2 });
+    onTestFinished(async () => await executor.dispose());
+    const { generator } = new ModelSession(definition, executor);
+    const prompts = tinyTexts(languageModel, 3).map(({ ids }) => Array.from(ids));
+    const options = { maxNewTokens: 10, stopIds: new Set<number>(), sampling: greedy, seed: 1 };
+    const tokens: (number | null)[] = [];
+    for await (const next of generator.generate(prompts, someParameters(definition), options)) tokens.push(...next);
+    return tokens;
+  };
+  const wanted = await writtenIn('float32');
+  expect(wanted).toHaveLength(30);
+  expect(await writtenIn('int16')).toEqual(wanted);
 });
