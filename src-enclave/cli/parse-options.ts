@@ -17,6 +17,7 @@ import {
   simulateSchema,
   type TrainOptions,
   trainSchema,
+  usualThreads,
 } from '../protocol/run-options.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
@@ -39,7 +40,7 @@ export function parseEvaluateOptions(given: GivenFlags, machine: Machine): Evalu
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */
 export function parseGenerateOptions(given: GivenFlags, { cores, storeRoot }: Machine): GenerateOptions {
   const choices = parse(generateSchema, given);
-  return { ...choices, threads: choices.threads ?? Math.max(1, Math.min(cores, 8)), storeRoot };
+  return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
 }
 
 /** The flag of an option: `learningRate` is `--learning-rate`. */

@@ -3,6 +3,7 @@
 import { pino } from 'pino';
 import { Failure } from '../base/failure.ts';
 import { formatHostPort, type HostPort } from '../base/host-port.ts';
+import { usualThreads } from '../protocol/run-options.ts';
 import { defaultTsmFolder } from '../server/evidence/provider.ts';
 import { serveStudy } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
@@ -54,7 +55,7 @@ export async function serve(file: string | null, { given, context, tell, print }
     pads: optionalText(given, 'pads'),
     log: (event, fields) => logger[logLevels[event]](fields, event),
     openServerLayers: async (terms, folder) =>
-      await openServerLayers(terms, { storeRoot: context.storeRoot, threads: Math.min(context.cores, 8), folder }),
+      await openServerLayers(terms, { storeRoot: context.storeRoot, threads: usualThreads(context.cores), folder }),
   });
   const { terms, address } = serving;
   tell(

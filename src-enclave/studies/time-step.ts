@@ -2,6 +2,7 @@
 // texts are made up; only their number and length count.
 
 import { availableParallelism } from 'node:os';
+import { usualThreads } from '../protocol/run-options.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
 import type { StudyTerms } from '../protocol/study.ts';
@@ -15,7 +16,9 @@ const usualTokens = 64;
 /** @throws Failure model-missing, engine-failed. */
 export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model' | 'recipe'>, storeRoot: string) {
   const checkpoint = await openNamedModel(storeRoot, model.name);
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: Math.min(8, availableParallelism()) });
+  const executor = new OnnxExecutor(weightSource(checkpoint.weights), {
+    threads: usualThreads(availableParallelism()),
+  });
   try {
     const { task, labels, maxTokens, seed } = recipe;
     const definition = defineModel(checkpoint, recipe, { task, classes: labels.length });

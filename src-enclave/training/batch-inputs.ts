@@ -2,6 +2,7 @@
 // batches. Rows that only fill the bucket weigh nothing.
 
 import { expectDefined } from '../base/expect.ts';
+import { roundUp } from '../base/round-up.ts';
 import type { Bucket, HeadConfig } from '../model/model-definition.ts';
 import type { EncodedText } from './encode.ts';
 
@@ -26,10 +27,6 @@ export type BatchInputs = {
 const tokenStep = 32;
 const rowStep = 4;
 const labelledStep = 64;
-
-export function roundUp(value: number, step: number): number {
-  return Math.ceil(value / step) * step;
-}
 
 /** Positions that a text of so many tokens gets in a batch by itself. */
 export const gridLength = (tokens: number): number => roundUp(tokens, tokenStep);

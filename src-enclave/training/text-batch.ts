@@ -3,10 +3,10 @@
 // those on one side of a cut alone; the other side has a batch like it.
 
 import { expectDefined } from '../base/expect.ts';
+import { roundUp } from '../base/round-up.ts';
 import type { CompiledProgram, Program, RunOutputs } from '../engine/executor.ts';
 import { promptProgram, stepProgram, type LayerRange } from '../model/generation-programs.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { roundUp } from './batch-inputs.ts';
 import { KeyValueCache } from './key-value-cache.ts';
 
 /** What sizes a batch: both sides of a cut must come to the same. */

@@ -1,5 +1,7 @@
 // Sizes that plans and kernels agree on. Products work on words of 32 bits: a float32, or two int16 that follow each other in a sum.
 
+import { roundUp } from '../../base/round-up.ts';
+
 export type Element = 'float32' | 'int16' | 'int8' | 'uint8';
 export const elementBytes: Readonly<Record<Element, number>> = { float32: 4, int16: 2, int8: 1, uint8: 1 };
 
@@ -19,8 +21,6 @@ export const zerosAddress = 0;
 export const activationLength = 32_700;
 export const weightLength = 65_400;
 const mostTerms = 768;
-
-export const roundUp = (value: number, step: number): number => Math.ceil(value / step) * step;
 
 export type Blocks = {
   readonly count: number;

@@ -2,7 +2,8 @@
 // the row, one for each sum or maximum and one for the result, while the row is in the processor's nearest cache.
 
 import { expectDefined } from '../../../base/expect.ts';
-import { blocksOf, lineBytes, roundUp, type Element } from '../sizes.ts';
+import { roundUp } from '../../../base/round-up.ts';
+import { blocksOf, lineBytes, type Element } from '../sizes.ts';
 import type { Formula } from './formulas.ts';
 
 export type Term = {

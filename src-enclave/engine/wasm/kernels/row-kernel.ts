@@ -2,7 +2,8 @@
 // the bytes from row to row, and how many rows there are if it is a table. A row that a table does not have traps.
 
 import { expectDefined } from '../../../base/expect.ts';
-import { activationLength, blocksOf, elementBytes, lanes, roundUp, vectorBytes } from '../sizes.ts';
+import { roundUp } from '../../../base/round-up.ts';
+import { activationLength, blocksOf, elementBytes, lanes, vectorBytes } from '../sizes.ts';
 import { applyFormula, multiplyAdd, roundingShift } from './formulas.ts';
 import { scratchOf, type Narrowing, type RowFormula, type Term } from './row-formula.ts';
 import { int, KernelWriter, plus, times, upTo, type Vector } from './writer.ts';

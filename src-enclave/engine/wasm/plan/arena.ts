@@ -2,8 +2,9 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
+import { roundUp } from '../../../base/round-up.ts';
 import { BlockHeap, type Block } from '../../block-heap.ts';
-import { blocksOf, elementBytes, lineBytes, roundUp } from '../sizes.ts';
+import { blocksOf, elementBytes, lineBytes } from '../sizes.ts';
 import type { PlannedStep } from './steps.ts';
 import { elementOf, isDense, widthOf, windowOf, type Value } from './values.ts';
 

@@ -2,8 +2,9 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
+import { roundUp } from '../../../base/round-up.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
-import { drawsTogether, elementBytes, lineBytes, roundUp } from '../sizes.ts';
+import { drawsTogether, elementBytes, lineBytes } from '../sizes.ts';
 import { layOutArena, rowBytesOf } from './arena.ts';
 import { productStep } from './product-step.ts';
 import { rowStep } from './row-step.ts';

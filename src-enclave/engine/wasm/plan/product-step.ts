@@ -2,10 +2,11 @@
 // their length alone, so that the bits of a result do not depend on the rest.
 
 import { elementCount } from '../../../base/named-tensors.ts';
+import { roundUp } from '../../../base/round-up.ts';
 import { rowsBeyond } from '../kernels/panel-kernel.ts';
 import type { Sums } from '../kernels/product-kernel.ts';
-import { blocksOf, elementBytes, lineBytes, panelColumns, roundUp } from '../sizes.ts';
-import { mostTasks, type Cut, type PlannedStep, type Planning, type Rows } from './steps.ts';
+import { blocksOf, elementBytes, lineBytes, panelColumns } from '../sizes.ts';
+import { mostTasks, piecesOf, type Cut, type PlannedStep, type Planning, type Rows } from './steps.ts';
 import { elementOf, inputOf, widthOf, windowOf, type Value, type ValueOf } from './values.ts';
 
 const mostPanelBytes = 112 * 1024;
@@ -16,7 +17,6 @@ const usualRows = 512;
 const leastWork = 2 ** 18;
 
 const cutInto = (size: number, pieces: number, step: number): Cut => ({ size, piece: roundUp(size / pieces, step) });
-const piecesOf = ({ size, piece }: Cut): number => Math.ceil(size / piece);
 
 /** Tiles that the threads can share evenly. */
 function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut) {

@@ -20,6 +20,7 @@ export type RowStep = {
 
 /** An axis of a product, and how much of it is worked on at once. */
 export type Cut = { readonly size: number; readonly piece: number };
+export const piecesOf = ({ size, piece }: Cut): number => Math.ceil(size / piece);
 
 export type ProductStep = {
   readonly kind: 'product';

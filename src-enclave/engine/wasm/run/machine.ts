@@ -5,11 +5,12 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { expectDefined } from '../../../base/expect.ts';
 import { ownModule, sourceOptions } from '../../../base/source-program.ts';
+import { roundUp } from '../../../base/round-up.ts';
 import type { RunInputs } from '../../executor.ts';
 import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
 import type { Plan } from '../plan/steps.ts';
 import type { Source } from '../plan/values.ts';
-import { lineBytes, roundUp, zerosAddress } from '../sizes.ts';
+import { lineBytes, zerosAddress } from '../sizes.ts';
 import { hasFailed, Runner, startProgress, type Order } from './runner.ts';
 
 type WeightPart = Extract<Source, { kind: 'weight' }>['part'];

@@ -3,7 +3,16 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { dropoutDraws } from '../../dropout.ts';
 import type { RunInputs } from '../../executor.ts';
-import type { DrawStep, Place, ProductStep, Rows, RowStep, ScatterStep, Step } from '../plan/steps.ts';
+import {
+  piecesOf,
+  type DrawStep,
+  type Place,
+  type ProductStep,
+  type Rows,
+  type RowStep,
+  type ScatterStep,
+  type Step,
+} from '../plan/steps.ts';
 import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
 
 export type Kernel = (...values: readonly number[]) => void;
@@ -53,7 +62,7 @@ function computeRows(at: Workplace, { kernel, outer, rows, operands }: RowStep, 
 
 function multiplyTile(at: Workplace, step: ProductStep, tile: number): void {
   const { outer, rows, columns, words, left, right, result, panelBytes } = step;
-  const [across, down] = [Math.ceil(columns.size / columns.piece), Math.ceil(rows.size / rows.piece)];
+  const [across, down] = [piecesOf(columns), piecesOf(rows)];
   const place = Math.floor(tile / (across * down));
   const [row, column] = [(Math.floor(tile / across) % down) * rows.piece, (tile % across) * columns.piece];
   const [height, width] = [Math.min(rows.piece, rows.size - row), Math.min(columns.piece, columns.size - column)];
