@@ -228,6 +228,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
           .filter((label) => label !== ''),
         { ...splitFlags(given), ...privacyOf(training, given) },
       ),
+      maxTokens: training.maxTokens,
       ...(training.open.includes('batch') ? { hasSmallerBatches: true } : {}),
     },
   };

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { aggregationSchema } from './combining.ts';
 import { toldNoteSchema } from './note-words.ts';
 import { hidingSchema, plannedPrivacySchema } from './personal-privacy.ts';
+import { readingFields } from './reading.ts';
 
 /** Which training a number belongs to. `localOnly` is one hospital alone, `federated` all of them through rounds. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
@@ -127,7 +128,7 @@ export const planSchema = z.object({
     validation: z.int(),
     test: z.int(),
     truncated: z.int(),
-    maxTokens: z.int(),
+    ...readingFields,
   }),
   adapter: z.object({
     kind: adapterKindSchema,

@@ -19,6 +19,7 @@ import {
   whole,
   type DataSplit,
 } from './option-values.ts';
+import { mostTextTokens } from './reading.ts';
 import type { Retraining } from './records.ts';
 import {
   adapterKindSchema,
@@ -74,7 +75,8 @@ const trainingFields = {
   batch: whole(1, 1024).nullable().default(null),
   learningRate: rate(),
   headLearningRate: rate(),
-  maxTokens: whole(8, 8192).default(128),
+  /** Texts are cut there; null: they are read whole. */
+  maxTokens: whole(8, mostTextTokens).nullable().default(null),
   seed: whole(0, 4_294_967_295).default(1),
   threads: whole(1, 256).nullable().default(null),
   engine: engineField(),
@@ -210,7 +212,7 @@ export const evaluateSchema = z
     /** `all` takes every row of the file, whatever the split. */
     part: oneOf(['test', 'validation', 'all']).default('test'),
     batch: whole(1, 1024).nullable().default(null),
-    maxTokens: whole(8, 8192).nullable().default(null),
+    maxTokens: whole(8, mostTextTokens).nullable().default(null),
     /** Questions whose answers are written and compared with the wanted ones; generation only. */
     answers: whole(0, 1_000_000).default(50),
     seed: whole(0, 4_294_967_295).default(1),
@@ -275,6 +277,8 @@ type OfTraining = {
   readonly restarts: number | null;
   /** An encoder that was published to give a text one vector is read as it learned to. False for runs of versions that did not. */
   readonly readsMean: boolean;
+  /** False for runs of versions that cut every text to one sequence. */
+  readonly readsWhole: boolean;
   /** All rows of a person are trained on, or none. False for runs of versions that drew row by row. */
   readonly keepsPeople: boolean;
 };
@@ -329,6 +333,7 @@ export function resolveRunOptions(
     ),
     restarts: hasRates ? 0 : mostRestarts,
     readsMean: true,
+    readsWhole: true,
     keepsPeople: true,
     // An accelerator multiplies integers.
     weights: isShielded ? 'int8' : choices.weights,

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { aggregationSchema, combiningProblem } from './combining.ts';
 import { wantedPrivacySchema } from './personal-privacy.ts';
+import { readingFields } from './reading.ts';
 import { adapterKindSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from './run-events.ts';
 import { base64Of } from './secure-sum.ts';
 
@@ -32,7 +33,8 @@ const recipeSchema = z.strictObject({
   task: taskSchema,
   /** Order of the classes; empty where the task has none. */
   labels: z.array(line).max(1000),
-  maxTokens: z.int().min(8).max(8192),
+  ...readingFields,
+  maxTokens: readingFields.maxTokens.min(8),
   adapter: adapterKindSchema,
   rank: z.int().min(1).max(1024),
   alpha: z.number().positive(),

@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { invoke, notify } from './contract.ts';
+import type { Reading } from './reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from './result-numbers.ts';
 import { runIdSchema } from './run-record.ts';
@@ -25,7 +26,7 @@ const typedCaseSchema = triedModelSchema.extend({
   pair: z.string().max(mostTyped).nullable(),
 });
 
-export type ModelFacts = { readonly task: Task; readonly labels: readonly string[]; readonly maxTokens: number };
+export type ModelFacts = Reading & { readonly task: Task; readonly labels: readonly string[] };
 
 /** What a model makes of one typed case. Probabilities in the order of `labels`, they add up to 1. */
 const tryItSchema = z.object({

@@ -8,6 +8,7 @@ import type { Parts } from '../data/split.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { Reading } from '../protocol/reading.ts';
 import { encodeExamples, type EncodedText } from '../training/encode.ts';
 import { TokenPool } from '../training/token-pool.ts';
 import type { DataControls } from './run-data.ts';
@@ -22,7 +23,7 @@ export async function encodeRows(
   dataset: TaskDataset,
   tokenizer: TextTokenizer,
   config: ModelConfig,
-  maxTokens: number,
+  reading: Reading,
   { signal, onReading }: DataControls = {},
 ): Promise<Parts<EncodedPart>> {
   const parts = [dataset.examples.train, dataset.examples.validation, dataset.examples.test];
@@ -33,7 +34,7 @@ export async function encodeRows(
     await turn();
     throwIfCancelled(signal);
     for (const { part, place, example } of piece) {
-      const { texts, truncated } = encodeExamples([example], tokenizer, config, { task: dataset.task, maxTokens });
+      const { texts, truncated } = encodeExamples([example], tokenizer, config, { ...reading, task: dataset.task });
       const into = expectDefined(encoded[part], 'part');
       const text = expectDefined(texts[0], 'text');
       into.texts[place] = { ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) };

@@ -5,6 +5,7 @@ import { Failure } from '../base/failure.ts';
 import { createExecutor } from '../engine/choose-engine.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
+import { plainReading, readingOf } from '../protocol/reading.ts';
 import type { RunEvent } from '../protocol/run-events.ts';
 import type { EvaluateOptions } from '../protocol/run-options.ts';
 import { scoreWriting } from '../training/answers.ts';
@@ -12,13 +13,13 @@ import { evaluateModel, evenlySpread } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { environment } from './environment.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
+import { expectRoom } from './choose-reading.ts';
 import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
 import { MemoryWatch } from './memory-watch.ts';
 import { computingFor } from './model-computing.ts';
 import { openAnswerer } from './open-adapter.ts';
 import { encodeRows } from './encode-rows.ts';
 import { openChosenData, type DataControls } from './run-data.ts';
-import { checkLength } from './run-model.ts';
 import { cutTexts } from './run-warnings.ts';
 
 /** Ends with the `result` event, whose `test` holds the metrics of the chosen rows. */
@@ -55,13 +56,15 @@ export async function* evaluate(
   }
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
-  const maxTokens = options.maxTokens ?? sidecar?.maxTokens ?? 128;
-  checkLength(checkpoint.config, maxTokens, definition.virtualTokens);
+  const trained = readingOf(sidecar ?? plainReading);
+  const reading = { ...trained, maxTokens: options.maxTokens ?? trained.maxTokens };
+  const { maxTokens } = reading;
+  expectRoom(definition, reading);
   const { train, validation, test } = dataset.examples;
   const examples =
     options.part === 'all' ? [...train, ...validation, ...test] : options.part === 'test' ? test : validation;
   const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
-  const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, maxTokens, controls);
+  const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
   const { texts, truncated } = encoded.test;
   if (truncated > 0) {
     yield { kind: 'warning', code: 'text-truncated', message: cutTexts(truncated, texts.length, maxTokens) };

@@ -20,11 +20,11 @@ import { openSession } from '../training/kept-states.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
+import { chooseReading } from './choose-reading.ts';
 import { encodeRows } from './encode-rows.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './run-engine.ts';
 import {
-  checkLength,
   defineModel,
   expectCut,
   initialParameters,
@@ -173,9 +173,9 @@ async function prepareWith(
     ...trained,
     ...(published && { published }),
   });
-  checkLength(config, options.maxTokens, definition.virtualTokens);
+  const reading = chooseReading(options, definition);
   const tokenizer = checkpoint.tokenizer();
-  const { train, validation, test } = await encodeRows(dataset, tokenizer, config, options.maxTokens, controls);
+  const { train, validation, test } = await encodeRows(dataset, tokenizer, config, reading, controls);
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
   const hospitals = parts ? planHospitals(parts, dataset) : null;
 
@@ -207,7 +207,7 @@ async function prepareWith(
       validation: validation.texts.length,
       test: test.texts.length,
       truncated: train.truncated + validation.truncated + test.truncated,
-      maxTokens: options.maxTokens,
+      ...reading,
     },
     adapter: {
       ...describeAdapter(options, definition),

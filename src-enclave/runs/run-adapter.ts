@@ -3,6 +3,7 @@
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { saveAdapter } from '../model/adapters/adapter-files.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
+import { readingOf, type Reading } from '../protocol/reading.ts';
 import type { RunPlan, Task } from '../protocol/run-events.ts';
 import type { ModelSession } from '../training/model-session.ts';
 
@@ -14,10 +15,9 @@ type TrainedModel = {
 
 export type AdapterOrigin = TrainedModel & { readonly plan: RunPlan };
 
-type AdapterFacts = {
+type AdapterFacts = Reading & {
   readonly task: Task;
   readonly labels: readonly string[];
-  readonly maxTokens: number;
   readonly modelSha256: string;
   readonly isSimulated: boolean;
 };
@@ -28,8 +28,7 @@ export async function saveRunAdapter(
   { plan, ...model }: AdapterOrigin,
   parameters: Float32Array,
 ): Promise<void> {
-  const { task, labels, maxTokens } = plan.data;
-  const facts = { task, labels, maxTokens, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
+  const facts = { ...plan.data, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
   await saveTrainedAdapter(folder, model, facts, parameters);
 }
 
@@ -37,7 +36,7 @@ export async function saveRunAdapter(
 export async function saveTrainedAdapter(
   folder: string,
   { definition, session, baseModel }: TrainedModel,
-  { task, labels, maxTokens, modelSha256, isSimulated }: AdapterFacts,
+  { task, labels, modelSha256, isSimulated, ...reading }: AdapterFacts,
   parameters: Float32Array,
 ): Promise<void> {
   const { head, layout } = definition;
@@ -52,7 +51,7 @@ export async function saveTrainedAdapter(
       adapter: definition.adapterConfig.kind,
       pooling: head.kind === 'classification' ? head.pooling : null,
       labels: [...labels],
-      maxTokens,
+      ...readingOf(reading),
       baseModelSha256: modelSha256,
       ...(isSimulated ? { simulated: true } : {}),
     },

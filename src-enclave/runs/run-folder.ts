@@ -220,6 +220,7 @@ export async function readRunOptions(
   const unsaid = {
     restarts: null,
     readsMean: false,
+    readsWhole: false,
     keepsPeople: false,
     arithmetic: 'float32',
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),

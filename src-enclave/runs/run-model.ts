@@ -194,21 +194,6 @@ export function defineModel(
   return new ModelDefinition(config, adapter, head, rows);
 }
 
-/** @throws Failure option-invalid when texts of this length do not fit the model's positions. */
-export function checkLength(config: ModelConfig, maxTokens: number, virtualTokens: number): void {
-  const room = config.maxPositions - virtualTokens;
-  if (room < 8)
-    throw new Failure(
-      'option-invalid',
-      `--virtual-tokens must be at most ${config.maxPositions - 8} for this model, so that room is left for text.`,
-    );
-  if (maxTokens > room)
-    throw new Failure(
-      'option-invalid',
-      `--max-tokens must be at most ${room} for this model${virtualTokens > 0 ? ` with ${virtualTokens} virtual tokens` : ''}.`,
-    );
-}
-
 export function initialParameters(definition: ModelDefinition, seed: number, { weights }: Checkpoint): Float32Array {
   const flat = sharedFloats(definition.layout.length);
   for (const [index, parameter] of definition.parameters.entries()) {

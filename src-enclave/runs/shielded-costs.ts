@@ -13,12 +13,14 @@ import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { processorExecutor } from '../engine/processor-executor.ts';
 import type { Accelerators } from '../host/accelerator-host.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
+import { plainReading } from '../protocol/reading.ts';
 import type { Arithmetic } from '../protocol/run-events.ts';
 import type { TrainOptions } from '../protocol/run-options.ts';
 import { batchInputs } from '../training/batch-inputs.ts';
 import { ModelSession } from '../training/model-session.ts';
+import { expectRoom } from './choose-reading.ts';
 import { suitingArithmetic } from './model-computing.ts';
-import { checkLength, defineModel, initialParameters, openNamedModel } from './run-model.ts';
+import { defineModel, initialParameters, openNamedModel } from './run-model.ts';
 
 /** `ready`: masks were prepared before the step, which is left out of its time and told apart. */
 export type CostKind = 'plain' | 'ready' | 'book' | 'two-accelerators';
@@ -60,11 +62,12 @@ export async function measureShieldedCosts(
   options: TrainOptions,
   { steps, kinds, start }: CostRequest,
 ): Promise<CostTable> {
-  const { model, batch, maxTokens: tokens, threads, storeRoot } = options;
+  const { model, batch, threads, storeRoot } = options;
+  const tokens = options.maxTokens ?? plainReading.maxTokens;
   const checkpoint = await openNamedModel(storeRoot, model, 'int8');
   const task = checkpoint.config.modelType === 'bert' ? 'pair' : 'generation';
   const definition = defineModel(checkpoint, options, { task, classes: 2 });
-  checkLength(checkpoint.config, tokens, definition.virtualTokens);
+  expectRoom(definition, { maxTokens: tokens });
   const weights = weightSource(checkpoint.weights);
   const arithmetic = options.arithmetic === 'auto' ? await suitingArithmetic(checkpoint, options) : options.arithmetic;
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);

@@ -110,7 +110,10 @@ export async function* train(
     const finished = await context.finishedResult();
     if (finished) return yield finished;
     const { definition } = prepared;
-    const cache = new HiddenStates(join(context.folder.path, statesFolder), cutLimits(definition, options.maxTokens));
+    const cache = new HiddenStates(
+      join(context.folder.path, statesFolder),
+      cutLimits(definition, prepared.plan.data.maxTokens),
+    );
     let trainer: Trainer;
     try {
       const behind = options.cut === null ? null : yield* behindCut(context, cache, options.cut, options.batch);

@@ -10,6 +10,7 @@ import type { TryTraining } from '../registry/training-sample.ts';
 import { computingFor } from './model-computing.ts';
 import { encodeExamples } from '../training/encode.ts';
 import { ModelSession } from '../training/model-session.ts';
+import { chooseReading } from './choose-reading.ts';
 import { timeSteps } from './round-budget.ts';
 import { openPlainEngine } from './run-engine.ts';
 import { defineModel, embeddedModels, initialParameters, openNamedModel } from './run-model.ts';
@@ -32,13 +33,15 @@ export function trainingTrial({
       given: [],
       datasetTask: task,
     });
-    const { adapter, batch, maxTokens } = options;
+    const { adapter, batch } = options;
     const checkpoint =
       task === 'generation' ? await smallestWriter(storeRoot) : await openNamedModel(storeRoot, options.model);
     try {
       const { config, name } = checkpoint;
       const definition = defineModel(checkpoint, options, { task, classes: labels.length });
-      const { texts, truncated } = encodeExamples(examples, checkpoint.tokenizer(), config, { task, maxTokens });
+      const reading = chooseReading(options, definition);
+      const { maxTokens } = reading;
+      const { texts, truncated } = encodeExamples(examples, checkpoint.tokenizer(), config, { ...reading, task });
       const engine = await openPlainEngine(checkpoint, {
         ...options,
         computing: await computingFor(checkpoint, options),

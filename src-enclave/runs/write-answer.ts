@@ -4,14 +4,15 @@ import { Failure } from '../base/failure.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
+import { readingOf, type Reading } from '../protocol/reading.ts';
 import { formatPercent } from '../report/format.ts';
 import type { GenerateOptions } from '../protocol/run-options.ts';
 import { streamAnswer } from '../training/answers.ts';
 import { encodeExamples } from '../training/encode.ts';
 import { softmax } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
+import { expectRoom } from './choose-reading.ts';
 import { openAnswerer, type Answerer } from './open-adapter.ts';
-import { checkLength } from './run-model.ts';
 
 /** @throws Failure option-invalid for a classifier of two texts; cancelled; those of opening model and adapter. */
 export async function* writeAnswer(
@@ -23,19 +24,19 @@ export async function* writeAnswer(
   const { checkpoint, definition, parameters } = answerer;
   try {
     const isClassifier = definition.head.kind === 'classification';
-    const maxTokens = isClassifier
-      ? (answerer.sidecar?.maxTokens ?? Math.min(128, checkpoint.config.maxPositions))
-      : 2 * options.maxNewTokens;
-    checkLength(checkpoint.config, maxTokens, definition.virtualTokens);
+    const reading = isClassifier
+      ? readingOf(answerer.sidecar ?? { maxTokens: Math.min(128, checkpoint.config.maxPositions) })
+      : { maxTokens: 2 * options.maxNewTokens };
+    expectRoom(definition, reading);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: options.threads });
     try {
       const session = new ModelSession(definition, executor);
       const flat = flatParameters(definition.layout, parameters);
       if (isClassifier) {
-        yield* classesOf(question, answerer, { session, parameters: flat, maxTokens }, signal);
+        yield* classesOf(question, answerer, { session, parameters: flat, reading }, signal);
         return;
       }
-      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, maxTokens };
+      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
       const { temperature, topP, seed } = options;
       yield* streamAnswer(writer, question, { sampling: { temperature, topP }, seed }, signal);
     } finally {
@@ -49,13 +50,13 @@ export async function* writeAnswer(
 type Classifying = {
   readonly session: ModelSession;
   readonly parameters: Float32Array;
-  readonly maxTokens: number;
+  readonly reading: Reading;
 };
 
 async function* classesOf(
   text: string,
   { checkpoint, sidecar, published }: Answerer,
-  { session, parameters, maxTokens }: Classifying,
+  { session, parameters, reading }: Classifying,
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
   const task = sidecar?.task ?? 'classification';
@@ -65,7 +66,7 @@ async function* classesOf(
       'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',
     );
   const example = { row: 0, first: text, second: null, label: 0, answer: null };
-  const { texts } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, { task, maxTokens });
+  const { texts } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, { ...reading, task });
   const { logits } = await session.predict(texts, 1, parameters, signal);
   const labels = sidecar?.labels ?? published?.labels;
   const classes = [...softmax(logits.subarray(0, logits.length))].map((share, row) => ({

@@ -20,6 +20,7 @@ import type { PreparedRun } from '../runs/prepare-run.ts';
 import { textsSha256 } from '../training/encode.ts';
 import { glanceRows } from '../runs/evaluated-rows.ts';
 import type { Policy } from '../attestation/context.ts';
+import { readingOf } from '../protocol/reading.ts';
 
 const dayMs = 86_400_000;
 /** A policy that nobody signed, for a year. */
@@ -43,6 +44,7 @@ function termsOf(prepared: PreparedRun, options: SimulateOptions): StudyTerms {
   const fitted: TrainingNumber[] = isLengthOpen ? ['epochs'] : [];
   const length = { passes, fitted, ...(restarts === undefined ? {} : { restarts }) };
   const recipe = {
+    ...readingOf(plan.data),
     ...recipeOf(options, labels, {
       ...(plan.federation?.split ? { split: plan.federation.split } : {}),
       ...(plan.training.cut === undefined ? {} : { keptLayers: plan.training.cut }),

@@ -19,7 +19,6 @@ import { proposeTogether, type Proposal } from '../training/choose-together.ts';
 import { leastRows, steppingPlan } from '../training/stepping-plan.ts';
 import { tensorRates } from '../training/tensor-rates.ts';
 import {
-  checkLength,
   defineModel,
   expectCut,
   hasMeanToRead,
@@ -31,11 +30,18 @@ import {
 } from '../runs/run-model.ts';
 import { expectHideable } from '../runs/personal-privacy.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
+import type { Reading } from '../protocol/reading.ts';
+import { chooseReading } from '../runs/choose-reading.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;
 
-export type StudyChoices = Omit<StudyTerms, 'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'steps'> & {
+export type StudyChoices = Omit<
+  StudyTerms,
+  'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'steps' | 'recipe'
+> & {
+  /** Without a limit of tokens, texts are read whole. */
+  readonly recipe: Omit<Recipe, keyof Reading> & { readonly maxTokens: number | null };
   /** Hospitals train together step by step; what follows from their rows. In rounds unless given. */
   readonly together?: Pick<Steps, 'fitted' | 'restarts'> & {
     /** Mbit/s of the slowest hospital's line: it may speak for rounds. Null where a person chose steps. */
@@ -54,14 +60,13 @@ export function recipeOf(
   options: SharedOptions,
   labels: readonly string[],
   more: Pick<Recipe, 'split' | 'keptLayers' | 'privacy'> = {},
-): Recipe {
+): Omit<Recipe, keyof Reading> {
   const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, readsMean } =
     options;
-  const { task, maxTokens, epochs, batch, learningRate, headLearningRate, seed } = options;
+  const { task, epochs, batch, learningRate, headLearningRate, seed } = options;
   return {
     task,
     labels: [...labels],
-    maxTokens,
     adapter,
     rank,
     alpha,
@@ -120,19 +125,19 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
   try {
     // Hospitals with an older version know only what makes a difference.
     const { readsMean, ...plain } = asked;
-    const recipe = readsMean === true && hasMeanToRead(checkpoint) ? asked : plain;
-    const rest = { ...others, recipe };
-    if (recipe.split !== undefined) expectCut(recipe.split.cut, checkpoint.config.layers);
-    const classes = recipe.labels.length;
-    if (recipe.task !== 'generation' && classes < 2)
+    const chosen = readsMean === true && hasMeanToRead(checkpoint) ? asked : plain;
+    if (chosen.split !== undefined) expectCut(chosen.split.cut, checkpoint.config.layers);
+    const classes = chosen.labels.length;
+    if (chosen.task !== 'generation' && classes < 2)
       throw new Failure(
         'option-invalid',
         '--labels is needed: the answers of the study, in order, separated by commas.',
       );
-    const definition = defineModel(checkpoint, recipe, { ...recipe, classes });
+    const definition = defineModel(checkpoint, chosen, { ...chosen, classes });
+    const recipe = { ...chosen, ...chooseReading({ ...chosen, readsWhole: true }, definition) };
+    const rest = { ...others, recipe };
     expectSendable(definition);
     if (recipe.privacy !== undefined) expectHideable(definition);
-    checkLength(checkpoint.config, recipe.maxTokens, definition.virtualTokens);
     const initial = initialParameters(definition, recipe.seed, checkpoint);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
     try {

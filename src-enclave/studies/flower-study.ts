@@ -22,7 +22,7 @@ export async function writeFlowerStudy(
 ): Promise<void> {
   const folder = join(study, 'flower');
   const { recipe, model, isSimulated, rounds, hospitals, minimumHospitals, title } = terms;
-  const facts = { task: recipe.task, labels: recipe.labels, maxTokens: recipe.maxTokens, modelSha256: model.sha256 };
+  const facts = { ...recipe, modelSha256: model.sha256 };
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
   try {
     const session = new ModelSession(definition, executor);

@@ -4,7 +4,7 @@
 import type { Example } from '../data/task-data.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Metrics } from '../protocol/run-events.ts';
-import { encodeQuestion } from './encode.ts';
+import { encodeQuestion } from './encode-answer.ts';
 import type { AnsweringModel } from './model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
 import { exactMatch, rougeL, rougeN } from './text-metrics.ts';

@@ -6,8 +6,10 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { Failure, throwIfCancelled } from '../base/failure.ts';
 import type { Example } from '../data/task-data.ts';
 import { isEncoder, type ModelConfig } from '../model/config.ts';
-import type { Encoded, EncodedPair, TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { EncodedPair, TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { Reading } from '../protocol/reading.ts';
 import type { Task } from '../protocol/run-events.ts';
+import { encodeAnswer } from './encode-answer.ts';
 import type { TokenIds } from './token-pool.ts';
 
 export type EncodedText = {
@@ -17,6 +19,8 @@ export type EncodedText = {
   readonly label: number;
   /** Generation: from this position on, tokens are the answer, which is what the loss counts. */
   readonly answerStart: number;
+  /** Tokens that were cut off; absent where it was read whole. */
+  readonly unread?: number;
   /** Whose text it is, where that is known. */
   readonly person?: string;
   /** Of its example. */
@@ -24,40 +28,10 @@ export type EncodedText = {
 };
 
 /** As they come from the tokenizer; whoever keeps many of them packs them (./token-pool.ts). */
-type FreshText = EncodedText & { readonly ids: readonly number[]; readonly typeIds: readonly number[] };
+export type FreshText = EncodedText & { readonly ids: readonly number[]; readonly typeIds: readonly number[] };
 type EncodedTexts = { readonly texts: readonly FreshText[]; readonly truncated: number };
 
-type EncodeOptions = { readonly task: Task; readonly maxTokens: number };
-
-/** Half of the tokens are the answer's, whatever the question takes of the other half. */
-function encodeAnswer(
-  example: Example,
-  tokenizer: TextTokenizer,
-  config: ModelConfig,
-  maxTokens: number,
-): { text: FreshText; truncated: boolean } {
-  const answerRoom = Math.floor(maxTokens / 2);
-  const prompt = encodeQuestion(example.first, tokenizer, maxTokens - answerRoom);
-  const { lead, endId } = tokenizer.chat();
-  const answer = tokenizer.encode(`${lead}${example.answer ?? ''}`, { addSpecialTokens: false, maxTokens: answerRoom });
-  const end = answer.ids.length < answerRoom ? (endId ?? config.eosTokenIds[0]) : undefined;
-  const ids = [...prompt.ids, ...answer.ids, ...(end === undefined ? [] : [end])];
-  const text = { ids, typeIds: ids.map(() => 0), label: -1, answerStart: prompt.ids.length };
-  return { text, truncated: answer.truncated || prompt.truncated };
-}
-
-/**
- * A question as its model is asked it, up to where the answer begins. One that is too long loses its end: what the
- * model's chat format puts after it stays.
- */
-export function encodeQuestion(question: string, tokenizer: TextTokenizer, room: number): Encoded {
-  const { before, between } = tokenizer.chat();
-  const { ids } = tokenizer.encode(`${before}${question}${between}`, { addSpecialTokens: false });
-  if (ids.length <= room) return { ids, truncated: false };
-  const closing = tokenizer.encode(between, { addSpecialTokens: false }).ids.length;
-  const keepStart = Math.max(0, room - closing);
-  return { ids: [...ids.slice(0, keepStart), ...ids.slice(ids.length - (room - keepStart))], truncated: true };
-}
+export type EncodeOptions = Reading & { readonly task: Task };
 
 function encodeTexts(
   example: Example,
@@ -98,7 +72,7 @@ export function encodeExamples(
   let truncated = 0;
   const encode = (example: Example): FreshText => {
     if (options.task === 'generation') {
-      const encoded = encodeAnswer(example, tokenizer, config, options.maxTokens);
+      const encoded = encodeAnswer(example, tokenizer, config, options);
       if (encoded.truncated) truncated++;
       return encoded.text;
     }

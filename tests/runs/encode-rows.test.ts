@@ -30,7 +30,7 @@ async function load(more: Partial<DatasetOptions> = {}): Promise<TaskDataset> {
 }
 
 const plain = async (dataset: TaskDataset): Promise<unknown> => {
-  const encoded = await encodeRows(dataset, tokenizer, config, 16);
+  const encoded = await encodeRows(dataset, tokenizer, config, { maxTokens: 16 });
   return Object.values(encoded).map(({ texts, truncated }) => ({
     truncated,
     texts: texts.map(({ ids, typeIds, label }) => [[...ids], [...typeIds], label]),
@@ -55,7 +55,13 @@ describe('encodeRows', () => {
       said.push(what);
       controller.abort();
     };
-    const encoding = encodeRows(dataset, tokenizer, config, 16, { signal: controller.signal, onReading });
+    const encoding = encodeRows(
+      dataset,
+      tokenizer,
+      config,
+      { maxTokens: 16 },
+      { signal: controller.signal, onReading },
+    );
     await expect(encoding).rejects.toMatchObject({ code: 'cancelled' });
     expect(said[0]).toBe('encoding');
   });

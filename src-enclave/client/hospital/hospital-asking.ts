@@ -91,10 +91,11 @@ function asking(transport: Transport, tell: (answer: ServerAnswer) => void): Ask
 async function* answersOf(
   { checkpoint }: StudyModel,
   front: AnsweringModel,
-  { task, labels, maxTokens }: Recipe,
+  recipe: Recipe,
   { question, pair, maxNewTokens, temperature, topP, seed }: AskingJob,
   signal: AbortSignal,
 ): AsyncGenerator<ServerAnswer, void, void> {
+  const { task, labels } = recipe;
   const tokenizer = checkpoint.tokenizer();
   // The server has the trained parameters.
   const parameters = new Float32Array();
@@ -113,7 +114,7 @@ async function* answersOf(
         : 'This model takes one text. Leave --pair out.',
     );
   const example = { row: 0, first: question, second: pair, label: 0, answer: null };
-  const { texts } = encodeExamples([example], tokenizer, checkpoint.config, { task, maxTokens });
+  const { texts } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
   const { logits } = await front.predict([expectDefined(texts[0], 'text')], 1, parameters, signal);
   const shares = softmax(logits);
   yield { kind: 'classified', classes: labels.map((label, index) => ({ label, share: shares[index] ?? 0 })) };

@@ -306,7 +306,7 @@ class HospitalRun {
   async #saveAdapter(adapter: NamedTensors): Promise<string> {
     const { definition, labels } = this.#model;
     const { recipe, model, isSimulated } = this.#invitation.terms;
-    const facts = { task: recipe.task, labels, maxTokens: recipe.maxTokens, modelSha256: model.sha256, isSimulated };
+    const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated };
     const folder = adapterFolderIn(this.#folder.path, isSimulated);
     const trained = { definition, session: this.#model.session(), baseModel: model.name };
     await saveTrainedAdapter(folder, trained, facts, this.#flat(adapter));

@@ -13,8 +13,9 @@ import { weightSource } from '../../model/weights/weight-source.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { HospitalJob } from '../../protocol/hospital-job.ts';
 import type { StudyTerms } from '../../protocol/study.ts';
+import { expectRoom } from '../../runs/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
-import { checkLength, defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
+import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
 import { encodeExamples, textsSha256, type EncodedText } from '../../training/encode.ts';
 import { openSession } from '../../training/kept-states.ts';
 import type { ModelSession } from '../../training/model-session.ts';
@@ -98,7 +99,7 @@ export async function openStudyModel(
         `The model ${model.name} on this computer is not the one that the study names. Add that one with cloister model add.`,
       );
     const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
-    checkLength(checkpoint.config, recipe.maxTokens, definition.virtualTokens);
+    expectRoom(definition, recipe);
     const newExecutor = await executorsOf(weightSource(checkpoint.weights), place);
     let engine: { readonly session: ModelSession; readonly executor: Executor } | null = null;
     const opened = () => {
@@ -159,13 +160,13 @@ async function rowsFor(
   { recipe, steps }: StudyTerms,
   { job, data, kept }: { job: HospitalJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
 ): Promise<Pick<HospitalModel, 'notes' | 'train' | 'validation' | 'test' | 'labels' | 'inputsSha256'>> {
-  const { labels: asked, task, maxTokens } = recipe;
+  const { labels: asked } = recipe;
   const dataset = await rowsOf(job, kept, recipe, data);
   await kept?.save();
   if (dataset.labels.join('\n') !== asked.join('\n'))
     throw new Failure('label-unknown', `The study has the answers ${asked.join(', ')}. Check the label column.`);
   const encode = (examples: (typeof dataset.examples)['train']): readonly EncodedText[] =>
-    encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, { task, maxTokens }).texts;
+    encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, recipe).texts;
   const { examples } = dataset;
   // A virtual hospital has the rows that it was dealt, and leaves measuring to the run.
   const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;

@@ -23,8 +23,8 @@ export async function judgeExamples(
   signal: AbortSignal,
   onRows: (more: number) => void = () => undefined,
 ): Promise<JudgedTexts> {
-  const { checkpoint, session, labels, task, maxTokens } = model;
-  const { texts, truncated } = encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, { task, maxTokens });
+  const { checkpoint, session, labels } = model;
+  const { texts, truncated } = encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, model);
   const onBatch = (): void => onRows(evaluationBatch);
   try {
     const { probabilities } = await judgeModel(session, texts, labels, parameters, evaluationBatch, signal, onBatch);

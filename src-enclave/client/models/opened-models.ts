@@ -9,6 +9,7 @@ import { createInTurn } from '../../base/in-turn.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
+import { readingOf } from '../../protocol/reading.ts';
 import type { ModelFacts, TriedModel } from '../../protocol/tried-models.ts';
 import { computingFor } from '../../runs/model-computing.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
@@ -66,11 +67,11 @@ async function openStudyModel(adapter: string, { cores, modelsFolder }: ChoiceSu
     threads: cores,
   });
   const executor = createExecutor(computing, weightSource(checkpoint.weights), cores);
-  const { task, labels, maxTokens } = sidecar;
+  const { task, labels } = sidecar;
   return {
     task,
     labels,
-    maxTokens,
+    ...readingOf(sidecar),
     checkpoint,
     session: new ModelSession(definition, executor),
     initial: initialParameters(definition, 0, checkpoint),
@@ -100,12 +101,12 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
   const ofRun = async (id: string): Promise<OpenedModel> => {
     const folder = files.folder(id);
     const run = await openStoredRun(folder, optionsOf(runs().expectIdle(id), folder, surroundings));
-    const { task, labels, maxTokens } = run.plan.data;
+    const { task, labels } = run.plan.data;
     const { checkpoint, session, initial, parameters } = run;
     return {
       task,
       labels,
-      maxTokens,
+      ...readingOf(run.plan.data),
       checkpoint,
       session,
       initial,

@@ -27,11 +27,8 @@ function encoded(
   { text, pair }: Case,
 ): { readonly text: EncodedText; readonly isTruncated: boolean } {
   const example = { row: 0, first: text, second: pair, label: 0, answer: null };
-  const { checkpoint, task, maxTokens } = model;
-  const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, {
-    task,
-    maxTokens,
-  });
+  const { checkpoint } = model;
+  const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
   return { text: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
 }
 

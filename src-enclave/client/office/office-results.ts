@@ -54,9 +54,8 @@ export class OfficeResults {
       throw new Failure('message-invalid', `The server sent another adapter than that of round ${round.round}.`);
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));
     const { definition } = model;
-    const { task, labels, maxTokens } = terms.recipe;
     const { isSimulated } = terms;
-    const facts = { task, labels, maxTokens, modelSha256: terms.model.sha256, isSimulated };
+    const facts = { ...terms.recipe, modelSha256: terms.model.sha256, isSimulated };
     const part = `${folder}.part`;
     try {
       await rm(part, { recursive: true, force: true });

@@ -54,8 +54,7 @@ async function measureAgain(
   const reading = { labels: plan.data.labels, isForEvaluation: true };
   const { dataset } = await openChosenData(options, 'evaluate', openDataset, reading);
   const { examples, labels } = dataset;
-  const { task, maxTokens } = plan.data;
-  const { texts } = encodeExamples(examples.test, checkpoint.tokenizer(), checkpoint.config, { task, maxTokens });
+  const { texts } = encodeExamples(examples.test, checkpoint.tokenizer(), checkpoint.config, plan.data);
   return (await evaluateModel(session, texts, labels, flat, evaluationBatch)).metrics;
 }
 

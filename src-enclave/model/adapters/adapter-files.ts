@@ -8,6 +8,7 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, orFail } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import { readingFields } from '../../protocol/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules } from '../heads/classification-head.ts';
 import { isPromptMethod, ModelDefinition, type AdapterConfig } from '../model-definition.ts';
@@ -34,6 +35,7 @@ const sidecarSchema = z.object({
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'pooler', 'last', 'own']).nullable(),
   labels: z.array(z.string().max(10_000)).max(100_000),
+  ...readingFields,
   maxTokens: z
     .int()
     .positive()
