@@ -1,0 +1,17 @@
+// Composes the files of assets/samples from the phrases beside this script, the same bytes every time.
+//
+// Usage: node build/samples/make-samples.ts [FOLDER]
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createRandom } from '../../src-enclave/base/random.ts';
+import { letters } from './letters.ts';
+import { asCsv, asJsonLines, asSplit } from './rows.ts';
+
+const folder = process.argv[2] ?? join(import.meta.dirname, '../../assets/samples');
+
+for (const [name, compose, ending] of [['letters', letters, 'csv']] as const) {
+  const rows = compose(createRandom(1, name));
+  writeFileSync(join(folder, `sample-${name}.${ending}`), ending === 'csv' ? asCsv(rows) : asJsonLines(rows));
+  writeFileSync(join(folder, `sample-${name}.split.json`), asSplit(rows));
+}
