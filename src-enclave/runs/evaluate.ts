@@ -30,7 +30,7 @@ export async function* evaluate(
   onReading?: DataControls['onReading'],
 ): AsyncGenerator<RunEvent, void, void> {
   const startedMs = performance.now();
-  const { checkpoint, definition, parameters, sidecar, published } = await openAnswerer(options);
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(options);
   if (sidecar && sidecar.task !== options.task) {
     throw new Failure(
       'adapter-mismatch',
@@ -86,7 +86,16 @@ export async function* evaluate(
     });
     const flat = flatParameters(definition.layout, parameters);
     const session = new ModelSession(definition, executor);
-    const evaluation = await evaluateModel(session, texts, dataset.labels, flat, options.batch, signal);
+    const evaluation = await evaluateModel(
+      session,
+      texts,
+      dataset.labels,
+      flat,
+      options.batch,
+      signal,
+      undefined,
+      decision,
+    );
     if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
     const asked = dataset.task === 'generation' ? evenlySpread(examples, options.answers) : [];
     const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, maxTokens };

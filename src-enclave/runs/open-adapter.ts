@@ -34,7 +34,8 @@ const untrained: LoraConfig = {
 
 const baseModelSchema = z.looseObject({ base_model_name_or_path: z.string().nullish() });
 
-function adapterFolder(path: string): string {
+/** @param path The folder of a run or of an adapter. */
+export function adapterFolder(path: string): string {
   return existsSync(join(path, 'adapter', 'adapter_model.safetensors')) ? join(path, 'adapter') : path;
 }
 
@@ -56,7 +57,7 @@ function namedBaseModel(folder: string): string {
 }
 
 /** What answers a text: an adapter with its base model, the classifier that a model was published with, or a model that writes. */
-export type Answerer = Pick<LoadedAdapter, 'definition' | 'parameters' | 'sidecar'> & {
+export type Answerer = Pick<LoadedAdapter, 'definition' | 'parameters' | 'sidecar' | 'decision'> & {
   readonly checkpoint: Checkpoint;
   readonly published: PublishedClassifier | null;
 };
@@ -77,7 +78,7 @@ export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
   const published = task === 'generation' ? null : publishedClassifier(checkpoint);
   if (published === null && (task ?? 'generation') === 'generation' && !isEncoder(checkpoint.config)) {
     const writing = new ModelDefinition(checkpoint.config, untrained, { kind: 'languageModel' });
-    return { ...answering(writing), sidecar: null, checkpoint, published };
+    return { ...answering(writing), sidecar: null, decision: null, checkpoint, published };
   }
   if (published === null) {
     checkpoint.close();
@@ -87,7 +88,7 @@ export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
     );
   }
   const classifying = new ModelDefinition(checkpoint.config, { kind: 'head' }, published.head);
-  return { ...answering(classifying), sidecar: null, checkpoint, published };
+  return { ...answering(classifying), sidecar: null, decision: null, checkpoint, published };
 }
 
 /**

@@ -3,6 +3,7 @@
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { saveAdapter } from '../model/adapters/adapter-files.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
+import type { Decision } from '../protocol/decision.ts';
 import { readingOf, type Reading } from '../protocol/reading.ts';
 import type { RunPlan, Task } from '../protocol/run-events.ts';
 import type { ModelSession } from '../training/model-session.ts';
@@ -27,9 +28,10 @@ export async function saveRunAdapter(
   folder: string,
   { plan, ...model }: AdapterOrigin,
   parameters: Float32Array,
+  decision: Decision | null = null,
 ): Promise<void> {
   const facts = { ...plan.data, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
-  await saveTrainedAdapter(folder, model, facts, parameters);
+  await saveTrainedAdapter(folder, model, facts, parameters, decision);
 }
 
 /** @throws Failure disk-full, no-permission. */
@@ -38,6 +40,7 @@ export async function saveTrainedAdapter(
   { definition, session, baseModel }: TrainedModel,
   { task, labels, modelSha256, isSimulated, ...reading }: AdapterFacts,
   parameters: Float32Array,
+  decision: Decision | null = null,
 ): Promise<void> {
   const { head, layout } = definition;
   await saveAdapter(folder, {
@@ -45,6 +48,7 @@ export async function saveTrainedAdapter(
     parameters: splitParameters(layout, parameters),
     prefixTable: await session.prefixTable(parameters),
     baseModel,
+    decision,
     sidecar: {
       schema: 1,
       task,

@@ -11,18 +11,19 @@ import type { Metrics, RunEvent, RunResult, Task } from '../protocol/run-events.
 import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
-import { evenlySpread, judgeModel, rightOn, type Evaluation } from '../training/evaluation.ts';
+import type { Decision } from '../training/decision.ts';
+import type { Evaluation } from '../training/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { Trainer, type TrainerOptions, type TrainingStep } from '../training/trainer.ts';
 import type { EncodedText } from '../training/encode.ts';
 import { besideUntrained } from './beside-untrained.ts';
 import { environment } from './environment.ts';
-import { evaluationBatch } from './evaluated-rows.ts';
 import { MemoryWatch } from './memory-watch.ts';
 import { learningUpTo, whose } from './personal-privacy.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { saveRunAdapter } from './run-adapter.ts';
 import { newestRun, readRunOptions, RunFolder } from './run-folder.ts';
+import { RunJudge, type Judged, type Split } from './run-judge.ts';
 import { initialRunState, type RunState } from './run-state.ts';
 import { earlyWarning, warningsOf, type RunWarning } from './run-warnings.ts';
 import { seenWarnings } from './seen-rows.ts';
@@ -142,7 +143,7 @@ export class RunContext {
   readonly #memory: MemoryWatch;
   readonly #secondsBefore: number;
   readonly #pausePoint: PausePoint;
-  readonly #onSign: (() => void) | undefined;
+  readonly #judge: RunJudge;
   #pausedMs = 0;
 
   private constructor(
@@ -159,7 +160,7 @@ export class RunContext {
     this.state = state;
     this.signal = signal;
     this.#pausePoint = pausePoint;
-    this.#onSign = onSign;
+    this.#judge = new RunJudge(prepared, signal, onSign);
     this.#isResumed = isResumed && state.eventsBytes > 0;
     this.#secondsBefore = state.seconds;
     this.#memory = new MemoryWatch(state.peakMemoryBytes);
@@ -319,16 +320,26 @@ export class RunContext {
   }
 
   /** The same, with whether each row got its true answer. */
-  async judge(
-    parameters: Float32Array,
-    split: 'validation' | 'test',
-    limit = Infinity,
-  ): Promise<{ readonly evaluation: Evaluation; readonly right: readonly boolean[] }> {
-    const { session, texts, labels } = this.prepared;
-    const chosen = evenlySpread(texts[split], limit);
-    const judgement = await judgeModel(session, chosen, labels, parameters, evaluationBatch, this.signal, this.#onSign);
-    const { metrics, confusion } = judgement;
-    return { evaluation: { metrics, confusion }, right: rightOn(judgement, chosen) };
+  judge(parameters: Float32Array, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
+    return this.#judge.judge(parameters, split, limit, decision);
+  }
+
+  /** A model that stands beside the run's own, on test rows, with a decision of its own that is not kept. */
+  async testOther(parameters: Float32Array, limit = Infinity): Promise<Judged> {
+    return await this.judge(parameters, 'test', limit, await this.#judge.decisionOf(parameters, limit));
+  }
+
+  /**
+   * The run's own model on the test rows, with the decision that `finish` saves. Under DP-SGD it has none: held-out rows are people's
+   * too, and what is fitted on them has no noise.
+   * @param fitted From out-of-fold logits; left out, it is fitted on the validation rows.
+   */
+  async test(parameters: Float32Array, fitted?: Decision | null): Promise<Judged> {
+    if (this.prepared.plan.privacy === undefined)
+      this.state.decision = fitted === undefined ? await this.#judge.decisionOf(parameters) : fitted;
+    const { evaluation, right } = await this.judge(parameters, 'test', Infinity, this.state.decision);
+    const metrics = await this.besideUntrained(evaluation.metrics, parameters, 'test');
+    return { evaluation: { ...evaluation, metrics }, right };
   }
 
   /** Saves the adapter, writes the report around the result and ends the run. */
@@ -339,7 +350,7 @@ export class RunContext {
     const { plan, executor, registered, definition } = this.prepared;
     if (plan.federation === null)
       registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
-    await saveRunAdapter(join(this.folder.path, 'adapter'), this.prepared, parameters);
+    await saveRunAdapter(join(this.folder.path, 'adapter'), this.prepared, parameters, this.state.decision);
     const result: RunResult = {
       kind: 'result',
       command: plan.command,

@@ -5,6 +5,7 @@ import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
 import { coordinatorStateSchema, type CoordinatorSnapshot } from '../federation/coordinator-snapshot.ts';
+import { decisionSchema, type Decision } from '../protocol/decision.ts';
 import { metricsSchema } from '../protocol/run-events.ts';
 import { decodeTensorFrame, encodeTensorFrame } from '../protocol/tensor-frame.ts';
 import { initialEarlyStopping, type EarlyStoppingState } from '../training/early-stopping.ts';
@@ -30,6 +31,8 @@ export type RunState = {
   /** How many of its seconds had passed when the open round began; null before the first. */
   roundSince: number | null;
   results: RunResults;
+  /** What the run's model was tested with, and is saved with. */
+  decision: Decision | null;
   /** What hospitals share after so many rounds; null before it was measured for the first time. */
   shared: { readonly round: number; readonly adapter: NamedTensors } | null;
   /** Null before its first round has led to anything, and where it is in another process. */
@@ -54,6 +57,7 @@ export function initialRunState(inputsSha256: string): RunState {
     peakMemoryBytes: 0,
     roundSince: null,
     results: { federated: null, localOnly: [], centralised: null },
+    decision: null,
     shared: null,
     coordinator: null,
     unfollowedRound: null,
@@ -82,6 +86,7 @@ const headerSchema = z.object({
     .default(initialWatch),
   earlyStopping: z.object({ best: z.number().nullable(), evaluationsSinceBest: z.int(), shouldStop: z.boolean() }),
   results: resultsSchema,
+  decision: decisionSchema.nullable().default(null),
   /** Runs of earlier versions do not say: it follows from their coordinator. */
   sharedRound: z.int().nonnegative().nullable().optional(),
   coordinator: coordinatorStateSchema.nullable(),
@@ -127,6 +132,7 @@ export function encodeRunState(state: RunState): Uint8Array {
     earlyStopping: state.earlyStopping,
     watch: state.watch,
     results: state.results,
+    decision: state.decision,
     sharedRound: shared?.round ?? null,
     coordinator: coordinator?.state ?? null,
     unfollowedRound: state.unfollowedRound,

@@ -53,6 +53,12 @@ export function warningsOf({
       code: 'steps-few',
       message: `${stepsOfEach(plan)} in all rounds together, few to learn from. More rounds or smaller batches help. Use --rounds or --batch.`,
     });
+  if (plan.privacy !== undefined && plan.data.labels.length > 0)
+    warnings.push({
+      code: 'not-calibrated',
+      message:
+        'With --epsilon the model gives its likeliest label, and its probabilities are not calibrated: a threshold that is fitted on held-out rows would tell of them without noise.',
+    });
   if (registered?.permission.endsSoon === true) {
     const day = new Date(registered.permission.untilMs - 1).toLocaleDateString('en-GB', { dateStyle: 'medium' });
     warnings.push({

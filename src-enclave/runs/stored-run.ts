@@ -10,7 +10,9 @@ import { createExecutor } from '../engine/choose-engine.ts';
 import type { Executor } from '../engine/executor.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
+import { readDecision } from '../model/adapters/decision-file.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
+import type { Decision } from '../protocol/decision.ts';
 import { planSchema, type RunPlan } from '../protocol/run-events.ts';
 import type { SimulateOptions } from '../protocol/run-options.ts';
 import { openSession } from '../training/kept-states.ts';
@@ -25,6 +27,8 @@ export type StoredRun = AdapterOrigin & {
   /** Before any training: what round 1 began with. */
   readonly initial: Float32Array;
   readonly parameters: Float32Array;
+  /** As it is saved with the run's adapter; null until the run has ended. */
+  readonly decision: Decision | null;
   /** Rounds that were combined, at least 1. */
   readonly round: number;
   dispose(): Promise<void>;
@@ -91,6 +95,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions): Pro
       options,
       initial,
       parameters,
+      decision: readDecision(join(folder, 'adapter'), labels.length),
       round: shared.round,
       dispose,
     };

@@ -122,8 +122,7 @@ export async function* train(
       await cache.remove(name);
     }
     const parameters = context.state.best ?? trainer.parameters;
-    const evaluation = await context.evaluate(parameters, 'test');
-    const metrics = await context.besideUntrained(evaluation.metrics, parameters, 'test');
+    const { evaluation } = await context.test(parameters);
     yield* context.emit({
       kind: 'evaluation',
       setting: 'train',
@@ -131,10 +130,9 @@ export async function* train(
       round: null,
       split: 'test',
       ...evaluation,
-      metrics,
     });
     await forgetNoiseKey(context.folder.path);
-    yield* context.finish(parameters, { test: metrics });
+    yield* context.finish(parameters, { test: evaluation.metrics });
   } finally {
     await context.close();
   }

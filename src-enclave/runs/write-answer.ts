@@ -1,4 +1,4 @@
-// `cloister generate`: what a saved adapter answers to one text: written piece by piece, or its classes, the likeliest first.
+// `cloister generate`: what a saved adapter answers to one text: written piece by piece, or its classes, the one it gives first.
 
 import { Failure } from '../base/failure.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
@@ -8,8 +8,8 @@ import { readingOf, type Reading } from '../protocol/reading.ts';
 import { formatPercent } from '../report/format.ts';
 import type { GenerateOptions } from '../protocol/run-options.ts';
 import { streamAnswer } from '../training/answers.ts';
+import { decide } from '../training/decision.ts';
 import { encodeExamples } from '../training/encode.ts';
-import { softmax } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { expectRoom } from './choose-reading.ts';
 import { openAnswerer, type Answerer } from './open-adapter.ts';
@@ -55,7 +55,7 @@ type Classifying = {
 
 async function* classesOf(
   text: string,
-  { checkpoint, sidecar, published }: Answerer,
+  { checkpoint, sidecar, decision, published }: Answerer,
   { session, parameters, reading }: Classifying,
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
@@ -69,12 +69,14 @@ async function* classesOf(
   const { texts } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, { ...reading, task });
   const { logits } = await session.predict(texts, 1, parameters, signal);
   const labels = sidecar?.labels ?? published?.labels;
-  const classes = [...softmax(logits.subarray(0, logits.length))].map((share, row) => ({
+  const { probabilities, label: said } = decide(logits, decision);
+  const classes = [...probabilities].map((share, row) => ({
     share,
+    isSaid: row === said,
     label: labels?.[row] ?? `label ${row + 1} of the adapter`,
   }));
   const lines = classes
-    .toSorted((a, b) => b.share - a.share)
+    .toSorted((a, b) => Number(b.isSaid) - Number(a.isSaid) || b.share - a.share)
     .map(({ share, label }) => `${formatPercent(share)}  ${label}`);
   yield lines.join('\n');
 }

@@ -69,12 +69,11 @@ class Simulation {
   async *#testShared(parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
     const { state } = this.#context;
     if (state.results.federated) return;
-    const { evaluation, right } = await this.#context.judge(parameters, 'test');
+    const { evaluation, right } = await this.#context.test(parameters);
     this.#sharedRight = evenlySpread(right, aloneRows);
     const round = this.#options.rounds;
-    const metrics = await this.#context.besideUntrained(evaluation.metrics, parameters, 'test');
-    yield* this.#context.emit(measured('federated', null, round, 'test', { ...evaluation, metrics }));
-    state.results.federated = metrics;
+    yield* this.#context.emit(measured('federated', null, round, 'test', evaluation));
+    state.results.federated = evaluation.metrics;
     await this.#context.journal();
     await this.#context.pausePoint();
   }
@@ -104,7 +103,7 @@ class Simulation {
     const { prepared, state } = this.#context;
     // A run that was gone on with after its test has lost it.
     if (this.#sharedRight.length === 0 && prepared.labels.length > 0)
-      this.#sharedRight = (await this.#context.judge(together, 'test', aloneRows)).right;
+      this.#sharedRight = (await this.#context.judge(together, 'test', aloneRows, state.decision)).right;
     for (const hospital of this.#hospitals.slice(state.results.localOnly.length)) {
       const start = this.#afterRoundOne.get(hospital.id);
       // These steps are in the events of round 1, whether they are repeated here or not. With noise they were others.
@@ -122,7 +121,7 @@ class Simulation {
             ? null
             : { kind: 'step', setting: 'localOnly', hospital: hospital.id, round: null, ...step, seconds },
       );
-      const { evaluation, right } = await this.#context.judge(trainer.parameters, 'test', aloneRows);
+      const { evaluation, right } = await this.#context.testOther(trainer.parameters, aloneRows);
       const metrics = { ...evaluation.metrics, ...besideShared(right, this.#sharedRight) };
       yield* this.#context.emit(measured('localOnly', hospital.id, null, 'test', { ...evaluation, metrics }));
       state.results.localOnly.push(metrics);
@@ -154,7 +153,7 @@ class Simulation {
         seconds,
       }),
     );
-    const evaluation = await this.#context.evaluate(trainer.parameters, 'test');
+    const { evaluation } = await this.#context.testOther(trainer.parameters);
     yield* this.#context.emit(measured('centralised', null, null, 'test', evaluation));
     state.results.centralised = evaluation.metrics;
     state.progress = null;

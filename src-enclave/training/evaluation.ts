@@ -5,22 +5,22 @@ import { Failure } from '../base/failure.ts';
 import type { Confusion, Metrics } from '../protocol/run-events.ts';
 import { planEvaluation } from './batches.ts';
 import { macroF1OfOccurring } from './confusion.ts';
+import { decide, softmax, type Decision } from './decision.ts';
 import type { EncodedText } from './encode.ts';
-import { classificationMetrics, perplexity, predictedClass } from './metrics.ts';
+import { classificationMetrics, perplexity } from './metrics.ts';
 import type { AnsweringModel } from './model-session.ts';
 import { byGroup, sureAnswers, type Answered } from './told-apart.ts';
 
+export { softmax };
+
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 
-/** With how likely each answer is for each text, in their order; none where text is generated. */
-export type Judgement = Evaluation & { readonly probabilities: readonly Float64Array[] };
-
-export function softmax(logits: Float32Array): Float64Array {
-  const largest = logits.reduce((m, x) => Math.max(m, x), -Infinity);
-  const exponentials = Float64Array.from(logits, (x) => Math.exp(x - largest));
-  const total = exponentials.reduce((sum, x) => sum + x, 0);
-  return exponentials.map((x) => x / total);
-}
+/** With the logits, the probabilities and the label given of each text, in their order; none where text is generated. */
+export type Judgement = Evaluation & {
+  readonly logits: readonly ArrayLike<number>[];
+  readonly probabilities: readonly Float64Array[];
+  readonly said: readonly number[];
+};
 
 /** At most so many, evenly spread. */
 export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] {
@@ -30,8 +30,8 @@ export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] 
   );
 }
 
-export function rightOn({ probabilities }: Judgement, texts: readonly EncodedText[]): readonly boolean[] {
-  return probabilities.map((ofText, index) => predictedClass(ofText) === texts[index]?.label);
+export function rightOn({ said }: Judgement, texts: readonly Pick<EncodedText, 'label'>[]): readonly boolean[] {
+  return said.map((label, index) => label === texts[index]?.label);
 }
 
 /**
@@ -46,6 +46,7 @@ export async function evaluateModel(...given: Parameters<typeof judgeModel>): Pr
 /**
  * The same, with every answer.
  * @param onBatch Called after each batch: a sign of life.
+ * @param decision Null: the softmax, and the likeliest label. The loss is that of the logits either way.
  * @throws Failure data-empty without texts; cancelled.
  */
 export async function judgeModel(
@@ -56,10 +57,11 @@ export async function judgeModel(
   batchSize: number,
   signal?: AbortSignal,
   onBatch: () => void = () => undefined,
+  decision: Decision | null = null,
 ): Promise<Judgement> {
   if (texts.length === 0)
     throw new Failure('data-empty', 'There are no rows to evaluate on. Give a split with test rows.');
-  const probabilities: Float64Array[] = Array.from({ length: texts.length }, () => new Float64Array(0));
+  const all = texts.map(() => new Float32Array(0));
   const classes = labels.length;
   let [totalLoss, counted] = [0, 0];
   for (const indices of planEvaluation(
@@ -73,24 +75,44 @@ export async function judgeModel(
     counted += batch.labelled;
     onBatch();
     if (classes > 0)
-      for (const [row, index] of indices.entries())
-        probabilities[index] = softmax(logits.subarray(row * classes, (row + 1) * classes));
+      for (const [row, index] of indices.entries()) all[index] = logits.slice(row * classes, (row + 1) * classes);
   }
   const loss = totalLoss / Math.max(1, counted);
   if (session.definition.head.kind !== 'classification') {
     const metrics = { examples: texts.length, loss, perplexity: perplexity(totalLoss, counted) };
-    return { metrics, confusion: null, probabilities: [] };
+    return { metrics, confusion: null, logits: [], probabilities: [], said: [] };
   }
+  const judgement = judgeLogits(all, texts, labels, decision);
+  return { ...judgement, metrics: { ...judgement.metrics, loss } };
+}
+
+function crossEntropy(logits: ArrayLike<number>, label: number): number {
+  return -Math.log(Math.max(Number.MIN_VALUE, softmax(logits)[label] ?? 0));
+}
+
+/** The same of logits that are there already, one list for each text. Throws RangeError without texts. */
+export function judgeLogits(
+  logits: readonly ArrayLike<number>[],
+  texts: readonly EncodedText[],
+  labels: readonly string[],
+  decision: Decision | null,
+): Judgement {
+  const decided = logits.map((row) => decide(row, decision));
+  const probabilities = decided.map((one) => one.probabilities);
+  const said = decided.map((one) => one.label);
   const truth = texts.map((text) => text.label);
   const { accuracy, matthews, auroc, expectedCalibrationError, brier, confusion } = classificationMetrics(
     probabilities,
     truth,
-    classes,
+    labels.length,
+    said,
   );
-  const answered = probabilities.map((ofText, index): Answered => {
-    const said = predictedClass(ofText);
-    return { isRight: said === truth[index], sure: ofText[said] ?? 0, group: texts[index]?.group };
-  });
+  const loss = logits.reduce((sum, row, index) => sum + crossEntropy(row, truth[index] ?? 0), 0) / texts.length;
+  const answered = decided.map(({ label, probabilities: ofText }, index): Answered => ({
+    isRight: label === truth[index],
+    sure: ofText[label] ?? 0,
+    group: texts[index]?.group,
+  }));
   const commonest = Math.max(...confusion.map((row) => row.reduce((sum, count) => sum + count, 0))) / texts.length;
   return {
     metrics: {
@@ -107,6 +129,8 @@ export async function judgeModel(
       ...byGroup(answered),
     },
     confusion: { labels: [...labels], counts: confusion.map((row) => [...row]) },
+    logits,
     probabilities,
+    said,
   };
 }

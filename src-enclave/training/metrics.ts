@@ -20,17 +20,19 @@ const calibrationBins = 15;
 
 /**
  * All figures of a classifier from `probabilities[row][class]` and the true labels.
+ * `said` are the labels that were given, where a threshold makes them others than the likeliest.
  * Throws RangeError without rows, or when a row has not `classes` entries or a label is out of range.
  */
 export function classificationMetrics(
   probabilities: readonly ArrayLike<number>[],
   truth: readonly number[],
   classes: number,
+  said: readonly number[] = probabilities.map(predictedClass),
 ): ClassificationMetrics {
   expectPositiveInteger(truth.length, 'rows');
   if (probabilities.length !== truth.length || probabilities.some((row) => row.length !== classes))
     throw new RangeError(`there must be ${classes} probabilities for each of ${truth.length} rows`);
-  const confusion = countConfusion(truth, probabilities.map(predictedClass), classes);
+  const confusion = countConfusion(truth, said, classes);
   return {
     accuracy: accuracy(confusion),
     macroF1: macroF1(confusion),

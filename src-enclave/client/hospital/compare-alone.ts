@@ -14,6 +14,7 @@ import type { InvitationBody } from '../../protocol/study.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { roundTrainer } from '../../runs/trainer-options.ts';
+import { fitDecision, type Decision } from '../../training/decision.ts';
 import { judgeModel, rightOn, type Judgement } from '../../training/evaluation.ts';
 import { batchInStudy } from '../../training/fitting-batch.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -56,14 +57,14 @@ async function judgeTogether(
   { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
   signal: AbortSignal,
 ): Promise<Judgement> {
-  const { checkpoint, definition, parameters } = await openAdapter({ adapter, model, weights, storeRoot });
+  const { checkpoint, definition, parameters, decision } = await openAdapter({ adapter, model, weights, storeRoot });
   try {
     const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic });
     const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
     try {
       const session = new ModelSession(definition, executor);
       const values = flatParameters(definition.layout, parameters);
-      return await judgeModel(session, test.test, test.labels, values, evaluationBatch, signal);
+      return await judgeModel(session, test.test, test.labels, values, evaluationBatch, signal, undefined, decision);
     } finally {
       await executor.dispose();
     }
@@ -89,7 +90,7 @@ export async function compareAlone(
     },
     work: async ({ invitation, folder, model, job }) => {
       const { terms } = invitation;
-      const { definition, train, test, labels, inputsSha256 } = model;
+      const { definition, train, validation, test, labels, inputsSha256 } = model;
       if (test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
@@ -116,7 +117,18 @@ export async function compareAlone(
       let next = await running.next();
       for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
       const values = flatParameters(definition.layout, next.value.adapter);
-      const alone = await judgeModel(model.session(), test, labels, values, evaluationBatch, signal);
+      const judge = (texts: typeof test, decision: Decision | null): Promise<Judgement> =>
+        judgeModel(model.session(), texts, labels, values, evaluationBatch, signal, undefined, decision);
+      const heldOut = labels.length === 0 ? [] : validation;
+      const logits = heldOut.length === 0 ? [] : (await judge(heldOut, null)).logits;
+      const alone = await judge(
+        test,
+        fitDecision(
+          logits,
+          heldOut.map(({ label }) => label),
+          labels,
+        ),
+      );
       // Two engines at once would need twice the memory.
       await model.releaseEngine();
       const together = await judgeTogether(job, { adapter, model: terms.model.name, test: model }, signal);

@@ -18,8 +18,9 @@ import type { InvitationBody, Recipe } from '../../protocol/study.ts';
 import { besideUntrained } from '../../runs/beside-untrained.ts';
 import { saveTrainedAdapter } from '../../runs/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
+import { fitDecision, type Decision } from '../../training/decision.ts';
 import type { EncodedText } from '../../training/encode.ts';
-import { evaluateModel, evenlySpread, type Evaluation } from '../../training/evaluation.ts';
+import { evaluateModel, evenlySpread, judgeModel, type Evaluation, type Judgement } from '../../training/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { toldLabels } from '../../training/round-rules.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
@@ -254,14 +255,15 @@ class HospitalRun {
 
   async #finish(adapter: NamedTensors | null, rounds: number): Promise<void> {
     await forgetNoiseKey(this.#folder.path);
-    const folder = adapter === null ? null : await this.#saveAdapter(adapter);
+    const decision = adapter === null ? null : await this.#decisionOf(adapter);
+    const folder = adapter === null ? null : await this.#saveAdapter(adapter, decision);
     if (adapter !== null && this.#job.evaluatesShared && this.#model.test.length > 0)
       await this.#emit({
         kind: 'evaluation',
         round: rounds,
         isShared: true,
         split: 'test',
-        ...(await this.#testShared(adapter)),
+        ...(await this.#testShared(adapter, decision)),
       });
     await this.#emit({ kind: 'finished', adapterHash: this.#adapterHash, rounds, folder });
     await this.#status.written;
@@ -284,32 +286,50 @@ class HospitalRun {
     return flatParameters(this.#model.definition.layout, adapter);
   }
 
-  /** On the rows that the study never saw, once. */
-  async #testShared(adapter: NamedTensors): Promise<Evaluation> {
-    const { test, initial } = this.#model;
-    const parameters = this.#flat(adapter);
-    const evaluation = await this.#evaluate(parameters, test);
-    const evaluate = (values: Float32Array, limit: number) => this.#evaluate(values, evenlySpread(test, limit));
-    return { ...evaluation, metrics: await besideUntrained(evaluation.metrics, { parameters, initial, evaluate }) };
+  /** Fitted on this hospital's own validation rows. None under DP-SGD: what is fitted on them has no noise. */
+  async #decisionOf(adapter: NamedTensors): Promise<Decision | null> {
+    const { validation, labels } = this.#model;
+    const isPrivate = privacyHere(this.#invitation.terms, this.#job) !== null;
+    if (isPrivate || !this.#job.evaluatesShared || labels.length === 0 || validation.length === 0) return null;
+    const { logits } = await this.#judge(this.#flat(adapter), validation);
+    return fitDecision(
+      logits,
+      validation.map(({ label }) => label),
+      labels,
+    );
   }
 
-  async #evaluate(parameters: Float32Array, texts: readonly EncodedText[]): Promise<Evaluation> {
-    const endTurn = await this.#surroundings.takeTurn();
+  /** On the rows that the study never saw, once. */
+  async #testShared(adapter: NamedTensors, decision: Decision | null): Promise<Evaluation> {
+    const { test, initial } = this.#model;
+    const parameters = this.#flat(adapter);
+    const { metrics, confusion } = await this.#judge(parameters, test, decision);
+    const evaluate = (values: Float32Array, limit: number) => this.#judge(values, evenlySpread(test, limit));
+    return { confusion, metrics: await besideUntrained(metrics, { parameters, initial, evaluate }) };
+  }
+
+  async #judge(
+    parameters: Float32Array,
+    texts: readonly EncodedText[],
+    decision?: Decision | null,
+  ): Promise<Judgement> {
+    const { takeTurn, signal } = this.#surroundings;
+    const endTurn = await takeTurn();
     try {
       const { labels, session } = this.#model;
-      return await evaluateModel(session(), texts, labels, parameters, evaluationBatch, this.#surroundings.signal);
+      return await judgeModel(session(), texts, labels, parameters, evaluationBatch, signal, undefined, decision);
     } finally {
       endTurn();
     }
   }
 
-  async #saveAdapter(adapter: NamedTensors): Promise<string> {
+  async #saveAdapter(adapter: NamedTensors, decision: Decision | null = null): Promise<string> {
     const { definition, labels } = this.#model;
     const { recipe, model, isSimulated } = this.#invitation.terms;
     const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated };
     const folder = adapterFolderIn(this.#folder.path, isSimulated);
     const trained = { definition, session: this.#model.session(), baseModel: model.name };
-    await saveTrainedAdapter(folder, trained, facts, this.#flat(adapter));
+    await saveTrainedAdapter(folder, trained, facts, this.#flat(adapter), decision);
     return folder;
   }
 
@@ -342,14 +362,9 @@ class HospitalRun {
         this.#lastPublished = round;
         // The server of a split study has measured it already.
         const isMeasured = this.#invitation.terms.recipe.split !== undefined || !this.#job.evaluatesShared;
-        if (!isMeasured && adapter !== null && this.#model.validation.length > 0)
-          yield {
-            kind: 'evaluation',
-            round,
-            isShared: true,
-            split: 'validation',
-            ...(await this.#evaluate(this.#flat(adapter), this.#model.validation)),
-          };
+        if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
+        const { metrics, confusion } = await this.#judge(this.#flat(adapter), this.#model.validation);
+        yield { kind: 'evaluation', round, isShared: true, split: 'validation', metrics, confusion };
         return;
       }
       case 'notice':

@@ -5,7 +5,6 @@ import type { Example } from '../../data/task-data.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import { encodeExamples } from '../../training/encode.ts';
 import { judgeModel } from '../../training/evaluation.ts';
-import { predictedClass } from '../../training/metrics.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 export type JudgedText = { readonly said: number; readonly sure: number };
@@ -27,11 +26,10 @@ export async function judgeExamples(
   const { texts, truncated } = encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, model);
   const onBatch = (): void => onRows(evaluationBatch);
   try {
-    const { probabilities } = await judgeModel(session, texts, labels, parameters, evaluationBatch, signal, onBatch);
-    const judged = probabilities.map((ofText) => {
-      const said = predictedClass(ofText);
-      return { said, sure: ofText[said] ?? 0 };
-    });
+    const decision = parameters === model.parameters ? model.decision : null;
+    const judging = [evaluationBatch, signal, onBatch, decision] as const;
+    const { probabilities, said: given } = await judgeModel(session, texts, labels, parameters, ...judging);
+    const judged = given.map((said, index) => ({ said, sure: probabilities[index]?.[said] ?? 0 }));
     return { texts: judged, truncated };
   } catch (error) {
     if (!signal.aborted) throw error;

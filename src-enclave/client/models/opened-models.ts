@@ -9,6 +9,7 @@ import { createInTurn } from '../../base/in-turn.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
+import type { Decision } from '../../protocol/decision.ts';
 import { readingOf } from '../../protocol/reading.ts';
 import type { ModelFacts, TriedModel } from '../../protocol/tried-models.ts';
 import { computingFor } from '../../runs/model-computing.ts';
@@ -25,6 +26,8 @@ export type OpenedModel = ModelFacts & {
   readonly session: ModelSession;
   readonly initial: Float32Array;
   readonly parameters: Float32Array;
+  /** Belongs to `parameters`. */
+  readonly decision: Decision | null;
   /** Null for a study's. */
   readonly run: StoredRun | null;
   readonly dispose: () => Promise<void>;
@@ -50,7 +53,7 @@ export type OpenedModelsOptions = {
 };
 
 async function openStudyModel(adapter: string, { cores, modelsFolder }: ChoiceSurroundings): Promise<OpenedModel> {
-  const { definition, parameters, sidecar, checkpoint } = await openAdapter({
+  const { definition, parameters, sidecar, decision, checkpoint } = await openAdapter({
     adapter,
     model: null,
     weights: 'stored',
@@ -76,6 +79,7 @@ async function openStudyModel(adapter: string, { cores, modelsFolder }: ChoiceSu
     session: new ModelSession(definition, executor),
     initial: initialParameters(definition, 0, checkpoint),
     parameters: flatParameters(definition.layout, parameters),
+    decision,
     run: null,
     dispose: async () => {
       await executor.dispose();
@@ -111,6 +115,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
       session,
       initial,
       parameters,
+      decision: run.decision,
       run,
       dispose: async () => await run.dispose(),
     };

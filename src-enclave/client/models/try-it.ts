@@ -6,8 +6,8 @@ import { Failure } from '../../base/failure.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/tried-models.ts';
 import { writeAnswers } from '../../training/answers.ts';
 import { contrastOf, tokenShares } from '../../training/deciding-words.ts';
+import { decide, softmax } from '../../training/decision.ts';
 import { encodeExamples, type EncodedText } from '../../training/encode.ts';
-import { softmax } from '../../training/evaluation.ts';
 import { wordsIn } from '../../training/text-words.ts';
 import type { OpenedModel } from './opened-models.ts';
 
@@ -55,7 +55,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
   return {
     labels: [...labels],
     base: isWriting ? [] : [...softmax(await logitsOf(model, text, initial))],
-    adapter: isWriting ? [] : [...softmax(await logitsOf(model, text, parameters))],
+    adapter: isWriting ? [] : [...decide(await logitsOf(model, text, parameters), model.decision).probabilities],
     answers: isWriting ? await answersOf(model, given.text) : null,
     tokens: text.ids.length,
     isTruncated,

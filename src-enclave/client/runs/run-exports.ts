@@ -49,13 +49,13 @@ async function measureAgain(
   { checkpoint, session, options, plan }: StoredRun,
   openDataset: OpenDatasets,
 ): Promise<Metrics> {
-  const { definition, parameters } = loadAdapter(folder, checkpoint.config);
+  const { definition, parameters, decision } = loadAdapter(folder, checkpoint.config);
   const flat = flatParameters(definition.layout, parameters);
   const reading = { labels: plan.data.labels, isForEvaluation: true };
   const { dataset } = await openChosenData(options, 'evaluate', openDataset, reading);
   const { examples, labels } = dataset;
   const { texts } = encodeExamples(examples.test, checkpoint.tokenizer(), checkpoint.config, plan.data);
-  return (await evaluateModel(session, texts, labels, flat, evaluationBatch)).metrics;
+  return (await evaluateModel(session, texts, labels, flat, evaluationBatch, undefined, undefined, decision)).metrics;
 }
 
 export function createRunExports({ files, surroundings, runs, openDataset }: RunExportsOptions): RunExports {
@@ -83,7 +83,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
         const saved = await underFreeName(folder, [name, ''], async (path) => await mkdir(path, { mode: 0o700 }));
         const made = join(folder, saved.fileName);
         try {
-          await saveRunAdapter(made, stored, stored.parameters);
+          await saveRunAdapter(made, stored, stored.parameters, stored.decision);
           const metrics = await measureAgain(made, stored, openDataset);
           await writeFile(
             join(made, 'README.md'),

@@ -8,6 +8,7 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, orFail } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import type { Decision } from '../../protocol/decision.ts';
 import { readingFields } from '../../protocol/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules } from '../heads/classification-head.ts';
@@ -15,6 +16,7 @@ import { isPromptMethod, ModelDefinition, type AdapterConfig } from '../model-de
 import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { baseTensorsOf } from './base-tensors.ts';
+import { readDecision, writeDecision } from './decision-file.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
@@ -53,6 +55,7 @@ type SaveAdapter = {
   readonly prefixTable: Float32Array | null;
   readonly baseModel: string;
   readonly sidecar: AdapterSidecar | null;
+  readonly decision?: Decision | null;
   readonly fields?: Readonly<Record<string, unknown>>;
   /** As loadAdapter gave them. */
   readonly frozen?: NamedTensors;
@@ -93,6 +96,8 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
   const { adapterConfig } = definition;
   try {
     mkdirSync(folder, { recursive: true });
+    // An earlier adapter's never stands beside this one.
+    await writeDecision(folder, null);
     const tensors = new Map([...adapterFileTensors(save), ...(save.frozen ?? [])]);
     await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), tensors, { format: 'pt' });
     if (definition.sparseRows !== null) await writeSparseDeltas(folder, definition, save.parameters);
@@ -111,6 +116,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(fields, null, 2));
     }
     if (sidecar) await writeFileAtomically(join(folder, 'cloister.json'), `${JSON.stringify(sidecar, null, 2)}\n`);
+    if (save.decision) await writeDecision(folder, save.decision);
   } catch (error) {
     throw asFailure(error, `saving the adapter in ${basename(folder)}`);
   }
@@ -120,6 +126,8 @@ export type LoadedAdapter = {
   readonly definition: ModelDefinition;
   readonly parameters: NamedTensors;
   readonly sidecar: AdapterSidecar | null;
+  /** Null: it gives the softmax of its logits, and the likeliest label. */
+  readonly decision: Decision | null;
   readonly taskType: string | null;
   readonly fields: Readonly<Record<string, unknown>>;
   /** Tensors of the base model that PEFT saved with the adapter, by the names of its file. */
@@ -235,5 +243,15 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
   }
   const parameters = withHeadOfBase(tensors, definition, weights);
   checkTensors(expected, parameters);
-  return { definition, parameters, sidecar, taskType: taskTypeOf, fields: peft?.fields ?? {}, frozen, changed };
+  const decision = readDecision(folder, head.kind === 'classification' ? head.classes : 0);
+  return {
+    definition,
+    parameters,
+    sidecar,
+    decision,
+    taskType: taskTypeOf,
+    fields: peft?.fields ?? {},
+    frozen,
+    changed,
+  };
 }

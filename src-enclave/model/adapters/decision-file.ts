@@ -1,0 +1,37 @@
+// decision.json beside an adapter: its calibration and threshold, which PEFT has no field for and does not read.
+
+import { readFileSync, statSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { writeFileAtomically } from '../../base/atomic-file.ts';
+import { Failure, orFail } from '../../base/failure.ts';
+import { decisionSchema, type Decision } from '../../protocol/decision.ts';
+
+const fileName = 'decision.json';
+const largestBytes = 1_000_000;
+
+/** Null removes what an earlier adapter in this folder has left. */
+export async function writeDecision(folder: string, decision: Decision | null): Promise<void> {
+  const path = join(folder, fileName);
+  if (decision === null) await rm(path, { force: true });
+  else await writeFileAtomically(path, `${JSON.stringify(decision, null, 2)}\n`);
+}
+
+/**
+ * Null where the adapter has none.
+ * @param classes That the adapter tells apart, where that is known.
+ * @throws Failure adapter-invalid.
+ */
+export function readDecision(folder: string, classes?: number): Decision | null {
+  const path = join(folder, fileName);
+  const size = statSync(path, { throwIfNoEntry: false })?.size;
+  if (size === undefined) return null;
+  const damaged = `${fileName} in ${basename(folder)} is damaged, or belongs to another adapter. Export the adapter again.`;
+  if (size > largestBytes) throw new Failure('adapter-invalid', damaged);
+  const decision = orFail('adapter-invalid', damaged, () =>
+    decisionSchema.parse(JSON.parse(readFileSync(path, 'utf8'))),
+  );
+  if (classes !== undefined && (decision.finding === null ? classes <= 2 : classes !== 2))
+    throw new Failure('adapter-invalid', damaged);
+  return decision;
+}

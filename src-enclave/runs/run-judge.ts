@@ -1,0 +1,62 @@
+// How the models of a run are measured: on validation rows as they are, on test rows with what was fitted on held-out rows.
+
+import { isDeepStrictEqual } from 'node:util';
+import { fitDecision, type Decision } from '../training/decision.ts';
+import { evenlySpread, judgeModel, rightOn, type Evaluation, type Judgement } from '../training/evaluation.ts';
+import { evaluationBatch } from './evaluated-rows.ts';
+import type { PreparedRun } from './prepare-run.ts';
+
+export type Split = 'validation' | 'test';
+
+/** With whether each row got its true answer. */
+export type Judged = { readonly evaluation: Evaluation; readonly right: readonly boolean[] };
+
+export class RunJudge {
+  readonly #prepared: PreparedRun;
+  readonly #signal: AbortSignal;
+  readonly #onSign: (() => void) | undefined;
+  /** The last model that all validation rows were put to: it is mostly the one that is kept. */
+  #last: { readonly parameters: Float32Array; readonly logits: Judgement['logits'] } | null = null;
+
+  constructor(prepared: PreparedRun, signal: AbortSignal, onSign: (() => void) | undefined) {
+    this.#prepared = prepared;
+    this.#signal = signal;
+    this.#onSign = onSign;
+  }
+
+  async #judgement(
+    parameters: Float32Array,
+    split: Split,
+    limit: number,
+    decision: Decision | null,
+  ): Promise<Judgement> {
+    const { session, texts, labels } = this.#prepared;
+    const chosen = evenlySpread(texts[split], limit);
+    const judging = [evaluationBatch, this.#signal, this.#onSign, decision] as const;
+    const judgement = await judgeModel(session, chosen, labels, parameters, ...judging);
+    if (chosen === texts.validation && labels.length > 0)
+      this.#last = { parameters: parameters.slice(), logits: judgement.logits };
+    return judgement;
+  }
+
+  /** On a split, or on at most `limit` of its rows, evenly spread. */
+  async judge(parameters: Float32Array, split: Split, limit: number, decision: Decision | null): Promise<Judged> {
+    const judgement = await this.#judgement(parameters, split, limit, decision);
+    const { metrics, confusion } = judgement;
+    const right = rightOn(judgement, evenlySpread(this.#prepared.texts[split], limit));
+    return { evaluation: { metrics, confusion }, right };
+  }
+
+  /** Fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */
+  async decisionOf(parameters: Float32Array, limit = Infinity): Promise<Decision | null> {
+    const { texts, labels } = this.#prepared;
+    if (labels.length === 0 || texts.validation.length === 0) return null;
+    const last = limit >= texts.validation.length ? this.#last : null;
+    const { logits } =
+      last !== null && isDeepStrictEqual(last.parameters, parameters)
+        ? last
+        : await this.#judgement(parameters, 'validation', limit, null);
+    const truth = evenlySpread(texts.validation, limit).map(({ label }) => label);
+    return fitDecision(logits, truth, labels);
+  }
+}
