@@ -6,11 +6,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { letters } from './letters.ts';
+import { answers, pairs } from './questions.ts';
 import { asCsv, asJsonLines, asSplit } from './rows.ts';
 
 const folder = process.argv[2] ?? join(import.meta.dirname, '../../assets/samples');
 
-for (const [name, compose, ending] of [['letters', letters, 'csv']] as const) {
+for (const [name, compose, ending] of [['letters', letters, 'csv'], ['pairs', pairs, 'csv'], ['answers', answers, 'jsonl']] as const) {
   const rows = compose(createRandom(1, name));
   writeFileSync(join(folder, `sample-${name}.${ending}`), ending === 'csv' ? asCsv(rows) : asJsonLines(rows));
   writeFileSync(join(folder, `sample-${name}.split.json`), asSplit(rows));
