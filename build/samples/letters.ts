@@ -10,7 +10,7 @@ const hospitals: Readonly<Record<string, Readonly<Record<Part, readonly [number,
   Ash: { train: [120, 15], val: [19, 2], test: [50, 6] },
   Birch: { train: [110, 19], val: [18, 3], test: [48, 8] },
   Cedar: { train: [95, 11], val: [15, 2], test: [42, 5] },
-  Damson: { train: [75, 6], val: [12, 1], test: [36, 3] },
+  Elm: { train: [75, 6], val: [12, 1], test: [36, 3] },
 };
 
 function letter(phrases: Phrases, isCase: boolean, random: Random): string {
