@@ -3,7 +3,7 @@
 
 import type { ImportAnswer } from '../protocol/import-steps.ts';
 import type { FindingsPage, ImportView } from '../protocol/import-view.ts';
-import { sampleSize, sampleState } from '../protocol/text-sample.ts';
+import { leftIdOf, sampleSize, sampleState } from '../protocol/text-sample.ts';
 import type { Imports } from '../registry/imports.ts';
 import { printable } from './asked.ts';
 import type { ImportSession } from './import-command.ts';
@@ -90,9 +90,9 @@ export async function readSample(
       const answer = (await prompter.input('Left in it, as it is written; Enter: nothing; stop: enough', '')).trim();
       if (answer === 'stop') return { of: sample.of, read, left };
       if (answer === '') break;
-      const start = text.text.indexOf(answer);
-      if (start === -1) say(['That does not stand in this text. Type it as it is written.']);
-      else left.push(`${text.row}.${start}-${start + answer.length}.${text.hash}`);
+      const id = leftIdOf(text, answer);
+      if (id === null) say(['That does not stand in this text. Type it as it is written.']);
+      else left.push(id);
     }
     // A row may have two texts.
     if (texts[index + 1]?.number !== text.number) read = text.number + 1;

@@ -6,10 +6,12 @@ import { basename } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
+import type { Masking } from '../protocol/masking.ts';
 import type { DataNote } from '../protocol/note-words.ts';
 import type { Task } from '../protocol/run-events.ts';
 import { checkLabels, distinctOutcomes } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../protocol/label-spelling.ts';
+import { identifierCheckVersion } from './identifiers/identifier-class.ts';
 import { sha256OfSource } from './readers/source-digest.ts';
 import { readSplit, splitByPerson } from './split.ts';
 import type { FixedSplit, Parts } from './split.ts';
@@ -92,6 +94,8 @@ export type TaskDataset = {
   };
   /** What was noticed while reading: counts and lines, never a value. */
   readonly notes: readonly DataNote[];
+  /** Left out where identifiers were not looked for. */
+  readonly masking?: Masking;
   /** Where the examples hold no texts (`mostCharacters`). */
   readonly readAgain?: ReadAgain;
 };
@@ -160,6 +164,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     partitions: split.kind === 'fixed' ? partitionsByIndex(split, examples.train) : new Map(),
     rowsDropped: read.dropped,
     notes: [...notes, ...caution, ...givenAway(raws)],
+    ...(options.masks && { masking: { style: options.masks, version: identifierCheckVersion } }),
     ...(read.readAgain === null ? {} : { readAgain: read.readAgain }),
   };
 }

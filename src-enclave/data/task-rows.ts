@@ -7,6 +7,7 @@ import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
 import { labelOf } from '../protocol/label-spelling.ts';
 import { formatIn } from '../protocol/number-format.ts';
+import type { MaskStyle } from '../protocol/masking.ts';
 import type { DataNote } from '../protocol/note-words.ts';
 import type { Task } from '../protocol/run-events.ts';
 import { findColumn } from './readers/column-names.ts';
@@ -37,8 +38,8 @@ export type RowOptions = {
   readonly reading?: Pick<ReadOptions, 'encoding' | 'sheet'>;
   readonly task: Task;
   readonly seed: number;
-  /** Names, dates and numbers of people are masked in the texts, as an import masks them where nobody decides otherwise. */
-  readonly masksIdentifiers?: boolean;
+  /** Names, dates and numbers of people are masked in this style, as an import masks them where nobody decides otherwise. */
+  readonly masks?: MaskStyle | null;
   /** So many rows, drawn at random by the seed where there are more; for a split by ratio. Null: all. */
   readonly mostRows?: number | null;
   /** Of all texts together; where there are more, the rows have none, and `readAgain` gives them. Default: all are held. */
@@ -63,7 +64,7 @@ export async function readRows(
   split: FixedSplit | null,
   controls: Watching,
 ): Promise<ReadRows> {
-  const { path, task, masksIdentifiers = false, mostRows = null, seed, mostCharacters = Infinity } = options;
+  const { path, task, masks = null, mostRows = null, seed, mostCharacters = Infinity } = options;
   const wanted = split === null ? null : new Set([split.train, split.validation, split.test].flat());
   const draw = new RowDraw<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
@@ -112,7 +113,7 @@ export async function readRows(
       args: { drawn: drawn.length, rows: draw.seen },
     });
   // Its lists of names and terms take as long to load as all else that reads rows.
-  const mask = masksIdentifiers ? (await import('./identifiers/default-masked.ts')).defaultMasked : null;
+  const mask = masks && (await import('./identifiers/default-masked.ts')).maskedAs.bind(null, { style: masks });
   const masked = (raw: Raw): Raw => (mask === null ? raw : maskedBy(raw, mask, task));
   const readAgain = async function* again(watching: Watching = {}): AsyncGenerator<Raw, void, void> {
     for await (const raw of rawsOf(options, columns, watching, [])) yield masked(raw);

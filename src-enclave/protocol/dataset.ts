@@ -195,6 +195,7 @@ export const datasetGrantSchema = z.strictObject({
     version: true,
     title: true,
     task: true,
+    identifiers: true,
     labels: true,
     contentSha256: true,
   }),

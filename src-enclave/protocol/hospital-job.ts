@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { datasetNameSchema } from './dataset.ts';
+import { maskStyleSchema } from './masking.ts';
 import { wantedPrivacySchema } from './personal-privacy.ts';
 import { officeTaskSchema } from './office.ts';
 import { arithmeticSchema, taskSchema } from './run-events.ts';
@@ -20,6 +21,8 @@ const localDataSchema = z.strictObject({
   sheet: text.nullable().optional(),
   ignoreCase: z.boolean().optional(),
   maskIdentifiers: z.boolean().optional(),
+  /** Left out: as the study began here. */
+  maskStyle: maskStyleSchema.optional(),
   mostRows: z.int().positive().nullable().optional(),
   /** Labels of the study by what the file has in their place. */
   labelMap: labelMapSchema.optional(),
@@ -46,7 +49,7 @@ const localDataSchema = z.strictObject({
 export type LocalData = z.infer<typeof localDataSchema>;
 
 const fileChoices = localDataSchema
-  .omit({ dataset: true, task: true, labelMap: true, rows: true, inputsSha256: true, seed: true })
+  .omit({ dataset: true, task: true, maskStyle: true, labelMap: true, rows: true, inputsSha256: true, seed: true })
   .required();
 type FileChoices = z.infer<typeof fileChoices>;
 

@@ -95,9 +95,10 @@ export const samplePageSchema = z.object({
       field: z.enum(['first', 'second', 'outcome']),
       /** Which of the sampled rows it belongs to, from 0. */
       number: count,
-      /** As it is kept: every character at its old place, so that what is left can be named by its place. */
+      /** As it is kept. */
       text: z.string(),
-      /** Makes the id of a place: `${row}.${start}-${end}.${hash}`. */
+      /** Where it goes on behind each mask: here, and in the text that was read. With `row` and `hash`, for `leftIdOf`. */
+      resumes: z.array(z.tuple([count, count])),
       row: z.string(),
       hash: z.string(),
     }),

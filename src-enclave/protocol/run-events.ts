@@ -2,6 +2,7 @@
 // later, the app. Counts, names of settings and metrics only; never record text or adapter values.
 
 import { z } from 'zod';
+import { maskingSchema } from './masking.ts';
 
 import { aggregationSchema } from './combining.ts';
 import { confusionSchema, metricsSchema } from './metrics.ts';
@@ -91,6 +92,8 @@ export const planSchema = z.object({
     test: z.int(),
     truncated: z.int(),
     ...readingFields,
+    /** Left out where the texts were not masked, and by runs of versions that did not say. */
+    masking: maskingSchema.optional(),
   }),
   adapter: z.object({
     kind: adapterKindSchema,

@@ -7,6 +7,7 @@ import { acceleratorsSchema, checkAccelerators } from './accelerator-options.ts'
 import { checkCombining, combiningText, defaultCombining, needsRounds, type Aggregation } from './combining.ts';
 import { checkData, dataFields, type DataChoice } from './data-options.ts';
 import { faults } from './fault-options.ts';
+import type { MaskStyle } from './masking.ts';
 import {
   complainTo,
   name,
@@ -281,6 +282,8 @@ type OfTraining = {
   readonly readsWhole: boolean;
   /** All rows of a person are trained on, or none. False for runs of versions that drew row by row. */
   readonly keepsPeople: boolean;
+  /** Of `maskIdentifiers`. */
+  readonly maskStyle: MaskStyle;
 };
 
 export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
@@ -335,6 +338,7 @@ export function resolveRunOptions(
     readsMean: true,
     readsWhole: true,
     keepsPeople: true,
+    maskStyle: 'words' as const,
     // An accelerator multiplies integers.
     weights: isShielded ? 'int8' : choices.weights,
     alpha: choices.alpha ?? 2 * choices.rank,

@@ -20,6 +20,26 @@ export const readSampleSchema = z.strictObject({
 });
 export type ReadSample = z.infer<typeof readSampleSchema>;
 
+type SampledText = {
+  readonly text: string;
+  readonly resumes: readonly (readonly [number, number])[];
+  readonly row: string;
+  readonly hash: string;
+};
+
+/** Names words of a masked text by their place in the text that was read; null where they do not stand in it. */
+export function leftIdOf({ text, resumes, row, hash }: SampledText, words: string): string | null {
+  const start = words === '' ? -1 : text.indexOf(words);
+  if (start === -1) return null;
+  const origin = (offset: number): number => {
+    const next = resumes.findLastIndex(([at]) => at <= offset) + 1;
+    const [at, from] = resumes[next - 1] ?? [0, 0];
+    // Inside a mask that is longer than what it hides.
+    return Math.min(from + offset - at, resumes[next]?.[1] ?? Infinity);
+  };
+  return `${row}.${origin(start)}-${origin(start + words.length)}.${hash}`;
+}
+
 type SampledImport = {
   readonly answers: { readonly identifiers?: { readonly sample: ReadSample | null } | undefined };
   readonly facts: Pick<ImportFacts, 'sample'>;

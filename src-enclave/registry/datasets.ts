@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import { linesOf } from '../data/import/staging.ts';
+import { maskingOfReport } from '../protocol/masking.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import {
   datasetCardSchema,
@@ -157,11 +158,11 @@ export class DatasetRegistry {
 
   /** What a process of its own needs to read one version, and nothing else of the store. */
   async grantOf(
-    { dataset, version, title, task, labels, contentSha256 }: DatasetCard,
+    { dataset, version, title, task, labels, contentSha256, identifiers }: DatasetCard,
     leftOut: ReadonlySet<string>,
   ): Promise<DatasetGrant> {
     const { path, fileKey } = await this.#vault.content.grantOf(contentSha256);
-    const card = { dataset, version, title, task, labels, contentSha256 };
+    const card = { dataset, version, title, task, labels, contentSha256, identifiers };
     return { path, fileKey: Buffer.from(fileKey).toString('base64'), card, leftOut: [...leftOut] };
   }
 
@@ -342,6 +343,7 @@ async function taskDatasetOf(
     partitions: new Map(),
     rowsDropped: { withoutText: 0, withoutLabel: 0, outsideSplit: 0 },
     notes: [],
+    masking: maskingOfReport(card.identifiers),
   };
 }
 

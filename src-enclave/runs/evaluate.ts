@@ -40,7 +40,7 @@ export async function* evaluate(
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
   const controls = { signal, onReading };
   const { dataset: chosen, registered } = await openChosenData(
-    options,
+    { ...options, maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style },
     'evaluate',
     datasets,
     { labels, isForEvaluation: true },

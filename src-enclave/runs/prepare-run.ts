@@ -208,6 +208,7 @@ async function prepareWith(
       test: test.texts.length,
       truncated: train.truncated + validation.truncated + test.truncated,
       ...reading,
+      ...(chosen.masking && { masking: chosen.masking }),
     },
     adapter: {
       ...describeAdapter(options, definition),

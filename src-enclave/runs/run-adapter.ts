@@ -4,6 +4,7 @@ import { splitParameters } from '../engine/parameter-layout.ts';
 import { saveAdapter } from '../model/adapters/adapter-files.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import type { Decision } from '../protocol/decision.ts';
+import type { Masking } from '../protocol/masking.ts';
 import { readingOf, type Reading } from '../protocol/reading.ts';
 import type { RunPlan, Task } from '../protocol/run-events.ts';
 import type { ModelSession } from '../training/model-session.ts';
@@ -21,6 +22,7 @@ type AdapterFacts = Reading & {
   readonly labels: readonly string[];
   readonly modelSha256: string;
   readonly isSimulated: boolean;
+  readonly masking?: Masking | undefined;
 };
 
 /** @throws Failure disk-full, no-permission. */
@@ -38,7 +40,7 @@ export async function saveRunAdapter(
 export async function saveTrainedAdapter(
   folder: string,
   { definition, session, baseModel }: TrainedModel,
-  { task, labels, modelSha256, isSimulated, ...reading }: AdapterFacts,
+  { task, labels, modelSha256, isSimulated, masking, ...reading }: AdapterFacts,
   parameters: Float32Array,
   decision: Decision | null = null,
 ): Promise<void> {
@@ -57,6 +59,7 @@ export async function saveTrainedAdapter(
       labels: [...labels],
       ...readingOf(reading),
       baseModelSha256: modelSha256,
+      masking: masking ?? null,
       ...(isSimulated ? { simulated: true } : {}),
     },
   });

@@ -25,7 +25,7 @@ import { saveRunAdapter } from './run-adapter.ts';
 import { newestRun, readRunOptions, RunFolder } from './run-folder.ts';
 import { RunJudge, type Judged, type Split } from './run-judge.ts';
 import { initialRunState, type RunState } from './run-state.ts';
-import { earlyWarning, warningsOf, type RunWarning } from './run-warnings.ts';
+import { earlyWarning, remaskedWarning, warningsOf, type RunWarning } from './run-warnings.ts';
 import { seenWarnings } from './seen-rows.ts';
 
 const runsFolder = 'runs';
@@ -145,6 +145,7 @@ export class RunContext {
   readonly #pausePoint: PausePoint;
   readonly #judge: RunJudge;
   #pausedMs = 0;
+  #isRemasked = false;
 
   private constructor(
     prepared: PreparedRun,
@@ -198,8 +199,10 @@ export class RunContext {
     });
     await expectPrivacy(prepared);
     if (resumed !== null) {
-      const { folder, state } = await RunFolder.resume(resumed, prepared.plan, prepared.inputsSha256);
-      return new RunContext(prepared, options, folder, state, true, handles);
+      const { folder, state, isRemasked } = await RunFolder.resume(resumed, prepared.plan, prepared.inputsSha256);
+      const context = new RunContext(prepared, options, folder, state, true, handles);
+      context.#isRemasked = isRemasked;
+      return context;
     }
     // The run goes on with the same version when there is a newer one, and computes as it began.
     const { registered, computing } = prepared;
@@ -229,6 +232,7 @@ export class RunContext {
       for (const warning of [...warningsOf(this.prepared), ...seenWarnings(this.prepared.texts), ...warnings])
         yield* this.emit({ kind: 'warning', ...warning });
     }
+    if (this.#isRemasked && !this.state.isFinished) yield* this.emit({ kind: 'warning', ...remaskedWarning });
   }
 
   async finishedResult(): Promise<RunResult | null> {

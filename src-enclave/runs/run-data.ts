@@ -6,6 +6,7 @@ import { assetPath } from '../base/assets.ts';
 import { Failure } from '../base/failure.ts';
 import { LabelSpelling } from '../protocol/label-spelling.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../data/task-data.ts';
+import type { MaskStyle } from '../protocol/masking.ts';
 import type { DataSplit } from '../protocol/option-values.ts';
 import type { TrainOptions } from '../protocol/run-options.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
@@ -30,7 +31,7 @@ type FileChoices = Pick<
 > & {
   readonly [Field in 'encoding' | 'sheet' | 'ignoreCase' | 'maskIdentifiers' | 'mostRows' | 'person' | 'keepsPeople']?:
     TrainOptions[Field] | undefined;
-};
+} & { readonly maskStyle?: MaskStyle | undefined };
 
 function splitText(split: DataSplit | null): string {
   if (split === null) throw new TypeError('a file of the person’s own has a split');
@@ -118,7 +119,7 @@ export async function loadChosenData(
     path: data,
     reading: { encoding: choices.encoding ?? undefined, sheet: choices.sheet ?? undefined },
     ignoresCase: choices.ignoreCase ?? false,
-    masksIdentifiers: choices.maskIdentifiers ?? false,
+    masks: choices.maskIdentifiers === true ? (choices.maskStyle ?? 'words') : null,
     mostRows: choices.mostRows ?? null,
     task: choices.task,
     text: expectDefined(choices.text, '--text'),

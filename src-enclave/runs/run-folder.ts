@@ -49,6 +49,9 @@ async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>):
   }
 }
 
+/** `isRemasked`: a newer identifiers check has masked other words of the same file. */
+type ResumedRun = { readonly folder: RunFolder; readonly state: RunState; readonly isRemasked: boolean };
+
 export class RunFolder {
   readonly path: string;
   readonly #lock: FolderLock;
@@ -93,24 +96,16 @@ export class RunFolder {
    * Opens the folder of an earlier run at its last journalled state; `inputsSha256` is as in PreparedRun.
    * @throws Failure run-invalid, data-folder-in-use, no-permission, disk-full.
    */
-  static async resume(
-    path: string,
-    plan: RunPlan,
-    inputsSha256: string,
-  ): Promise<{ folder: RunFolder; state: RunState }> {
+  static async resume(path: string, plan: RunPlan, inputsSha256: string): Promise<ResumedRun> {
     return await takeRun(path, async (lock) => await RunFolder.#resume(path, lock, plan, inputsSha256));
   }
 
-  static async #resume(
-    path: string,
-    lock: FolderLock,
-    plan: RunPlan,
-    inputsSha256: string,
-  ): Promise<{ folder: RunFolder; state: RunState }> {
-    await expectSamePlan(path, plan);
+  static async #resume(path: string, lock: FolderLock, plan: RunPlan, inputsSha256: string): Promise<ResumedRun> {
+    const saved = await expectSamePlan(path, plan);
     const entry = await (await openJournal(path, 'state')).read();
     const state = entry ? decodeRunState(entry.bytes) : initialRunState(inputsSha256);
-    if (state.inputsSha256 !== inputsSha256) throw changed(path, 'the split or the tokenizer');
+    const isRemasked = state.inputsSha256 !== inputsSha256;
+    if (isRemasked && !hasOtherCheck(saved, plan)) throw changed(path, 'the split or the tokenizer');
     const file = join(path, 'metrics.jsonl');
     const size = existsSync(file) ? (await stat(file)).size : 0;
     if (size < state.eventsBytes)
@@ -119,7 +114,7 @@ export class RunFolder {
         `metrics.jsonl in ${path} is shorter than the run's journal says. Start a new run with another --out.`,
       );
     if (size > 0) await asRunFailure(path, truncate(file, state.eventsBytes));
-    return { folder: await RunFolder.#open(path, lock, state.eventsBytes), state };
+    return { folder: await RunFolder.#open(path, lock, state.eventsBytes), state, isRemasked };
   }
 
   async append(event: RunEvent): Promise<void> {
@@ -160,16 +155,20 @@ function changed(path: string, what: string): Failure {
   );
 }
 
+/** A file is masked anew at every start, by the identifiers check of that day. */
+const hasOtherCheck = (saved: RunPlan, { data }: RunPlan): boolean =>
+  data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
+
 /** Runs that do not say how their classifier began had a new one. */
 function comparable({ adapter: { classifier, ...adapter }, ...plan }: RunPlan): string {
-  return canonicalJson({ ...plan, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
+  const { masking: _masking, ...data } = plan.data;
+  return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
 }
 
 /** Compares with plan.json, or writes it where the run was stopped before it could. */
-async function expectSamePlan(path: string, plan: RunPlan): Promise<void> {
+async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
   const file = join(path, 'plan.json');
-  if (!existsSync(file))
-    return await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
+  if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
   let saved: RunPlan;
   try {
     saved = planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
@@ -181,7 +180,10 @@ async function expectSamePlan(path: string, plan: RunPlan): Promise<void> {
   if (saved.model.sha256 !== plan.model.sha256) throw changed(path, 'the model');
   if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
     throw changed(path, `the data file ${saved.data.name}`);
-  if (comparable(saved) !== comparable(plan)) throw changed(path, 'the split, the tokenizer or the program');
+  const { truncated } = (hasOtherCheck(saved, plan) ? saved : plan).data;
+  if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
+    throw changed(path, 'the split, the tokenizer or the program');
+  return saved;
 }
 
 const optionsSchema = z.record(z.string(), z.unknown());
@@ -222,6 +224,7 @@ export async function readRunOptions(
     readsMean: false,
     readsWhole: false,
     keepsPeople: false,
+    maskStyle: 'padded',
     arithmetic: 'float32',
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
   };

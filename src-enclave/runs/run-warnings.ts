@@ -88,3 +88,9 @@ function whatItShows(found: Finding): string | null {
   const { measured, commonest } = found;
   return `right on ${formatPercent(measured.share)} of ${formatCount(measured.examples)} held-out rows, where always giving the commonest answer is right on ${formatPercent(commonest)}`;
 }
+
+export const remaskedWarning: RunWarning = {
+  code: 'masked-anew',
+  message:
+    'The identifiers check is newer than this run, and masks some other words. The run goes on with the same rows and the same style of masks; its numbers may differ slightly.',
+};

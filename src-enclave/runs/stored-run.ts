@@ -13,6 +13,7 @@ import type { Checkpoint } from '../model/checkpoint.ts';
 import { readDecision } from '../model/adapters/decision-file.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
 import type { Decision } from '../protocol/decision.ts';
+import { maskingOfEarlierRun } from '../protocol/masking.ts';
 import { planSchema, type RunPlan } from '../protocol/run-events.ts';
 import type { SimulateOptions } from '../protocol/run-options.ts';
 import { openSession } from '../training/kept-states.ts';
@@ -60,8 +61,10 @@ export async function openStoredRun(folder: string, given: SimulateOptions): Pro
   const entry = await (await openJournal(folder, 'state')).read();
   const shared = entry === null ? null : decodeRunState(entry.bytes).shared;
   if (shared === null || shared.round === 0) throw nothing();
-  const plan = await readPlan(folder);
+  const saved = await readPlan(folder);
   const { options } = await chosenOptions(given);
+  const masking = saved.data.masking ?? maskingOfEarlierRun(options);
+  const plan = masking === null ? saved : { ...saved, data: { ...saved.data, masking } };
   const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
   let executor: Executor | null = null;
   const dispose = async (): Promise<void> => {

@@ -132,6 +132,7 @@ export async function openSimulatedStudy(
         weights: options.weights,
         data: {
           ...fileChoicesOf(options),
+          maskStyle: options.maskStyle,
           dataset: prepared.registered?.name ?? null,
           task: options.task,
           seed: options.seed,

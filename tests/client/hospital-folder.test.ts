@@ -1,7 +1,7 @@
 // What a hospital keeps of a study from one start to the next.
 
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { makeInvitation, readInvitation, type CheckedInvitation } from '../../src-enclave/channel/invitation.ts';
@@ -67,4 +67,18 @@ it.each([
   expect(() => readInvitation(Buffer.from(makeInvitation(given, randomBytes(32), office)))).toThrow(
     expect.objectContaining({ code: 'invitation-invalid' }),
   );
+});
+
+it('masks to its end in the style that it began with: padded, where the folder does not say', async () => {
+  const path = temporaryFolder();
+  const invitation = invitationOfSomeOffice();
+  const style = async (): Promise<string> => {
+    const folder = await HospitalFolder.open(path, invitation, new Date());
+    const kept = await folder.maskStyle();
+    await folder.close();
+    return kept;
+  };
+  expect([await style(), await style()]).toEqual(['words', 'words']);
+  rmSync(join(path, 'mask-style.json'));
+  expect([await style(), await style()]).toEqual(['padded', 'padded']);
 });

@@ -70,3 +70,15 @@ it('refuses a damaged record of the parts, in words', async () => {
     message: /which rows may be tested/,
   });
 });
+
+it('rows that are read otherwise, as by a newer identifiers check, keep their part', async () => {
+  const folder = temporaryFolder();
+  const rowsOf = ({ examples }: TaskDataset) =>
+    Object.values(examples).map((part) => new Set(part.map(({ row }) => row)));
+  const before = await joined(folder, names);
+  const after = await joined(
+    folder,
+    names.map((name, index) => (index % 7 === 0 ? name : `${name} [NAME]`)),
+  );
+  expect(rowsOf(after.data)).toEqual(rowsOf(before.data));
+});

@@ -310,7 +310,7 @@ describe('loadDataset of a file that is only tried', () => {
   });
 
   it('masks identifiers in texts, and leaves labels', async () => {
-    const data = await load({ ...options, masksIdentifiers: true }, ['text,label', ...rows].join('\n'));
+    const data = await load({ ...options, masks: 'words' }, ['text,label', ...rows].join('\n'));
     expect(data.labels).toEqual(['a', 'b']);
     const texts = Object.values(data.examples).flatMap((part) => part.map(({ first }) => first));
     expect(texts).toHaveLength(500);

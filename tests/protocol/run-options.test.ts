@@ -87,6 +87,7 @@ describe('defaults', () => {
       readsMean: true,
       readsWhole: true,
       keepsPeople: true,
+      maskStyle: 'words',
       out: null,
       resume: { kind: 'no' },
       hospitals: 4,

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { sampleState } from '../../src-enclave/protocol/text-sample.ts';
+import { leftIdOf, sampleState } from '../../src-enclave/protocol/text-sample.ts';
 import { maskAll, openStewardData, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -18,7 +18,7 @@ async function imported() {
   const letters = Array.from(
     { length: rows },
     (_, row) =>
-      `The ward round saw a cough of ${row * 7919}x days; auntie pim agreed to go home. Yours sincerely Dr ${doctors[row % 4]},${row % 2 ? 'a' : 'b'}`,
+      `On 3 May the ward round saw a cough of ${row * 7919}x days; auntie pim agreed to go home. Yours sincerely Dr ${doctors[row % 4]},${row % 2 ? 'a' : 'b'}`,
   );
   writeFileSync(path, ['note,label', ...letters, ''].join('\n'));
   const answers = questionAnswers({
@@ -65,9 +65,8 @@ it('what a steward marks in one masked text is masked in all, and stands on the 
   expect(new Set(texts.map(({ row }) => row)).size).toBe(60);
   expect(await data.imports.sample(id, { after: 20, most: 5 })).toMatchObject({ texts: texts.slice(20, 25) });
   const [first] = texts;
-  const start = first?.text.indexOf('pim') ?? -1;
-  expect(start).toBeGreaterThan(0);
-  const left = [`${first?.row}.${start}-${start + 3}.${first?.hash}`];
+  expect(first?.text).toMatch(/\[DATE\].*pim/s);
+  const left = [(first && leftIdOf(first, 'pim')) ?? ''];
   const answered = await data.imports.answer(id, 'identifiers', { ...maskAll, sample: { of, read: 60, left } });
   expect(JSON.stringify(answered)).not.toContain('pim');
   expect(sampleState(answered)).toMatchObject({ wanted: 60, read: 60, textsLeft: 1 });

@@ -38,9 +38,9 @@ const plain = async (dataset: TaskDataset): Promise<unknown> => {
 };
 
 describe('encodeRows', () => {
-  it.each([false, true])('gives the same tokens of texts that are read again; masked: %s', async (masksIdentifiers) => {
-    const held = await load({ masksIdentifiers });
-    const few = await load({ masksIdentifiers, mostCharacters: 2000 });
+  it.each([null, 'words'] as const)('gives the same tokens of texts that are read again; masked: %s', async (masks) => {
+    const held = await load({ masks });
+    const few = await load({ masks, mostCharacters: 2000 });
     expect(held.readAgain).toBeUndefined();
     expect(few.examples.train.every(({ first, second }) => first === '' && second === '')).toBe(true);
     expect({ ...few, examples: null, readAgain: null }).toEqual({ ...held, examples: null, readAgain: null });

@@ -166,8 +166,15 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
 const maskedSample: SamplePage = {
   size: 18_189,
   texts: [
-    'Dear [name____], I saw Mr [name__] today with his daughter [name_]. He lives in [place__] and was admitted on [date__2024_] with chest pain. The angiogram was normal. Please stop the aspirin and repeat his lipids.',
-    'Frau [name____] wurde am [date__2024_] aufgenommen. Die Nachbarin Trudl rief den Rettungsdienst. Röntgen: keine Fraktur.',
-    'Concerne Mme [name_____]. Hémoglobine 12,5 g/dL. Contrôle dans un mois.',
-  ].map((text, number) => ({ number, field: 'first', text, row: `${number * 7}.0`, hash: '0123456789ab' })),
+    'Dear [NAME], I saw Mr [NAME] today with his daughter [NAME]. He lives in [PLACE] and was admitted on [DATE 2024] with chest pain. The angiogram was normal. Please stop the aspirin and repeat his lipids.',
+    'Frau [NAME] wurde am [DATE 2024] aufgenommen. Die Nachbarin Trudl rief den Rettungsdienst. Röntgen: keine Fraktur.',
+    'Concerne Mme [NAME]. Hémoglobine 12,5 g/dL. Contrôle dans un mois.',
+  ].map((text, number) => ({
+    number,
+    field: 'first',
+    text,
+    resumes: [],
+    row: `${number * 7}.0`,
+    hash: '0123456789ab',
+  })),
 };

@@ -28,9 +28,9 @@ export const trialView: TrialView = {
   rows: {
     columns: ['letter', 'ward'],
     rows: [
-      ['Dear [name____], thank you for seeing this patient with chest pain since [2024_].', 'cardiology'],
+      ['Dear [NAME], thank you for seeing this patient with chest pain since [DATE 2024].', 'cardiology'],
       ['Sent home after an uneventful night; review in six weeks.', 'surgery'],
-      ['Beta blockers were begun. [name______] was told what to look out for.', 'cardiology'],
+      ['Beta blockers were begun. [NAME] was told what to look out for.', 'cardiology'],
     ],
   },
 };

@@ -324,12 +324,12 @@ class HospitalRun {
   }
 
   async #saveAdapter(adapter: NamedTensors, decision: Decision | null = null): Promise<string> {
-    const { definition, labels } = this.#model;
+    const { definition, labels, masking } = this.#model;
     const { recipe, model, isSimulated } = this.#invitation.terms;
     const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated };
     const folder = adapterFolderIn(this.#folder.path, isSimulated);
     const trained = { definition, session: this.#model.session(), baseModel: model.name };
-    await saveTrainedAdapter(folder, trained, facts, this.#flat(adapter), decision);
+    await saveTrainedAdapter(folder, trained, { ...facts, masking }, this.#flat(adapter), decision);
     return folder;
   }
 

@@ -13,6 +13,7 @@ import { openJournal, type Journal } from '../../base/journal.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import type { CheckedInvitation } from '../../channel/invitation.ts';
 import { readRenewal } from '../../channel/policy-renewal.ts';
+import { maskStyleSchema, type MaskStyle } from '../../protocol/masking.ts';
 import type { InvitationBody } from '../../protocol/study.ts';
 import type { SeenEvidence } from './server-check.ts';
 import { arithmeticSchema, type Arithmetic } from '../../protocol/run-events.ts';
@@ -32,7 +33,6 @@ type StudyRecord = z.infer<typeof recordSchema>;
 /** Of the server: what was seen last. */
 export const evidenceFolder = 'server-evidence';
 
-const arithmeticFile = 'arithmetic.json';
 /** The newest policy that the office has sent through the server. */
 const renewalFile = 'policy-renewal.json';
 
@@ -157,10 +157,21 @@ export class HospitalFolder {
 
   /** Chosen when the study begins here, and kept to its end. Folders without the choice went on in float32. */
   async arithmetic(choose: () => Promise<Arithmetic>): Promise<Arithmetic> {
-    const file = join(this.path, arithmeticFile);
+    return await this.#kept('arithmetic.json', arithmeticSchema, async () =>
+      this.#isNew ? await choose() : 'float32',
+    );
+  }
+
+  /** The same for the masks in the texts of a file. */
+  async maskStyle(): Promise<MaskStyle> {
+    return await this.#kept('mask-style.json', maskStyleSchema, () => (this.#isNew ? 'words' : 'padded'));
+  }
+
+  async #kept<T>(name: string, schema: z.ZodType<T>, choose: () => T | Promise<T>): Promise<T> {
+    const file = join(this.path, name);
     const text = await readTextIfThere(file);
-    if (text !== null) return arithmeticSchema.parse(JSON.parse(text));
-    const chosen = this.#isNew ? await choose() : 'float32';
+    if (text !== null) return schema.parse(JSON.parse(text));
+    const chosen = await choose();
     await writeFileAtomically(file, `${JSON.stringify(chosen)}\n`, 0o600);
     return chosen;
   }

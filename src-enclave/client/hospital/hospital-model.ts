@@ -29,6 +29,7 @@ export type HospitalModel = {
   readonly test: readonly EncodedText[];
   readonly labels: readonly string[];
   readonly inputsSha256: string;
+  readonly masking: TaskDataset['masking'];
   /** What was noticed while the rows were read, in sentences: counts, never a value. */
   readonly notes: readonly string[];
   /** What the study's adapter begins with; a frozen front computes with its part of it. */
@@ -159,7 +160,7 @@ async function rowsFor(
   checkpoint: Checkpoint,
   { recipe, steps }: StudyTerms,
   { job, data, kept }: { job: HospitalJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
-): Promise<Pick<HospitalModel, 'notes' | 'train' | 'validation' | 'test' | 'labels' | 'inputsSha256'>> {
+): Promise<Pick<HospitalModel, 'notes' | 'train' | 'validation' | 'test' | 'labels' | 'inputsSha256' | 'masking'>> {
   const { labels: asked } = recipe;
   const dataset = await rowsOf(job, kept, recipe, data);
   await kept?.save();
@@ -183,6 +184,7 @@ async function rowsFor(
     test: job.evaluatesShared ? encode(examples.test) : [],
     labels: dataset.labels,
     inputsSha256,
+    masking: dataset.masking,
     notes: [...dataset.notes.map(({ message }) => message), ...(kept?.change == null ? [] : [kept.change])],
   };
 }

@@ -76,6 +76,18 @@ export class KeptRows {
     this.#next = found;
     if (this.#kept === null || parts.every((part) => isSame(found[part], this.#kept?.[part] ?? []))) return drawn;
     const known = new Map(parts.toReversed().flatMap((part) => (this.#kept?.[part] ?? []).map((name) => [name, part])));
+    // Every row is at its place, and some read otherwise: corrected, or masked by a newer identifiers check.
+    const isInPlace = (part: Part): boolean => {
+      const before = this.#kept?.[part] ?? [];
+      return (
+        found[part].length === before.length &&
+        found[part].every((name, index) => name === before[index] || !known.has(name))
+      );
+    };
+    const places = parts.every(isInPlace)
+      ? parts.flatMap((part) => found[part].map((name) => [name, part] as const))
+      : [];
+    const inherited = new Map(places);
     const total = parts.reduce((sum, part) => sum + drawn[part].length, 0);
     /** A new row joins a part by its own name, in the proportions of the split. */
     const joins = (name: string): Part => {
@@ -90,13 +102,13 @@ export class KeptRows {
       const name = nameOf(row);
       present.add(name);
       if (!known.has(name)) fresh++;
-      divided[known.get(name) ?? joins(name)].push(row);
+      divided[known.get(name) ?? inherited.get(name) ?? joins(name)].push(row);
     }
     const gone = [...known.keys()].filter((name) => !present.has(name));
     this.#change =
       fresh + gone.length === 0
         ? null
-        : `The file has changed since this hospital joined: ${counted(fresh)} new, ${counted(gone.length)} gone. Rows that were trained on are never tested with: each keeps its part.`;
+        : `The file, or how it is read, has changed since this hospital joined: ${counted(fresh)} new, ${counted(gone.length)} gone. Rows that were trained on are never tested with: each keeps its part.`;
     const now = namesOf(divided);
     // Those that are gone may come back with the next export.
     const keep = (part: Part): string[] => [...now[part], ...gone.filter((name) => known.get(name) === part)];

@@ -65,12 +65,18 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
   expectRegistered(terms, job.data.dataset);
   const folder = await HospitalFolder.open(job.folder, checked, new Date());
   try {
+    const own = { ...job.data, maskStyle: job.data.maskStyle ?? (await folder.maskStyle()) };
     await expect(invitation, folder);
     const arithmetic =
       job.arithmetic ?? (await folder.arithmetic(async () => await arithmeticFor(terms.model.name, job)));
     // Virtual hospitals of a simulation are dealt rows of one file that does not change.
     const kept = job.data.data === null || job.data.rows !== null ? null : await KeptRows.open(job.folder);
-    const model = await openHospitalModel(terms, { ...job, arithmetic, ...(lender && { lender }) }, data, kept);
+    const model = await openHospitalModel(
+      terms,
+      { ...job, data: own, arithmetic, ...(lender && { lender }) },
+      data,
+      kept,
+    );
     try {
       await work({ invitation, folder, model, job: { ...job, arithmetic } });
     } finally {

@@ -19,6 +19,7 @@ import { findChinesePlaces } from './detectors/chinese-places.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 import { joinAddresses } from './join-addresses.ts';
 import { joinNames } from './join-names.ts';
+import { maskPattern } from './mask-text.ts';
 import type { SitePattern } from './site-patterns.ts';
 import { settleOverlaps } from './settle-overlaps.ts';
 import { subjectOf, type Detector } from './subject.ts';
@@ -52,13 +53,17 @@ const detectors: readonly Detector[] = [
   findTagged,
 ];
 
+/** The words of a mask are no label and no name. */
+const withoutMaskWords = (text: string): string =>
+  text.includes(']') ? text.replaceAll(maskPattern, (mask) => `[${'_'.repeat(mask.length - 2)}]`) : text;
+
 /**
  * Findings in order, none overlapping, each inside the text, none empty. Throws RangeError for a minimum confidence outside
  * [0, 1]. Example: `findIdentifiers('Seen on 3 May 2024')` gives one finding of class `date`.
  */
 export function findIdentifiers(text: string, options: FindOptions = {}): readonly Finding[] {
   const minimumConfidence = expectFraction(options.minimumConfidence ?? 0.5, 'minimumConfidence');
-  const subject = subjectOf(text);
+  const subject = subjectOf(withoutMaskWords(text));
   const candidates: Finding[] = [];
   const add = (finding: Finding): void => {
     if (finding.confidence >= minimumConfidence && finding.end > finding.start) candidates.push(finding);

@@ -3,7 +3,7 @@
 // A finding never holds the matched text: it may be counted and shown as offsets, and nothing else of it may be kept.
 
 /** Goes into every report. Raise it whenever a detector or a gazetteer changes what is found. */
-export const identifierCheckVersion = '2.8.1';
+export const identifierCheckVersion = '3.0.0';
 
 export const identifierClasses = [
   'name',

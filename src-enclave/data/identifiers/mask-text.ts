@@ -1,94 +1,65 @@
-// Writes a text with its findings masked or generalised, every character at its old offset: what stands for a finding has the
-// finding's length. Labels, findings and rows that were computed before stay valid. Masking what is masked changes nothing.
+// Writes a text with its findings masked or generalised. A mask names the class, and tells nothing of the length of what it hides.
+// Masking what is masked changes nothing.
 
-import { assertNever } from '../../base/expect.ts';
-import type { Finding, IdentifierClass } from './identifier-class.ts';
+import type { MaskAction, MaskStyle } from '../../protocol/masking.ts';
+import { identifierClasses, type Finding, type IdentifierClass } from './identifier-class.ts';
 
-export type MaskAction =
-  /** `[date____]`: the class as far as it fits, and no more. */
-  | 'mask'
-  /** Dates keep their year, ages become 90+; everything else is masked. */
-  | 'generalise'
-  /** Left as it is: needs a second person. */
-  | 'keep';
+type MaskPolicy = Readonly<Record<string, MaskAction>>;
 
-type MaskPolicy = Readonly<Record<IdentifierClass, MaskAction>>;
-
-/** Dates and ages generalised, everything else masked: what Safe Harbor leaves. */
-export const defaultMaskPolicy: MaskPolicy = {
-  ...policyOf('mask'),
-  date: 'generalise',
-  age: 'generalise',
-};
-
-export function policyOf(action: MaskAction): MaskPolicy {
-  return {
-    name: action,
-    place: action,
-    date: action,
-    age: action,
-    phone: action,
-    fax: action,
-    email: action,
-    'national-id': action,
-    'record-number': action,
-    'plan-number': action,
-    'account-number': action,
-    'licence-number': action,
-    'vehicle-id': action,
-    'device-id': action,
-    url: action,
-    'ip-address': action,
-    'biometric-id': action,
-    'face-photo': action,
-    'other-code': action,
-  };
-}
+/** Dates and ages generalised, everything else masked: what Safe Harbor leaves. A class that a policy does not name is masked. */
+export const defaultMaskPolicy: MaskPolicy = { date: 'generalise', age: 'generalise' };
 
 type DecidedFinding = Finding & { readonly action?: MaskAction };
 
+const wordOf = (name: IdentifierClass): string =>
+  name === 'other-code' ? 'CODE' : name.toUpperCase().replace('-', ' ');
+
+/** What this file writes in brackets, in either style. */
+export const maskPattern = new RegExp(
+  String.raw`\[(?:(?:${identifierClasses.map(wordOf).join('|')})(?: \d{2,4}\+?)?|[a-z-]*_+(?:\d{2,4}_)?|\d{2,4}_|)\]`,
+  'gu',
+);
+const isMask = new RegExp(String.raw`^(?:_|90\+_*|${maskPattern.source})$`, 'u');
+
 /**
- * Has the length of `text`, and equals it outside the findings. Throws RangeError when findings overlap, are out of order or
- * lie outside the text: they belong to another text then.
+ * What stands between the findings and what stands for each, in turns: part `2 * n + 1` is finding `n`. Throws RangeError when
+ * findings overlap, are out of order or lie outside the text: they belong to another text then.
  */
-export function maskText(text: string, findings: readonly DecidedFinding[], policy: MaskPolicy): string {
+export function maskedParts(
+  text: string,
+  findings: readonly DecidedFinding[],
+  policy: MaskPolicy = {},
+  style: MaskStyle = 'words',
+): readonly string[] {
   const parts: string[] = [];
   let offset = 0;
   for (const finding of findings) {
     const { start, end } = finding;
     if (!(Number.isInteger(start) && Number.isInteger(end) && start >= offset && end > start && end <= text.length))
       throw new RangeError(`findings must lie in order inside the text, got ${start} to ${end} of ${text.length}`);
-    const action = finding.action ?? policy[finding.class];
-    parts.push(text.slice(offset, start), replacement(text.slice(start, end), finding.class, action));
+    const action = finding.action ?? policy[finding.class] ?? 'mask';
+    const found = text.slice(start, end);
+    const stays = action === 'keep' || isMask.test(found);
+    parts.push(text.slice(offset, start), stays ? found : masks[style](found, finding.class, action === 'generalise'));
     offset = end;
   }
   parts.push(text.slice(offset));
-  return parts.join('');
+  return parts;
 }
 
-function replacement(found: string, identifierClass: IdentifierClass, action: MaskAction): string {
-  if (isReplacement.test(found)) return found;
-  switch (action) {
-    case 'keep':
-      return found;
-    case 'mask':
-      return bracketed(identifierClass, '', found.length);
-    case 'generalise':
-      return generalised(found, identifierClass);
-    default:
-      return assertNever(action);
-  }
-}
+/** Equals `text` outside the findings. Throws as `maskedParts`. */
+export const maskText = (...given: Parameters<typeof maskedParts>): string => maskedParts(...given).join('');
 
-/** What this file writes, so that it is left alone when it is masked again. */
-const isReplacement = /^(?:_|\[\]|\[[a-z-]*_*(?:\d{2,4}_)?\]|90\+_*)$/u;
-
-function generalised(found: string, identifierClass: IdentifierClass): string {
-  if (identifierClass === 'age')
-    return found.length < 3 ? bracketed('age', '', found.length) : '90+'.padEnd(found.length, '_');
-  const year = identifierClass === 'date' ? yearOf(found) : '';
-  return bracketed(identifierClass, year, found.length);
-}
+const masks: Readonly<Record<MaskStyle, (found: string, name: IdentifierClass, isGeneralised: boolean) => string>> = {
+  words(found, name, isGeneralised) {
+    const kept = !isGeneralised ? '' : name === 'age' ? '90+' : name === 'date' ? yearOf(found) : '';
+    return kept === '' ? `[${wordOf(name)}]` : `[${wordOf(name)} ${kept}]`;
+  },
+  padded(found, name, isGeneralised) {
+    if (isGeneralised && name === 'age' && found.length >= 3) return '90+'.padEnd(found.length, '_');
+    return padded(name, isGeneralised && name === 'date' ? yearOf(found) : '', found.length);
+  },
+};
 
 /** The year as it is written: four digits anywhere, else two digits at the end behind a separator. */
 function yearOf(date: string): string {
@@ -98,7 +69,7 @@ function yearOf(date: string): string {
 }
 
 /** `[`, a word, underscores, a year, `_]`: exactly `length` units; the word goes first when room is short, then the year. */
-function bracketed(word: string, year: string, length: number): string {
+function padded(word: string, year: string, length: number): string {
   if (length === 1) return '_';
   const room = length - 2;
   const kept = year !== '' && year.length + 1 <= room ? `${year}_` : '';

@@ -2,14 +2,13 @@
 // that settling never uncovers a character. What was masked before is no candidate again.
 
 import type { Finding } from './identifier-class.ts';
-
-const masked = /\[[a-z-]*_+(?:\d{2,4}_)?\]|\[\d{2,4}_\]|\[\]/gu;
+import { maskPattern } from './mask-text.ts';
 
 export function settleOverlaps(text: string, candidates: readonly Finding[]): Finding[] {
   if (candidates.length === 0) return [];
   const kept: Finding[] = [];
   const masks = text.includes(']')
-    ? [...text.matchAll(masked)].map((match) => ({ start: match.index, end: match.index + match[0].length }))
+    ? [...text.matchAll(maskPattern)].map((match) => ({ start: match.index, end: match.index + match[0].length }))
     : [];
   const byConfidence = candidates.toSorted(
     (left, right) =>

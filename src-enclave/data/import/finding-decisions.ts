@@ -5,7 +5,9 @@ import { throwIfCancelled } from '../../base/failure.ts';
 import type { DatasetRow, SinglyDecided } from '../../protocol/dataset.ts';
 import type { ImportAnswer } from '../../protocol/import-steps.ts';
 import type { FindingsPage, FindingsRequest } from '../../protocol/import-view.ts';
-import { maskText, policyOf, type MaskAction } from '../identifiers/mask-text.ts';
+import type { MaskAction } from '../../protocol/masking.ts';
+import type { Finding } from '../identifiers/identifier-class.ts';
+import { maskedParts, maskText } from '../identifiers/mask-text.ts';
 import { LeftWords } from './left-words.ts';
 import { readStaging, textHash, textOf, unpackFindings, type Staged, type StagedRow } from './staging.ts';
 
@@ -83,16 +85,32 @@ export class FindingDecisions {
   }
 
   #mask(row: StagedRow, field: number, text: string): string {
+    return maskText(text, this.#decided(row, field, text));
+  }
+
+  /** A text as it is kept, and where it goes on behind each mask: there, and in the text that was read. */
+  shown(row: StagedRow, field: number): { readonly text: string; readonly resumes: [number, number][] } {
+    const text = textOf(row, field);
+    const findings = this.#decided(row, field, text);
+    const parts = maskedParts(text, findings);
+    let length = 0;
+    const resumes = findings.map(({ end }, index): [number, number] => {
+      length += parts.slice(2 * index, 2 * index + 2).join('').length;
+      return [length, end];
+    });
+    return { text: parts.join(''), resumes };
+  }
+
+  #decided(row: StagedRow, field: number, text: string): readonly Finding[] {
     const single = this.#singlyOf(row, field);
     const decided = unpackFindings(row.findings[field] ?? []).map((finding, index) => ({
       ...finding,
       action: actionOf(single?.[index] ?? this.#classes[finding.class]),
     }));
     const again = this.#left.in(text, decided);
-    if (again.length === 0) return maskText(text, decided, maskAll);
+    if (again.length === 0) return decided;
     this.#maskedAgain += again.length;
-    const all = [...decided, ...again].toSorted((left, right) => left.start - right.start);
-    return maskText(text, all, maskAll);
+    return [...decided, ...again].toSorted((left, right) => left.start - right.start);
   }
 
   /** How often what a steward saw was masked, in the rows that were masked so far. */
@@ -151,22 +169,25 @@ export class FindingDecisions {
   }
 }
 
-const maskAll = policyOf('mask');
-
 /** A row with a dropped finding is not kept at all: where it is shown, it is masked. */
 function actionOf(decision: Decision | undefined): MaskAction {
   return decision === undefined || decision === 'drop' ? 'mask' : decision;
 }
 
-/** Masked text keeps its offsets: what stands around a finding is cut out of it. */
 function inContext(row: StagedRow, field: number, index: number) {
   const text = textOf(row, field);
   const findings = unpackFindings(row.findings[field] ?? []);
   const { start = 0, end = 0 } = findings[index] ?? {};
-  const masked = maskText(text, findings, maskAll);
+  const parts = maskedParts(text, findings);
   return {
-    before: masked.slice(Math.max(0, start - wordsAround), start),
+    before: parts
+      .slice(0, 2 * index + 1)
+      .join('')
+      .slice(-wordsAround),
     found: text.slice(start, Math.min(end, start + longestFound)),
-    after: masked.slice(end, end + wordsAround),
+    after: parts
+      .slice(2 * index + 2)
+      .join('')
+      .slice(0, wordsAround),
   };
 }

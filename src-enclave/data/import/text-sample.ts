@@ -27,15 +27,15 @@ export async function sampleTexts(
       throwIfCancelled(signal);
       const number = numbers.get(++place);
       if (number === undefined) continue;
-      const masked = decisions.masked(row);
       for (const [field, name] of fields.entries()) {
-        const text = masked[name] ?? '';
+        const { text, resumes } = decisions.shown(row, field);
         // Answers are names of classes, but where they are free text.
         if (text !== '' && (name !== 'outcome' || text.length > 60))
           texts.push({
             number,
             field: name,
             text: text.slice(0, longestText),
+            resumes: resumes.filter(([at]) => at <= longestText),
             row: `${row.row}.${field}`,
             hash: decisions.hashOf(row, field),
           });

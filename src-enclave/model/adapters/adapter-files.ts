@@ -9,6 +9,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, orFail } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import type { Decision } from '../../protocol/decision.ts';
+import { maskingOfEarlierRun, maskingSchema } from '../../protocol/masking.ts';
 import { readingFields } from '../../protocol/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules } from '../heads/classification-head.ts';
@@ -46,6 +47,8 @@ const sidecarSchema = z.object({
   baseModelSha256: z.string().max(64),
   /** It comes from a simulated federation, whose attestation proves nothing. */
   simulated: z.boolean().optional(),
+  /** Of the texts that it was trained on. Null: none that is known of. Left out by versions that did not say. */
+  masking: maskingSchema.nullable().optional(),
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
 
@@ -155,7 +158,11 @@ function readSidecar(folder: string): AdapterSidecar | null {
       'adapter-invalid',
       `cloister.json in ${basename(folder)} does not have the expected fields. Export the adapter again.`,
     );
-  return parsed.data;
+  if (parsed.data.masking !== undefined) return parsed.data;
+  // Where it still lies in the folder of its run.
+  const masking =
+    basename(folder) === 'adapter' ? maskingOfEarlierRun(readJson(join(folder, '..'), 'options.json')) : null;
+  return masking === null ? parsed.data : { ...parsed.data, masking };
 }
 
 function checkTensors(

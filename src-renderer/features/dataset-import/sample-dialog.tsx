@@ -2,7 +2,7 @@
 // wherever it stands. The texts are gone when this closes; what is kept is how many were read, and places.
 
 import { useState, type ReactElement } from 'react';
-import { sampleSize, type ReadSample } from '../../../src-main/contract/index.ts';
+import { leftIdOf, sampleSize, type ReadSample } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { useAnswer } from '../../app/use-answer.ts';
 import { Button } from '../../components/button.tsx';
@@ -32,10 +32,9 @@ export function SampleDialog({ id, known, onClose }: SampleDialogProps): ReactEl
     `${id} ${begun}`,
   );
   const text = page?.texts[place];
-  const start = text === undefined || words.trim() === '' ? -1 : text.text.indexOf(words.trim());
+  const found = text === undefined ? null : leftIdOf(text, words.trim());
   const mark = (): void => {
-    if (text === undefined || start === -1) return;
-    const found = `${text.row}.${start}-${start + words.trim().length}.${text.hash}`;
+    if (found === null) return;
     setSample({ ...sample, left: [...sample.left.filter((before) => before !== found), found] });
     setWords('');
   };
@@ -90,12 +89,12 @@ export function SampleDialog({ id, known, onClose }: SampleDialogProps): ReactEl
                 help={t('importing.sample.wordsHelp')}
                 value={words}
                 onChange={setWords}
-                error={words.trim() !== '' && start === -1 ? t('importing.sample.notThere') : undefined}
+                error={words.trim() !== '' && found === null ? t('importing.sample.notThere') : undefined}
                 maxLength={200}
               />
               <Button
                 type="submit"
-                blockedReason={start === -1 ? t('importing.sample.wordsHelp') : undefined}
+                blockedReason={found === null ? t('importing.sample.wordsHelp') : undefined}
                 reasonPlacement="hidden"
               >
                 {t('importing.sample.mark')}

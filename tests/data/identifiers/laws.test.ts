@@ -2,10 +2,12 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { createRandom } from '../../../src-enclave/base/random.ts';
+import { defaultMasked, maskedAs } from '../../../src-enclave/data/identifiers/default-masked.ts';
 import { findIdentifiers } from '../../../src-enclave/data/identifiers/find-identifiers.ts';
 import { identifierClasses, type Finding } from '../../../src-enclave/data/identifiers/identifier-class.ts';
-import { defaultMaskPolicy, maskText, policyOf } from '../../../src-enclave/data/identifiers/mask-text.ts';
+import { defaultMaskPolicy, maskedParts, maskText } from '../../../src-enclave/data/identifiers/mask-text.ts';
 import { settleOverlaps } from '../../../src-enclave/data/identifiers/settle-overlaps.ts';
+import { maskingOfReport } from '../../../src-enclave/protocol/masking.ts';
 import { syntheticLetters } from '../../support/made-up-letters/letters.ts';
 import { ownMs } from '../../support/own-time.ts';
 
@@ -27,10 +29,12 @@ const piece = fc.oneof(
     '\ud800',
     '93-year-old',
     '90+__',
+    '[DATE 2024]',
+    '[RECORD NUMBER] ',
   ),
 );
 const anyText = fc.array(piece, { maxLength: 24 }).map((pieces) => pieces.join(''));
-const policy = fc.constantFrom(defaultMaskPolicy, policyOf('mask'), policyOf('generalise'), policyOf('keep'));
+const policy = fc.constantFrom(defaultMaskPolicy, {}, { name: 'generalise', date: 'keep' } as const);
 
 /** Findings anywhere, overlapping or not, as detectors might propose them. */
 const candidatesOf = (text: string): fc.Arbitrary<Finding[]> =>
@@ -118,11 +122,25 @@ describe('settleOverlaps', () => {
 });
 
 describe('maskText', () => {
-  it('keeps the length and everything outside the findings', () => {
+  it('keeps everything outside the findings, and tells no length', () => {
+    fc.assert(
+      fc.property(textAndCandidates, ([text, candidates]) => {
+        const findings = settleOverlaps(text, candidates);
+        const parts = maskedParts(text, findings);
+        for (const [index, { start, end }] of [...findings, { start: text.length, end: 0 }].entries()) {
+          expect(parts[2 * index]).toBe(text.slice(findings[index - 1]?.end ?? 0, start));
+          expect(parts[2 * index + 1] ?? '').toMatch(end > 0 ? /^(?:\[[A-Z ]+\]|_|90\+_*)$/ : /^$/);
+        }
+      }),
+      { seed: 3, numRuns: 300 },
+    );
+  });
+
+  it('padded, keeps the length and everything outside the findings', () => {
     fc.assert(
       fc.property(textAndCandidates, policy, ([text, candidates], chosen) => {
         const findings = settleOverlaps(text, candidates);
-        const masked = maskText(text, findings, chosen);
+        const masked = maskText(text, findings, chosen, 'padded');
         expect(masked).toHaveLength(text.length);
         let offset = 0;
         for (const { start, end } of [...findings, { start: text.length, end: text.length }]) {
@@ -134,18 +152,18 @@ describe('maskText', () => {
     );
   });
 
-  it('changes nothing the second time', () => {
+  it('padded, changes nothing the second time', () => {
     fc.assert(
       fc.property(textAndCandidates, policy, ([text, candidates], chosen) => {
         const findings = settleOverlaps(text, candidates);
-        const once = maskText(text, findings, chosen);
+        const once = maskText(text, findings, chosen, 'padded');
         expect(maskText(once, findings, chosen)).toBe(once);
       }),
       { seed: 5, numRuns: 300 },
     );
   });
 
-  it.each([['mask', policyOf('mask')] as const, ['generalise', defaultMaskPolicy] as const])(
+  it.each([['mask', {}] as const, ['generalise', defaultMaskPolicy] as const])(
     'leaves nothing to find in made-up letters: %s',
     (_name, chosen) => {
       const left = letters.flatMap((letter) => {
@@ -159,13 +177,30 @@ describe('maskText', () => {
   );
 
   it.each([
-    ['Seen on 12 March 2024.', 'Seen on [date__2024_].'],
-    ['Seen on 03/12/24.', 'Seen on [da_24_].'],
-    ['A 93-year-old man', 'A 90+________ man'],
-    ['MRN: 00412', 'MRN: [re_]'],
-    ['SSN 123-45-6789', 'SSN [national_]'],
-  ])('writes %j as %j', (text, expected) => {
-    expect(maskText(text, findIdentifiers(text), defaultMaskPolicy)).toBe(expected);
+    ['Seen on 12 March 2024.', 'Seen on [DATE 2024].', 'Seen on [date__2024_].'],
+    ['Seen on 03/12/24.', 'Seen on [DATE 24].', 'Seen on [da_24_].'],
+    ['A 93-year-old man', 'A [AGE 90+] man', 'A 90+________ man'],
+    ['MRN: 00412', 'MRN: [RECORD NUMBER]', 'MRN: [re_]'],
+    ['SSN 123-45-6789', 'SSN [NATIONAL ID]', 'SSN [national_]'],
+  ])('writes %j as %j, and padded as %j', (text, words, padded) => {
+    expect(maskedAs({ style: 'words' }, text)).toBe(words);
+    expect(maskedAs({ style: 'padded' }, text)).toBe(padded);
+    expect([words, padded].map(defaultMasked)).toEqual([words, padded]);
+  });
+
+  it('takes the words of a mask for no label', () => {
+    expect(findIdentifiers('[RECORD NUMBER] 12000 IE, [NAME] Heparin')).toEqual([]);
+  });
+
+  it('masks as a dataset was: in the style of its version, by what its steward decided', () => {
+    const text = 'Dr. Okafor saw her on 12 March 2024.';
+    const classes = [
+      { class: 'date', decision: 'mask' },
+      { class: 'name', decision: 'keep' },
+    ] as const;
+    expect(maskedAs(maskingOfReport({ version: '2.8.1', classes }), text)).toBe('Dr. Okafor saw her on [date_______].');
+    expect(maskedAs(maskingOfReport({ version: '3.0.0', classes }), text)).toBe('Dr. Okafor saw her on [DATE].');
+    expect(maskedAs(null, text)).toBe(text);
   });
 
   it('refuses findings of another text', () => {
