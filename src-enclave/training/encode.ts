@@ -6,11 +6,13 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { Failure, throwIfCancelled } from '../base/failure.ts';
 import type { Example } from '../data/task-data.ts';
 import { isEncoder, type ModelConfig } from '../model/config.ts';
-import type { EncodedPair, TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import { wordsOf } from '../model/heads/word-head.ts';
+import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../protocol/reading.ts';
 import type { Task } from '../protocol/run-events.ts';
 import { encodeAnswer } from './encode-answer.ts';
 import type { TokenIds } from './token-pool.ts';
+import { cutIntoWindows } from './windows.ts';
 
 export type EncodedText = {
   readonly ids: TokenIds;
@@ -19,6 +21,10 @@ export type EncodedText = {
   readonly label: number;
   /** Generation: from this position on, tokens are the answer, which is what the loss counts. */
   readonly answerStart: number;
+  /** Of a text in several windows: how many of the ids each has (./windows.ts). */
+  readonly windows?: readonly number[];
+  /** Hashes of all its words, also of those that were cut off; absent for written answers and behind a cut. */
+  readonly words?: Uint32Array;
   /** Tokens that were cut off; absent where it was read whole. */
   readonly unread?: number;
   /** Whose text it is, where that is known. */
@@ -33,23 +39,34 @@ type EncodedTexts = { readonly texts: readonly FreshText[]; readonly truncated: 
 
 export type EncodeOptions = Reading & { readonly task: Task };
 
-function encodeTexts(
+/** A text that is to be read whole has more tokens than one may have. */
+export class TextTooLong extends Failure {
+  /** @param row From 0, among the rows of its file. */
+  constructor(row: number, maxTokens: number) {
+    super(
+      'data-invalid',
+      `The text of row ${row + 1} has more than ${maxTokens.toLocaleString('en')} tokens, the most that is read of one text. Divide it or leave it out, or let --max-tokens cut it.`,
+    );
+  }
+}
+
+function encodeLabelled(
   example: Example,
   tokenizer: TextTokenizer,
   config: ModelConfig,
   options: EncodeOptions,
-): EncodedPair {
-  const { task, maxTokens } = options;
-  const { first, second } = example;
-  if (second !== null && isEncoder(config)) {
-    return tokenizer.encodePair(first, second, {
-      maxTokens,
-      cut: task === 'context' ? 'second-only' : 'longest-first',
-    });
-  }
-  const text = second === null ? first : `${first}\n${second}`;
-  const encoded = tokenizer.encode(text, { addSpecialTokens: true, maxTokens });
-  return { ...encoded, typeIds: encoded.ids.map(() => 0) };
+): FreshText {
+  const { windows, unread } = cutIntoWindows(example, tokenizer, config, options);
+  if (unread > 0 && options.whole) throw new TextTooLong(example.row, options.maxTokens);
+  return {
+    ids: windows.flatMap(({ ids }) => ids),
+    typeIds: windows.flatMap(({ typeIds }) => typeIds),
+    label: example.label ?? -1,
+    answerStart: 0,
+    words: wordsOf(example.first, example.second ?? ''),
+    ...(windows.length > 1 ? { windows: windows.map(({ ids }) => ids.length) } : {}),
+    ...(unread > 0 ? { unread } : {}),
+  };
 }
 
 /**
@@ -76,9 +93,9 @@ export function encodeExamples(
       if (encoded.truncated) truncated++;
       return encoded.text;
     }
-    const encoded = encodeTexts(example, tokenizer, config, options);
-    if (encoded.truncated) truncated++;
-    return { ids: encoded.ids, typeIds: encoded.typeIds, label: example.label ?? -1, answerStart: 0 };
+    const text = encodeLabelled(example, tokenizer, config, options);
+    if (text.unread !== undefined) truncated++;
+    return text;
   };
   const texts = examples.map((example): FreshText => {
     const { person, group } = example;
@@ -100,7 +117,7 @@ export async function textsSha256(texts: readonly EncodedText[]): Promise<string
 
 export async function fingerprintTexts(hash: Hash, texts: readonly EncodedText[], signal?: AbortSignal): Promise<void> {
   const add = (numbers: readonly number[]): void => {
-    hash.update(Int32Array.of(numbers.length, ...numbers));
+    hash.update(Int32Array.from([numbers.length, ...numbers]));
   };
   add([texts.length]);
   for (const [index, { ids, typeIds, label, answerStart }] of texts.entries()) {

@@ -37,6 +37,12 @@ export interface TextTokenizer {
     second: string,
     options: { readonly maxTokens: number; readonly cut: PairCut },
   ): EncodedPair;
+  /** The same of one text or two that are ids already, without special tokens. One text has the type 0 throughout. */
+  join(
+    first: readonly number[],
+    second: readonly number[] | null,
+    options: { readonly maxTokens: number; readonly cut: PairCut },
+  ): EncodedPair;
   /**
    * How a question and its answer are written for the model.
    * @throws Failure model-unsupported when its chat template cannot be used.
@@ -65,33 +71,37 @@ export function makeTextTokenizer(core: TokenizerCore, chatSource: ChatSource): 
     const endId = core.plainIds(format.after).find((id) => special.has(id)) ?? core.tokenId(chatSource.eosToken);
     return { ...format, endId };
   };
+  const join: TextTokenizer['join'] = (first, second, { maxTokens, cut }) => {
+    if (second === null) {
+      const room = roomIn(maxTokens, template.single);
+      const { ids } = filled(template.single, first.slice(0, room), []);
+      return { ids, typeIds: ids.map(() => 0), truncated: first.length > room };
+    }
+    const [firstLength, secondLength] = pairLengths(first.length, second.length, roomIn(maxTokens, template.pair), cut);
+    const truncated = firstLength + secondLength < first.length + second.length;
+    return { ...filled(template.pair, first.slice(0, firstLength), second.slice(0, secondLength)), truncated };
+  };
   return {
     vocabSize: core.vocabSize,
     specialIds: core.specialIds,
     tokenId: (token) => core.tokenId(token),
     encode(text, { addSpecialTokens, maxTokens = Number.POSITIVE_INFINITY }) {
-      const room = maxTokens - (addSpecialTokens ? specialCount(template.single) : 0);
-      if (!(room >= 0)) throw new RangeError(`maxTokens ${maxTokens} leaves no room for the special tokens`);
       const all = core.plainIds(text);
-      const plain = all.slice(0, room);
-      const ids = addSpecialTokens ? filled(template.single, plain, []).ids : plain;
-      return { ids, truncated: plain.length < all.length };
+      if (!addSpecialTokens) return { ids: all.slice(0, roomIn(maxTokens, [])), truncated: all.length > maxTokens };
+      const { ids, truncated } = join(all, null, { maxTokens, cut: 'first-only' });
+      return { ids, truncated };
     },
-    encodePair(first, second, { maxTokens, cut }) {
-      const room = maxTokens - specialCount(template.pair);
-      if (!(room >= 0)) throw new RangeError(`maxTokens ${maxTokens} leaves no room for the special tokens`);
-      const allFirst = core.plainIds(first);
-      const allSecond = core.plainIds(second);
-      const [firstLength, secondLength] = pairLengths(allFirst.length, allSecond.length, room, cut);
-      const truncated = firstLength + secondLength < allFirst.length + allSecond.length;
-      return {
-        ...filled(template.pair, allFirst.slice(0, firstLength), allSecond.slice(0, secondLength)),
-        truncated,
-      };
-    },
+    encodePair: (first, second, options) => join(core.plainIds(first), core.plainIds(second), options),
+    join,
     chat: () => (chat ??= readChat()),
     decode: (ids, options) => (ids.length === 0 ? '' : core.plainText(ids, options?.keepSpecial ?? false)),
   };
+}
+
+function roomIn(maxTokens: number, pieces: readonly TemplatePiece[]): number {
+  const room = maxTokens - specialCount(pieces);
+  if (!(room >= 0)) throw new RangeError(`maxTokens ${maxTokens} leaves no room for the special tokens`);
+  return room;
 }
 
 /** Lengths after truncation to `room`, as tokenizers' truncate_encodings computes them. */
