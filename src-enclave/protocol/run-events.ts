@@ -182,6 +182,9 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     round: z.int().nullable(),
     step: z.int(),
     steps: z.int(),
+    /** Of `steps`, those in earlier and in later rounds, where rounds may differ in length. */
+    before: z.int().optional(),
+    ahead: z.int().optional(),
     ...stepNumbers,
   }),
   /** Metrics on held-out rows: `hospital` is null for a model that is shared by all; `round` 0 is before training. */

@@ -220,9 +220,9 @@ export class ProcessFederation {
   }
 
   /** Counted over all rounds. Behind a cut it is nobody's in particular. */
-  #stepOf(hospital: string, { before, ahead, ...event }: Of<'step'>): RunEvent {
+  #stepOf(hospital: string, event: Of<'step'>): RunEvent {
     const { rounds, recipe } = this.study.terms;
-    const { round, step, steps } = event;
+    const { round, step, steps, before, ahead } = event;
     const [earlier, later] = [before ?? (round - 1) * steps, ahead ?? (rounds - round) * steps];
     const position = { step: earlier + step, steps: earlier + steps + later };
     return { ...event, ...position, setting: 'federated', hospital: recipe.split === undefined ? hospital : null };

@@ -127,6 +127,8 @@ function stepping(context: RunContext, { id, index, texts }: VirtualHospital): S
         round,
         step: before + step,
         steps: before + steps + ahead,
+        before,
+        ahead,
         ...told,
         learningRate: rate * plan.training.learningRate,
         seconds: (performance.now() - since) / 1000,

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { openRunFiles } from '../../src-enclave/client/runs/run-files.ts';
 import { RunFold, type ExpectedRun } from '../../src-enclave/client/runs/run-fold.ts';
 import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
-import { applyPatch, type RunSummary } from '../../src-enclave/protocol/run-record.ts';
+import { applyPatch, runRecordSchema, type RunSummary } from '../../src-enclave/protocol/run-record.ts';
 import { simulateEvents, trainEvents } from '../support/run-events.ts';
 import { syntheticRun } from '../support/synthetic-run.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -182,4 +182,17 @@ describe('what a run is doing', () => {
     expect(hospitals[0]).toMatchObject({ sentAtMs: 1000 * (upTo - 2), trainedAtMs: 1000 * (upTo - 3) });
     expect(hospitals[1]).toMatchObject({ startedAtMs: 1000 * (upTo - 1) - 61, step: 1, steps });
   });
+});
+
+it('counts the steps of a round that is longer than those before it from 1 to its own end', () => {
+  const events = simulateEvents();
+  const lastRound = events.findLastIndex((event) => event.kind === 'step' && event.setting === 'federated');
+  const told = events[lastRound];
+  if (told?.kind !== 'step') throw new TypeError('no step');
+  const fold = foldOf(events.slice(0, lastRound));
+  // 143 steps in all earlier rounds together, and twice as many in the last.
+  for (const step of [1, 72, 286]) {
+    fold.apply({ ...told, step: 143 + step, steps: 429, before: 143, ahead: 0 }, 5000);
+    expect(runRecordSchema.parse(fold.record(summaryOf(fold), fold.now)).now).toMatchObject({ step, steps: 286 });
+  }
 });

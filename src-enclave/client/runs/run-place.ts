@@ -117,7 +117,8 @@ export class RunPlace {
     this.#now = { ...this.#now, hospitals, ...(phase === 'round' ? { roundStartedAtMs: nowMs } : {}) };
   }
 
-  #step({ setting, hospital, round, step, steps, loss, seconds }: EventOf<'step'>, nowMs: number): void {
+  #step(event: EventOf<'step'>, nowMs: number): void {
+    const { setting, hospital, round, step, steps, loss, seconds } = event;
     this.#now = { ...this.#now, stepSeconds: seconds, hospital, step, steps };
     if (setting === 'localOnly' && hospital !== null)
       return this.#trains(hospital, { step, steps }, { loss, seconds }, nowMs);
@@ -125,7 +126,8 @@ export class RunPlace {
     // The event counts over all rounds, people look at this one.
     const federation = this.#told.plan?.federation;
     const aRound = Math.round(steps / (federation?.rounds ?? 1));
-    const own = { step: step - (round - 1) * aRound, steps: aRound };
+    const { before = (round - 1) * aRound, ahead = steps - before - aRound } = event;
+    const own = { step: step - before, steps: steps - before - ahead };
     if (hospital === null) return this.#serverTrains(own, nowMs);
     // Nobody in particular is at work where all take every step together.
     const isTogether = federation?.together === 'steps';
