@@ -47,10 +47,11 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       get: async ({ id }) => await runs.record(id),
       start: async (choice) => {
         const { layers } = await models.expectKnown(choice.model);
-        if (choice.method.kind === 'split' && layers !== null) expectCut(choice.method.cut ?? 1, layers);
+        if (choice.kind === 'simulate' && choice.method.kind === 'split' && layers !== null)
+          expectCut(choice.method.cut ?? 1, layers);
         // Asked here too, so that a refusal is told before there is a run.
         if (choice.dataset !== null && choice.study !== null)
-          await hospital.open({ dataset: choice.dataset, study: choice.study, kind: 'simulate' });
+          await hospital.open({ dataset: choice.dataset, study: choice.study, kind: choice.kind });
         return { id: await runs.start(choice) };
       },
       pause: async ({ id }) => await runs.pause(id),

@@ -1,4 +1,4 @@
-// Puts the enclave together and serves its contract on a port until the other side goes away. What trains is an argument,
+// Puts the enclave together and serves its contract on a port until the other side goes away. What simulates is an argument,
 // so that tests can start the same enclave with a stream of their own.
 // One process works in a data folder at a time: a second one answers every call with data-folder-in-use.
 
@@ -21,6 +21,7 @@ import { systemKeystore, type Keystore } from '../storage/keystore.ts';
 import type { OpenEngine } from '../runs/run-engine.ts';
 import { embeddedModels } from '../runs/run-model.ts';
 import { lengthMeter } from '../runs/text-lengths.ts';
+import { train } from '../runs/train.ts';
 import { trainingTrial } from '../runs/try-training.ts';
 import { wordDetectors } from '../runs/word-detectors.ts';
 import { describeCrossing } from './crossing-failures.ts';
@@ -142,14 +143,11 @@ async function openEnclave(
     canContinue,
     work: (choice, folder, signal, pausePoint, onSign) => {
       const datasetTask = choice.dataset === null ? undefined : hospital.taskOf(choice.dataset);
-      const events = simulate(
-        optionsOf(choice, folder, { ...surroundings, datasetTask }),
-        signal,
-        pausePoint,
-        hospital.open,
-        shielding.openEngine,
-        onSign,
-      );
+      const options = optionsOf(choice, folder, { ...surroundings, datasetTask });
+      const events =
+        'hospitals' in options
+          ? simulate(options, signal, pausePoint, hospital.open, shielding.openEngine, onSign)
+          : train(options, signal, hospital.open, shielding.openEngine, undefined, { pausePoint, onSign });
       if (choice.dataset !== null) return events;
       return noted(events, { id: basename(folder), isResumed: canContinue(folder), signal }, note);
     },

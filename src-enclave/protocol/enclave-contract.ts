@@ -20,7 +20,7 @@ import { auditCalls, datasetCalls, importCalls, recordCalls, vaultCalls, withdra
 import { datasetNameSchema } from './dataset.ts';
 import { timedEventSchema } from './hospital-events.ts';
 import { importViewSchema } from './import-view.ts';
-import { textLengthsSchema } from './text-lengths.ts';
+import { lengthLimitSchema, textLengthsSchema } from './text-lengths.ts';
 import { startTrialSchema, trialReadingSchema, trialTextsSchema, trialViewSchema } from './trial.ts';
 import { certificateIdSchema, recordIdSchema } from './records.ts';
 import { resultLanguages } from './result-numbers.ts';
@@ -74,6 +74,7 @@ const trainingMethodSchema = z.discriminatedUnion('kind', [
  * this computer would need longer, measured before the start.
  */
 export const simulationChoiceSchema = z.strictObject({
+  kind: z.literal('simulate').default('simulate'),
   model: z.string().min(1).max(200).default('minilm-med'),
   adapter: z.enum(['lora', 'prefix', 'head']).default('lora'),
   rank: z.int().min(1).max(256).default(8),
@@ -89,13 +90,20 @@ export const simulationChoiceSchema = z.strictObject({
   /** A registered dataset, and the study whose records permit it; null: the sample that comes with Cloister. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),
-  /** Longer texts are cut. */
-  maxTokens: z.int().min(16).max(512).default(64),
+  maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
   /** Noise hides the people in the rows so well; null: none does. Not where the model is split. */
   epsilon: hidingEpsilonSchema.nullable().default(null),
 });
 export type SimulationChoice = z.infer<typeof simulationChoiceSchema>;
+
+/** What a person chooses of training on rows of their own, here, without virtual hospitals. */
+export const trainingChoiceSchema = simulationChoiceSchema
+  .omit({ method: true, hospitals: true, rounds: true, data: true, local: true, compare: true, budgetSeconds: true })
+  .extend({ kind: z.literal('train') });
+
+export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSchema]);
+export type ChosenRun = z.infer<typeof chosenRunSchema>;
 
 /** The run of two clicks: the sample on the built-in model, at most about a minute and a half on two cores. */
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({ rounds: 3, budgetSeconds: 80 });
@@ -103,7 +111,7 @@ export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
 export const runCalls = {
   list: invoke(z.void(), z.array(runSummarySchema)),
   get: invoke(id, runRecordSchema),
-  start: invoke(simulationChoiceSchema, id),
+  start: invoke(chosenRunSchema, id),
   pause: invoke(id, z.void()),
   resume: invoke(id, z.void()),
   /** Resolves when the run has stopped at the next step boundary, journalled. */

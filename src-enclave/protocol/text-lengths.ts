@@ -1,24 +1,33 @@
-// How long texts are for a model, so that a person knows before a run how many of them lose their end, and which length holds them.
+// How long texts are for a model, so that a person knows before a run what a limit leaves unread. One rule wherever the app trains:
+// texts are read whole unless a person sets a limit.
 
 import { z } from 'zod';
 
-/** No model that is trained here is given longer ones by the app. */
-export const longestTokens = 512;
+/** In tokens. */
+export const lengthLimits = { min: 16, max: 8192 } as const;
+
+/** Longer texts are cut; null: every text is read whole. */
+export const lengthLimitSchema = z.int().min(lengthLimits.min).max(lengthLimits.max).nullable().default(null);
 
 export const textLengthsSchema = z.object({
   /** Whose tokens are counted. */
   model: z.string(),
-  /** Tokens of some texts, from short to long; one more than `longestTokens` for all that are longer. */
+  /** Tokens of some rows, with second text and written answer. */
   tokens: z.array(z.int().nonnegative()),
 });
 export type TextLengths = z.infer<typeof textLengthsSchema>;
 
-export function cutShare({ tokens }: TextLengths, maxTokens: number): number {
-  return tokens.length === 0 ? 0 : tokens.filter((length) => length > maxTokens).length / tokens.length;
+/** Of a row, on average. */
+export function tokensRead({ tokens }: Pick<TextLengths, 'tokens'>, maxTokens: number | null): number {
+  return tokens.reduce((sum, length) => sum + Math.min(length, maxTokens ?? length), 0) / Math.max(1, tokens.length);
 }
 
-/** Holds 19 texts of 20 whole where it may: a few long ones would make every step slower. */
-export function fittingLength({ tokens }: TextLengths, most = longestTokens): number {
-  const needed = tokens[Math.ceil(0.95 * tokens.length) - 1] ?? 64;
-  return Math.min(most, Math.max(32, 16 * Math.ceil(needed / 16)));
+/** What a limit costs: the share of the texts that lose their end, and of all tokens that are not read. */
+export function cutBy(
+  lengths: Pick<TextLengths, 'tokens'>,
+  maxTokens: number | null,
+): { readonly texts: number; readonly tokens: number } {
+  const cut = lengths.tokens.filter((length) => length > (maxTokens ?? length)).length;
+  if (cut === 0) return { texts: 0, tokens: 0 };
+  return { texts: cut / lengths.tokens.length, tokens: 1 - tokensRead(lengths, maxTokens) / tokensRead(lengths, null) };
 }

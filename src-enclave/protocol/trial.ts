@@ -8,6 +8,7 @@ import { firstRowsSchema } from './import-view.ts';
 import { hidingEpsilonSchema } from './personal-privacy.ts';
 import { taskSchema } from './run-events.ts';
 import { encodings } from './source-kinds.ts';
+import { lengthLimitSchema } from './text-lengths.ts';
 
 /** Its result, its adapter, and the copy of the file where there is one. */
 export const trialDays = 30;
@@ -17,13 +18,10 @@ export const trialEndOf = (startedAtMs: number): number => startedAtMs + trialDa
 export const isTrialOver = (trial: { readonly endsAtMs: number } | null, nowMs: number): boolean =>
   trial !== null && trial.endsAtMs <= nowMs;
 
-/** In tokens. A first answer within a minute or two: longer texts would take it. */
-export const longestTrialText = 256;
-
 /** More say little more in a first try, and take longer. */
 export const mostTrialRows = 2000;
 
-/** Virtual ones, which share its rows. */
+/** Virtual ones, which share its rows where it is a simulation. */
 export const trialHospitals = 2;
 
 /** How the file is read, where that is not to be found out. */
@@ -50,6 +48,9 @@ export type TrialChoice = z.infer<typeof trialChoiceSchema>;
 
 export const startTrialSchema = z.object({
   choice: trialChoiceSchema,
+  /** `simulate`: virtual hospitals share its rows. */
+  kind: z.enum(['train', 'simulate']).default('train'),
+  maxTokens: lengthLimitSchema,
   /** Noise hides the people in the rows so well; null: none does. */
   epsilon: hidingEpsilonSchema.nullable().default(null),
 });
@@ -71,6 +72,7 @@ export const keptTrialSchema = z.strictObject({
   choice: trialChoiceSchema,
   /** In the part of the rows that is held back to measure with. */
   testShare: z.number().min(0.01).max(0.9),
-  maxTokens: z.int().min(16).max(512),
+  /** Of trials of older versions; it stands with the run's other choices. */
+  maxTokens: z.int().exactOptional(),
 });
 export type KeptTrial = z.infer<typeof keptTrialSchema>;

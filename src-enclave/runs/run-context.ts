@@ -116,7 +116,7 @@ type RunTraining = {
 /** Times that a training says how much it takes of people: so closely does a budget stop it. */
 const spendings = 10;
 
-type RunHandles = {
+export type RunHandles = {
   readonly signal: AbortSignal;
   readonly pausePoint: PausePoint;
   /** Called while a measurement goes on, which tells nothing until its end. */

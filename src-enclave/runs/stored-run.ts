@@ -1,5 +1,5 @@
-// The model of a run that nobody is at, as its journal has it: with the adapter of the last combined round. It reads no
-// training data and changes nothing in the run's folder.
+// The model of a run that nobody is at, as its journal has it: with the adapter of the last combined round, or
+// the one that training in one place ended with. It reads no training data and changes nothing in the run's folder.
 
 import { computingFor } from './model-computing.ts';
 import { readFile } from 'node:fs/promises';
@@ -9,13 +9,14 @@ import { openJournal } from '../base/journal.ts';
 import { createExecutor } from '../engine/choose-engine.ts';
 import type { Executor } from '../engine/executor.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
+import { loadAdapter } from '../model/adapters/adapter-files.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { readDecision } from '../model/adapters/decision-file.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
 import type { Decision } from '../protocol/decision.ts';
 import { maskingOfEarlierRun } from '../protocol/masking.ts';
 import { planSchema, type RunPlan } from '../protocol/run-events.ts';
-import type { SimulateOptions } from '../protocol/run-options.ts';
+import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
 import { openSession } from '../training/kept-states.ts';
 import type { AdapterOrigin } from './run-adapter.ts';
 import { chosenOptions } from './run-context.ts';
@@ -24,13 +25,13 @@ import { decodeRunState } from './run-state.ts';
 
 export type StoredRun = AdapterOrigin & {
   readonly checkpoint: Checkpoint;
-  readonly options: SimulateOptions;
+  readonly options: SimulateOptions | TrainOptions;
   /** Before any training: what round 1 began with. */
   readonly initial: Float32Array;
   readonly parameters: Float32Array;
   /** As it is saved with the run's adapter; null until the run has ended. */
   readonly decision: Decision | null;
-  /** Rounds that were combined, at least 1. */
+  /** Rounds that were combined; 0 without hospitals. */
   readonly round: number;
   dispose(): Promise<void>;
 };
@@ -45,10 +46,12 @@ async function readPlan(folder: string): Promise<RunPlan> {
   }
 }
 
-function nothing(): Failure {
+function nothing(given: SimulateOptions | TrainOptions): Failure {
   return new Failure(
     'run-nothing-to-export',
-    'No round of this run has been combined yet, so it has no adapter. Let it finish at least one round.',
+    'hospitals' in given
+      ? 'No round of this run has been combined yet, so it has no adapter. Let it finish at least one round.'
+      : 'This run has not finished, so it has no adapter yet. Let it finish.',
   );
 }
 
@@ -56,11 +59,12 @@ function nothing(): Failure {
  * @param given Options that continue the run in a folder.
  * @throws Failure run-nothing-to-export before the first combined round; run-invalid, model-missing, adapter-mismatch.
  */
-export async function openStoredRun(folder: string, given: SimulateOptions): Promise<StoredRun> {
-  if (given.resume.kind !== 'folder') throw nothing();
+export async function openStoredRun(folder: string, given: SimulateOptions | TrainOptions): Promise<StoredRun> {
+  if (given.resume.kind !== 'folder') throw nothing(given);
   const entry = await (await openJournal(folder, 'state')).read();
-  const shared = entry === null ? null : decodeRunState(entry.bytes).shared;
-  if (shared === null || shared.round === 0) throw nothing();
+  const state = entry === null ? null : decodeRunState(entry.bytes);
+  const round = state?.shared?.round ?? 0;
+  if (state === null || (round === 0 && !state.isFinished)) throw nothing(given);
   const saved = await readPlan(folder);
   const { options } = await chosenOptions(given);
   const masking = saved.data.masking ?? maskingOfEarlierRun(options);
@@ -78,8 +82,14 @@ export async function openStoredRun(folder: string, given: SimulateOptions): Pro
         `The model ${plan.model.name} is not the one that this run was trained on. Put that one back.`,
       );
     const { task, labels } = plan.data;
-    const base = { ...sparseOf(options), ...splitOf(options, checkpoint.config) };
-    const definition = defineModel(checkpoint, options, { task, classes: labels.length, ...base });
+    const base = { ...sparseOf(options), ...('hospitals' in options ? splitOf(options, checkpoint.config) : {}) };
+    const { definition, parameters: adapter } =
+      state.shared === null
+        ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
+        : {
+            definition: defineModel(checkpoint, options, { task, classes: labels.length, ...base }),
+            parameters: state.shared.adapter,
+          };
     executor = createExecutor(
       await computingFor(checkpoint, options),
       weightSource(checkpoint.weights),
@@ -88,7 +98,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions): Pro
     const session = openSession(definition, executor, base.keptLayers ?? 0, []);
     const initial = initialParameters(definition, plan.seed, checkpoint);
     await startPrefix(session, checkpoint.tokenizer(), initial);
-    const parameters = flatParameters(definition.layout, shared.adapter);
+    const parameters = flatParameters(definition.layout, adapter);
     return {
       plan,
       definition,
@@ -99,7 +109,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions): Pro
       initial,
       parameters,
       decision: readDecision(join(folder, 'adapter'), labels.length),
-      round: shared.round,
+      round,
       dispose,
     };
   } catch (error) {

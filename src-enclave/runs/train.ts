@@ -20,7 +20,7 @@ import { hiding, learningUpTo, whose, withPersonalPrivacy } from './personal-pri
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './run-engine.ts';
-import { chosenOptions, RunContext } from './run-context.ts';
+import { chosenOptions, RunContext, type RunHandles } from './run-context.ts';
 import { beginAgain, watchTraining } from './watch-training.ts';
 
 const name = 'train';
@@ -92,6 +92,7 @@ export async function* train(
   datasets: OpenDatasets | null = null,
   openEngine?: OpenEngine,
   onReading?: DataControls['onReading'],
+  { pausePoint = async () => undefined, onSign }: Partial<Omit<RunHandles, 'signal'>> = {},
 ): AsyncGenerator<RunEvent, void, void> {
   const { options: asked, resumed } = await chosenOptions(given);
   const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
@@ -104,7 +105,7 @@ export async function* train(
       '--patience needs validation rows to watch. Give a split that has some, for example --split 80/10/10.',
     );
   }
-  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint: async () => undefined });
+  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onSign });
   try {
     yield* context.start();
     const finished = await context.finishedResult();

@@ -23,7 +23,12 @@ export * from '../../src-enclave/protocol/trial.ts';
 export * from '../../src-enclave/protocol/tried-models.ts';
 export * from '../../src-enclave/protocol/records.ts';
 export { sayRefusal } from '../../src-enclave/protocol/refusal-words.ts';
-export { simulationChoiceSchema, type SimulationChoice } from '../../src-enclave/protocol/enclave-contract.ts';
+export {
+  simulationChoiceSchema,
+  trainingChoiceSchema,
+  type ChosenRun,
+  type SimulationChoice,
+} from '../../src-enclave/protocol/enclave-contract.ts';
 export * from '../../src-enclave/protocol/certainty.ts';
 export { isSecure } from '../../src-enclave/protocol/combining.ts';
 export * from '../../src-enclave/protocol/finding-words.ts';

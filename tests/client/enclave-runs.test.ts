@@ -2,7 +2,11 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { sampleSimulation, type SimulationChoice } from '../../src-enclave/protocol/enclave-contract.ts';
+import {
+  sampleSimulation,
+  trainingChoiceSchema,
+  type SimulationChoice,
+} from '../../src-enclave/protocol/enclave-contract.ts';
 import type { RunRecord, RunState } from '../../src-enclave/protocol/run-record.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
@@ -314,5 +318,40 @@ describe('trying a run', () => {
     expect(enclave.output()).toBe('');
     const files = readdirSync(dataRoot, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     for (const file of files) expect(readFileSync(join(file.parentPath, file.name), 'latin1')).not.toContain('zyxwv');
+  });
+});
+
+describe('training here, without hospitals', () => {
+  const here = trainingChoiceSchema.parse({ kind: 'train', model: 'tiny', maxTokens: 16 });
+
+  it('is paused, outlives its process, and ends with the adapter of one that nobody disturbed', async () => {
+    const { enclave: first, dataRoot: home } = await startWithTiny();
+    const { id } = await first.client.runs.start(here);
+    await first.client.runs.pause({ id });
+    await untilState(first, id, 'paused');
+    const out = temporaryFolder();
+    await expect(first.client.runs.exportAdapter({ id, folder: out })).rejects.toMatchObject({
+      code: 'run-nothing-to-export',
+    });
+    first.child.kill('SIGKILL');
+    await first.exit;
+
+    const second = enclaveAt(home);
+    await second.client.runs.resume({ id });
+    await untilState(second, id, 'finished', 'failed');
+    const plain = await second.client.runs.start(here);
+    await untilState(second, plain.id, 'finished', 'failed');
+    const { summary, plan } = await second.client.runs.get({ id });
+    expect(summary).toMatchObject({ kind: 'train', state: 'finished', hospitals: 0, isResumed: true });
+    expect(plan?.federation).toBeNull();
+    expect(adapterDigest(runFolder(home, id))).toBe(adapterDigest(runFolder(home, plain.id)));
+
+    const saved = await second.client.runs.exportAdapter({ id, folder: out });
+    expect(saved.fileName).toBe(`tiny-${id}`);
+    expect(saved.checkedAccuracy).toBeCloseTo(summary.test?.accuracy ?? Number.NaN, 6);
+    expect(readFileSync(join(out, saved.fileName, 'README.md'), 'utf8')).not.toMatch(/virtual|simulated/i);
+    const { html } = await second.client.runs.page({ id, title: 'Here', language: 'en' });
+    expect(html).toContain('It was trained on one computer.');
+    expect(html.slice(html.indexOf('<main'))).not.toMatch(/virtual|simulated/i);
   });
 });

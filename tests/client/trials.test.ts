@@ -84,6 +84,8 @@ const choice: TrialChoice = {
   mayUse: true,
 };
 
+const plain = { kind: 'train', maxTokens: null, epsilon: null } as const;
+
 it('shows three masked rows, and runs on masked letters without any record', async () => {
   const home = temporaryFolder();
   const { trials, runs, files, until } = await open(home);
@@ -93,7 +95,7 @@ it('shows three masked rows, and runs on masked letters without any record', asy
   expect(seen.rows.rows).toHaveLength(3);
   expect(JSON.stringify(seen.rows)).not.toContain(patientOf(0));
 
-  const { id } = await trials.start({ path, isOwned: true, choice, epsilon: 3 });
+  const { id } = await trials.start({ path, isOwned: true, choice, ...plain, kind: 'simulate', epsilon: 3 });
   expect(runs.summary(id)).toMatchObject({ trial: { endsAtMs: startMs + trialDays * dayMs } });
   expect(existsSync(path)).toBe(false);
   await until(id, 'finished');
@@ -131,7 +133,7 @@ it('shows three masked rows, and runs on masked letters without any record', asy
 it('is deleted when its time is over, with the copy of the file, and not a day before', async () => {
   const home = temporaryFolder();
   const first = await open(home);
-  const { id } = await first.trials.start({ path: await uploaded(home), isOwned: true, choice, epsilon: null });
+  const { id } = await first.trials.start({ path: await uploaded(home), isOwned: true, choice, ...plain });
   await first.until(id, 'finished');
   await first.runs.prepareToEnd();
   const later = await open(home, () => startMs + (trialDays - 1) * dayMs);
@@ -156,7 +158,7 @@ it('leads into the import with everything filled in, and is over once that is si
     path,
     isOwned: false,
     choice: { ...choice, text: 'letter_text', answer: 'ward' },
-    epsilon: null,
+    ...plain,
   });
   await until(id, 'finished');
   await expect(trials.import({ id })).rejects.toMatchObject({ code: 'vault-locked' });

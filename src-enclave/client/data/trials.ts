@@ -14,12 +14,11 @@ import type { Example } from '../../data/task-data.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Handlers } from '../../protocol/contract.ts';
 import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
-import { simulationChoiceSchema } from '../../protocol/enclave-contract.ts';
+import { chosenRunSchema, simulationChoiceSchema } from '../../protocol/enclave-contract.ts';
 import { importAnswerSchemas, type ImportAnswer, type ImportAnswers } from '../../protocol/import-steps.ts';
 import type { ImportView } from '../../protocol/import-view.ts';
-import { fittingLength, type TextLengths } from '../../protocol/text-lengths.ts';
+import type { TextLengths } from '../../protocol/text-lengths.ts';
 import {
-  longestTrialText,
   mostTrialRows,
   trialHospitals,
   type KeptTrial,
@@ -84,16 +83,14 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       return { source, task: task?.task ?? 'classification', columns: fields?.columns ?? {}, rows };
     },
     lengths: async ({ path, ...chosen }) => await lengthsOf(path, chosen),
-    start: async ({ path, isOwned, choice, epsilon }) => {
+    start: async ({ path, isOwned, choice, ...asked }) => {
       const { rowsEstimate, sizeBytes } = await sourceFacts(path, readAs(choice.reading));
-      const lengths = await lengthsOf(path, choice);
       const rows = Math.min(Math.max(1, rowsEstimate), mostTrialRows);
       const trial: KeptTrial = {
         path: isOwned ? null : path,
         fileName: basename(path),
         choice,
         testShare: Math.min(mostTestShare, Math.max(0.1, wantedTestRows / rows)),
-        maxTokens: fittingLength(lengths, longestTrialText),
       };
       await log.append({
         action: 'trial.allowed',
@@ -101,14 +98,8 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         outcome: 'done',
         counts: { sizeBytes, rowsAbout: rowsEstimate, columns: choice.pair === null ? 2 : 3 },
       });
-      const chosen = simulationChoiceSchema.parse({
-        hospitals: trialHospitals,
-        rounds: 3,
-        data: 'alike',
-        maxTokens: trial.maxTokens,
-        budgetSeconds: trialSeconds,
-        epsilon,
-      });
+      const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike', budgetSeconds: trialSeconds };
+      const chosen = chosenRunSchema.parse({ ...asked, ...(asked.kind === 'simulate' ? federation : {}) });
       return { id: await runs().start({ ...chosen, trial }, isOwned ? path : null) };
     },
     import: async ({ id }) => {

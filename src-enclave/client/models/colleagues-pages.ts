@@ -68,7 +68,7 @@ export function pageOfRun(
     madeAtMs: nowMs,
     finishedAtMs: summary.finishedAtMs,
     kind,
-    isSimulated: true,
+    isSimulated: summary.kind === 'simulate',
     hospitals: summary.hospitals,
     rounds: { done: summary.roundsDone, planned: summary.rounds },
     data: { name: data.name, train: data.train, validation: data.validation, test: data.test, sha256: data.sha256 },

@@ -26,19 +26,22 @@ function resultLines(metrics: Metrics): readonly string[] {
 
 export function adapterCard({ summary, plan, round, metrics }: AdapterCard): string {
   const { federation, data, model, seed } = plan;
-  const hospitals = federation?.hospitals.length ?? 0;
   const combined = combinedBy({ plan, say: en });
   const isFinished = summary.state === 'finished';
   return [
     '---',
     `base_model: ${JSON.stringify(model.name)}`,
-    'tags: [federated-learning, simulated, peft]',
+    `tags: [${federation === null ? '' : 'federated-learning, simulated, '}peft]`,
     '---',
     '',
-    `# Adapter for ${model.name}, SIMULATED federation`,
-    '',
-    `Trained by ${hospitals} virtual hospitals on one computer with simulated attestation: nothing about hardware was proved,`,
-    'and no hospital took part. **Not for care decisions.**',
+    ...(federation === null
+      ? [`# Adapter for ${model.name}`, '', 'Trained on one computer, on its own rows. **Not for care decisions.**']
+      : [
+          `# Adapter for ${model.name}, SIMULATED federation`,
+          '',
+          `Trained by ${federation.hospitals.length} virtual hospitals on one computer with simulated attestation: nothing about hardware was proved,`,
+          'and no hospital took part. **Not for care decisions.**',
+        ]),
     '',
     ...(isFinished
       ? []
@@ -56,7 +59,7 @@ export function adapterCard({ summary, plan, round, metrics }: AdapterCard): str
     `- Run: ${summary.id}, seed ${seed}`,
     `- Base model: ${model.name}, SHA-256 of its weights \`${model.sha256}\``,
     `- Adapter: ${adapterWithTargets(plan.adapter)}; ${plan.adapter.trainableParameters} trained numbers`,
-    `- Rounds: ${round}, data dealt ${federation?.partition ?? 'in one place'}`,
+    ...(federation === null ? [] : [`- Rounds: ${round}, data dealt ${federation.partition}`]),
     ...(combined === null ? [] : [`- Aggregation: ${combined}`]),
     `- Data: ${data.name}, SHA-256 \`${data.sha256}\`; ${data.train} rows to train, ${data.validation} held out, ${data.test} to test`,
     `- Length of texts: at most ${data.maxTokens} tokens`,

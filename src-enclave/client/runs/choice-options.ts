@@ -1,11 +1,17 @@
-// From what a person chose in the app to the options of a simulation, the same that the command line gives.
+// From what a person chose in the app to the options of a run, the same that the command line gives.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { trialSource, type RunChoice } from './run-files.ts';
 import type { Task } from '../../protocol/run-events.ts';
 import { mostTrialRows, type KeptTrial } from '../../protocol/trial.ts';
-import { resolveRunOptions, simulateSchema, type SimulateOptions } from '../../protocol/run-options.ts';
+import {
+  resolveRunOptions,
+  simulateSchema,
+  trainSchema,
+  type SimulateOptions,
+  type TrainOptions,
+} from '../../protocol/run-options.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;
@@ -22,9 +28,10 @@ export function canContinue(folder: string): boolean {
 }
 
 /** A trial reads its file as the command line does; nothing but columns, shares and counts is kept of it. */
-function rowsOf(trial: KeptTrial, folder: string) {
+function rowsOf(trial: KeptTrial, folder: string, kind: RunChoice['kind']) {
   const { reading, task, text, pair, answer } = trial.choice;
   const test = Math.round(100 * trial.testShare);
+  const validation = kind === 'train' ? 10 : 0;
   return {
     ...reading,
     task,
@@ -32,7 +39,7 @@ function rowsOf(trial: KeptTrial, folder: string) {
     pair,
     data: trialSource(folder, trial),
     label: answer,
-    split: `${100 - test}/0/${test}`,
+    split: `${100 - validation - test}/${validation}/${test}`,
     maskIdentifiers: true,
     mostRows: mostTrialRows,
     ignoreCase: true,
@@ -40,23 +47,23 @@ function rowsOf(trial: KeptTrial, folder: string) {
 }
 
 /** Options of the run in `folder`: those that continue it when it was begun, else those that begin it. */
-export function optionsOf(choice: RunChoice, folder: string, surroundings: ChoiceSurroundings): SimulateOptions {
-  const { data, budgetSeconds, method: chosen, trial, ...same } = choice;
-  const { kind: method, ...ofMethod } = chosen;
-  const choices = simulateSchema.parse({
-    ...same,
-    ...ofMethod,
-    method,
-    partition: partitions[data],
-    budget: budgetSeconds,
-    ...(trial === undefined ? {} : rowsOf(trial, folder)),
+export function optionsOf(
+  { trial, ...choice }: RunChoice,
+  folder: string,
+  { cores, modelsFolder, datasetTask }: ChoiceSurroundings,
+): SimulateOptions | TrainOptions {
+  const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: [] };
+  const place = {
+    ...(trial === undefined ? {} : rowsOf(trial, folder, choice.kind)),
     out: folder,
     resume: canContinue(folder) ? folder : false,
-  });
-  return resolveRunOptions('simulate', choices, {
-    cores: surroundings.cores,
-    storeRoot: surroundings.modelsFolder,
-    datasetTask: surroundings.datasetTask,
-    given: [],
-  });
+  };
+  if (choice.kind === 'train') {
+    const { kind, ...same } = choice;
+    return resolveRunOptions(kind, trainSchema.parse({ ...same, ...place }), surroundings);
+  }
+  const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
+  const { kind: method, ...ofMethod } = chosen;
+  const federation = { ...ofMethod, method, partition: partitions[data], budget: budgetSeconds };
+  return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), surroundings);
 }

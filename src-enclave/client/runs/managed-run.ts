@@ -1,6 +1,5 @@
 // One run as the manager has it, and its summary: what the events say, and how it stands with its person.
 
-import type { SimulationChoice } from '../../protocol/enclave-contract.ts';
 import type { RunEvent } from '../../protocol/run-events.ts';
 import type { RunState, RunSummary } from '../../protocol/run-record.ts';
 import { trialEndOf } from '../../protocol/trial.ts';
@@ -31,7 +30,7 @@ export function managedRun(id: string, stored: StoredRun): ManagedRun {
 }
 
 /** What is kept of a run that is about to start for the first time. */
-export function newRun(choice: SimulationChoice, nowMs: number): StoredRun {
+export function newRun(choice: RunChoice, nowMs: number): StoredRun {
   return {
     schema: 1,
     createdAtMs: nowMs,
@@ -47,18 +46,17 @@ export function newRun(choice: SimulationChoice, nowMs: number): StoredRun {
   };
 }
 
-export function expectedOf(choice: SimulationChoice & Pick<RunChoice, 'trial'>): ExpectedRun {
-  const { model, adapter, rank, method, hospitals, rounds, local, dataset, trial } = choice;
+export function expectedOf(choice: RunChoice): ExpectedRun {
+  const { kind, model, adapter, rank, dataset, trial } = choice;
   return {
-    kind: 'simulate',
+    kind,
     model,
     adapter,
     rank: adapter === 'lora' ? rank : null,
-    method: method.kind,
-    hospitals,
-    rounds,
     dataset: trial?.fileName ?? dataset,
-    isLocal: local,
+    ...(kind === 'train'
+      ? { method: 'federated', hospitals: 0, rounds: 0, isLocal: false }
+      : { method: choice.method.kind, hospitals: choice.hospitals, rounds: choice.rounds, isLocal: choice.local }),
   };
 }
 

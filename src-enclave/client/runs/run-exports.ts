@@ -2,7 +2,7 @@
 // back and measured on the run's test rows, from the files that were written. Existing files are never replaced.
 
 import { existsSync } from 'node:fs';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
@@ -79,11 +79,12 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
       const own = files.folder(id);
       const stored = await openStoredRun(own, optionsOf(choice, own, surroundings));
       try {
-        const name = `SIMULATED-${stored.plan.model.name}-${id}`;
+        const name = `${choice.kind === 'simulate' ? 'SIMULATED-' : ''}${stored.plan.model.name}-${id}`;
         const saved = await underFreeName(folder, [name, ''], async (path) => await mkdir(path, { mode: 0o700 }));
         const made = join(folder, saved.fileName);
         try {
-          await saveRunAdapter(made, stored, stored.parameters, stored.decision);
+          if (choice.kind === 'train') await cp(join(own, 'adapter'), made, { recursive: true });
+          else await saveRunAdapter(made, stored, stored.parameters, stored.decision);
           const metrics = await measureAgain(made, stored, openDataset);
           await writeFile(
             join(made, 'README.md'),

@@ -10,7 +10,7 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { moveInto } from '../../base/move-into.ts';
 import { asFailure, whileDoing } from '../../base/failure.ts';
 import { isLockFile } from '../../base/folder-lock.ts';
-import { simulationChoiceSchema } from '../../protocol/enclave-contract.ts';
+import { simulationChoiceSchema, trainingChoiceSchema } from '../../protocol/enclave-contract.ts';
 import type { RunEvent } from '../../protocol/run-events.ts';
 import {
   failureSchema,
@@ -34,8 +34,9 @@ const runFactsSchema = runSummarySchema.omit({
 });
 export type RunFacts = z.infer<typeof runFactsSchema>;
 
-/** What a person chose; what no screen can claim: its own file. */
-const runChoiceSchema = simulationChoiceSchema.extend({ trial: keptTrialSchema.exactOptional() });
+/** What no screen can claim: a file of its own. */
+const ofTrial = { trial: keptTrialSchema.exactOptional() };
+const runChoiceSchema = z.union([simulationChoiceSchema.extend(ofTrial), trainingChoiceSchema.extend(ofTrial)]);
 export type RunChoice = z.infer<typeof runChoiceSchema>;
 
 /** Older versions named the withdrawal that ended a run in their sentence alone. */

@@ -119,7 +119,7 @@ export class RunPlace {
 
   #step(event: EventOf<'step'>, nowMs: number): void {
     const { setting, hospital, round, step, steps, loss, seconds } = event;
-    this.#now = { ...this.#now, stepSeconds: seconds, hospital, step, steps };
+    this.#now = { ...this.#now, stepSeconds: seconds, hospital, step, steps, states: null };
     if (setting === 'localOnly' && hospital !== null)
       return this.#trains(hospital, { step, steps }, { loss, seconds }, nowMs);
     if (setting !== 'federated' || round === null) return;
@@ -157,7 +157,7 @@ export class RunPlace {
     const hospitals = this.#now.hospitals.map((one): HospitalNow =>
       one.state === 'sending' && one.id !== hospital ? { ...one, state: 'sent', sentAtMs: nowMs } : one,
     );
-    this.#now = { ...this.#now, states: { doneBytes, totalBytes }, hospitals };
+    this.#now = { ...this.#now, states: doneBytes < totalBytes ? { doneBytes, totalBytes } : null, hospitals };
     this.#change(hospital, { state: 'sending' });
   }
 
@@ -166,7 +166,7 @@ export class RunPlace {
     const hospitals = this.#now.hospitals.map((one): HospitalNow =>
       one.state === 'sent' ? one : { ...one, state: 'sent', sentAtMs: nowMs },
     );
-    this.#now = { ...this.#now, ...own, states: null, hospitals };
+    this.#now = { ...this.#now, ...own, hospitals };
   }
 
   #nobody(): void {

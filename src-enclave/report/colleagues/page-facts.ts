@@ -22,7 +22,7 @@ export type PageFacts = {
   readonly isSimulated: boolean;
   readonly task: Task;
   readonly labels: readonly string[];
-  /** In the last round; null where that is not known. */
+  /** In the last round; 0 where it was trained in one place; null where that is not known. */
   readonly hospitals: number | null;
   readonly rounds: { readonly done: number; readonly planned: number };
   readonly data: {

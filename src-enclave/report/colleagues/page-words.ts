@@ -82,13 +82,15 @@ const en = ((): PageWords => {
         : facts.task === 'generation'
           ? 'To answer questions in words.'
           : `To read ${facts.task === 'classification' ? 'a text' : 'two texts'} and answer ${answers(facts)}.`,
-      `${facts.hospitals === null ? 'Hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} trained together in ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds.`,
+      facts.hospitals === 0
+        ? 'It was trained on one computer.'
+        : `${facts.hospitals === null ? 'Hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} trained together in ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds.`,
     ],
-    data: ({ kind, data }) => [
+    data: ({ kind, data, hospitals }) => [
       `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
       {
         sample: 'They are public and come with the program. No patient of a hospital is among them.',
-        own: 'They are a registered dataset of this hospital, dealt to virtual hospitals on this computer.',
+        own: `They are a registered dataset of this hospital${hospitals === 0 ? '' : ', dealt to virtual hospitals on this computer'}.`,
         trial: 'They are a file of this hospital, tried without a study. Identifiers were masked.',
         study:
           'They are the rows of this hospital. Those of the others stayed with them, and nothing is known of them here.',
@@ -193,13 +195,15 @@ const de = ((): PageWords => {
         : facts.task === 'generation'
           ? 'Fragen in Worten zu beantworten.'
           : `${facts.task === 'classification' ? 'Einen Text' : 'Zwei Texte'} zu lesen und mit ${answers(facts)} zu antworten.`,
-      `${facts.hospitals === null ? 'Krankenhäuser' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtuelle '}Krankenhäuser`} trainierten gemeinsam in ${count(facts.rounds.done)} von ${count(facts.rounds.planned)} Runden.`,
+      facts.hospitals === 0
+        ? 'Es wurde auf einem Computer trainiert.'
+        : `${facts.hospitals === null ? 'Krankenhäuser' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtuelle '}Krankenhäuser`} trainierten gemeinsam in ${count(facts.rounds.done)} von ${count(facts.rounds.planned)} Runden.`,
     ],
-    data: ({ kind, data }) => [
+    data: ({ kind, data, hospitals }) => [
       `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
       {
         sample: 'Sie sind öffentlich und kommen mit dem Programm. Kein Patient eines Krankenhauses ist darunter.',
-        own: 'Sie sind ein registrierter Datensatz dieses Krankenhauses, auf diesem Computer an virtuelle Krankenhäuser verteilt.',
+        own: `Sie sind ein registrierter Datensatz dieses Krankenhauses${hospitals === 0 ? '' : ', auf diesem Computer an virtuelle Krankenhäuser verteilt'}.`,
         trial:
           'Sie sind eine Datei dieses Krankenhauses, ohne Studie ausprobiert. Identifizierende Angaben wurden maskiert.',
         study:

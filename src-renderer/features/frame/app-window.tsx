@@ -256,6 +256,8 @@ function Boundary(): ReactElement {
         return t('app.boundary.own', { count: inside.datasets, rows: format.count(inside.rows), process });
       case 'data':
         return t('app.boundary.idle', { rows: format.count(inside.rows), process });
+      case 'training':
+        return t('app.boundary.training', { rows: format.count(inside.rows), process });
       case 'simulation':
         return inside.rows === null
           ? t('app.boundary.simulationEarly', { hospitals: format.count(inside.hospitals), process })

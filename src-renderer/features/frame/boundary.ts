@@ -32,6 +32,7 @@ type InsideWords =
   | { readonly kind: 'none' }
   | { readonly kind: 'data'; readonly rows: number }
   | { readonly kind: 'own'; readonly datasets: number; readonly rows: number }
+  | { readonly kind: 'training'; readonly rows: number }
   /** `rows`: null while they are read. */
   | { readonly kind: 'simulation'; readonly hospitals: number; readonly rows: number | null };
 
@@ -45,6 +46,7 @@ export function insideOf(
   hasRuns: boolean,
   registered: readonly DatasetEntry[] = [],
 ): InsideWords {
+  if (run?.kind === 'train' && run.rows !== null) return { kind: 'training', rows: run.rows };
   const own = registered.filter(({ state }) => state !== 'removed');
   if (own.length > 0 && (run === null || run.hospitals === 0))
     return {
@@ -53,7 +55,7 @@ export function insideOf(
       rows: own.reduce((sum, dataset) => sum + rowsIn(dataset), 0),
     };
   const rows = datasets?.reduce((sum, dataset) => sum + dataset.rows, 0) ?? 0;
-  if (!hasRuns || rows === 0) return { kind: 'none' };
+  if (!hasRuns || rows === 0 || run?.kind === 'train') return { kind: 'none' };
   if (run !== null && run.hospitals > 0)
     return { kind: 'simulation', hospitals: run.hospitals, rows: rowsOfRun(run, datasets) };
   return { kind: 'data', rows };

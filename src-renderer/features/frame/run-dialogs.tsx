@@ -146,7 +146,13 @@ function StopDialog({ id }: { readonly id: string }): ReactElement {
   };
   return (
     <ConfirmDialog
-      title={roundsDone === 0 ? t('home.stop.titleEarly') : t('home.stop.title', { round: format.count(roundsDone) })}
+      title={
+        run?.kind === 'train'
+          ? t('home.stop.titleHere')
+          : roundsDone === 0
+            ? t('home.stop.titleEarly')
+            : t('home.stop.title', { round: format.count(roundsDone) })
+      }
       confirmLabel={t('home.stop.confirm')}
       cancelLabel={t('home.stop.keep')}
       isPending={isPending}

@@ -65,7 +65,11 @@ function HomeOfRun({ id }: { readonly id: string }): ReactElement {
     <LiveRun
       record={record}
       title={words.title(summary)}
-      actions={<Button onPress={() => void startSample()}>{t('home.actions.again')}</Button>}
+      actions={
+        summary.kind === 'train' ? undefined : (
+          <Button onPress={() => void startSample()}>{t('home.actions.again')}</Button>
+        )
+      }
       also={<AlsoGoingOn shown={id} />}
     />
   );

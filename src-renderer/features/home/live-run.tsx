@@ -20,6 +20,7 @@ import { TrialNote } from '../trial/trial-note.tsx';
 import { HospitalsCard } from './hospitals-card.tsx';
 import { RoundTimelineCard } from './round-timeline-card.tsx';
 import { RunActions } from './run-actions.tsx';
+import { RunProgress } from './run-progress.tsx';
 import { RunStatusLine } from './run-status-line.tsx';
 import { SimulationBanner } from './simulation-banner.tsx';
 import './home.css';
@@ -54,6 +55,8 @@ export function LiveRun(props: LiveRunProps): ReactElement {
   const drawn = useDeferredValue(useThrottled(record, isBig ? calmMs : 0, `${summary.id} ${summary.state}`));
   const roundNow =
     drawn.now !== null && (drawn.now.phase === 'round' || drawn.now.phase === 'combining') ? drawn.now.round : null;
+  const anew = t(summary.kind === 'train' ? 'runs.newTraining.anew' : 'common.newSimulation');
+  const [dataset] = plan?.data.fields['dataset']?.split('@') ?? [];
   const accelerator = acceleratorState(summary);
   const shortened = record.warnings.filter(({ code }) => code === 'rounds-shortened');
   const shorterWords = (message: string): string => {
@@ -88,11 +91,11 @@ export function LiveRun(props: LiveRunProps): ReactElement {
               ...(failure.withdrawal !== undefined
                 ? {
                     id: 'anew',
-                    title: t('common.newSimulation'),
+                    title: anew,
                     text: t('home.withoutThem'),
                     button: {
-                      label: t('common.newSimulation'),
-                      onPress: () => go({ kind: 'new-simulation' }),
+                      label: anew,
+                      onPress: () => go({ kind: 'new-simulation', ...(dataset === undefined ? {} : { dataset }) }),
                       isPrimary: true,
                     },
                   }
@@ -113,7 +116,11 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       ) : (
         <RunStatusLine record={record} hidesAction={summary.state === 'paused' || hidesStatusAction} />
       )}
-      {now === null || now.states === null || !isRunning ? null : <StatesLine doing="both" states={now.states} />}
+      {now === null || !isRunning ? null : plan?.federation?.split !== undefined && now.states !== null ? (
+        <StatesLine doing="both" states={now.states} />
+      ) : (
+        <RunProgress now={now} />
+      )}
       {accelerator === 'none' ? null : (
         <Note title={t('shielding.accelerator')}>{t(`shielding.state.${accelerator}`)}</Note>
       )}
@@ -121,7 +128,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       {shortened.map(({ message }) => (
         <Note key={message}>{shorterWords(message)}</Note>
       ))}
-      {plan === null ? null : (
+      {plan === null || plan.federation === null ? null : (
         <div className="split">
           <AccuracyCard record={drawn} roundNow={roundNow} />
           <HospitalsCard record={drawn} />
@@ -152,7 +159,9 @@ function RunSubline({ record }: { readonly record: RunRecord }): ReactElement {
     <span className="num">
       {isInRound
         ? t('home.sub.round', { ...values, round: format.count(now.round) })
-        : t('home.sub.done', { ...values, count: summary.rounds })}
+        : summary.kind === 'train'
+          ? t('home.sub.here', values)
+          : t('home.sub.done', { ...values, count: summary.rounds })}
     </span>
   );
 }

@@ -19,7 +19,7 @@ export function RunActions({ run }: { readonly run: RunSummary }): ReactElement 
         </Button>
       ) : (
         <Button icon="pause" onPress={() => void pauseRun(run.id)}>
-          {t('home.actions.pause')}
+          {t(run.kind === 'train' ? 'home.actions.pauseHere' : 'home.actions.pause')}
         </Button>
       )}
       <Button icon="stop" onPress={() => askToStop(run.id)}>

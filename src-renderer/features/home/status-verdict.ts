@@ -1,4 +1,4 @@
-// “Broken or just slow?” for a simulated run: a verdict, a sentence that names who and what, and sentences that say since
+// “Broken or just slow?” for a run: a verdict, a sentence that names who and what, and sentences that say since
 // when, the last sign of life, what is usual and what happens next. Pure: the caller passes the time and gives the keys
 // their words. In a simulation the hospitals take turns on this computer, so nobody waits for a network.
 
@@ -123,7 +123,28 @@ const status = (
   lead: StatusSentence | null = null,
 ): RunStatus => ({ verdict, lead, first, second, isAssertive });
 
+/** Sentences that speak of hospitals, rounds or sending: training in one place has its own, below `here`. */
+const ofHospitals: ReadonlySet<string> = new Set([
+  'preparingPlain',
+  'pausing',
+  'paused',
+  'stoppedEarly',
+  'interrupted',
+  'interruptedNext',
+  'restartingNext',
+  'brokenNext',
+  'finishedPlain',
+]);
+
 export function runStatus(input: StatusInput): RunStatus {
+  const found = statusOf(input);
+  if (input.summary.kind === 'simulate') return found;
+  const here = (sentence: StatusSentence): StatusSentence =>
+    ofHospitals.has(sentence.key) ? { ...sentence, key: `here.${sentence.key}` } : sentence;
+  return { ...found, first: here(found.first), second: found.second.map(here) };
+}
+
+function statusOf(input: StatusInput): RunStatus {
   const { summary, now, enclave, link } = input;
   if (!link.isConnected)
     return status('offline', say('offline', { since: time(link.sinceMs) }), [say('offlineNext')], true);
@@ -195,7 +216,11 @@ function underWay(input: StatusInput): RunStatus {
   if (sinceReport > late) return quiet(now, sinceReport);
   const usual = usualSeconds(input.roundRows);
   if (summary.state === 'pausing')
-    return status('pausing', say('pausing', roundOf(summary, now)), roundSoFar(now, nowMs, usual));
+    return status(
+      'pausing',
+      say('pausing', roundOf(summary, now)),
+      summary.kind === 'train' ? [] : roundSoFar(now, nowMs, usual),
+    );
   if (now.phase === 'round') return round(input, now, usual, sinceReport);
   return status('onTime', phaseSentence(summary, now), [
     say('phaseSince', soFarOf(now.phaseStartedAtMs, nowMs)),
@@ -218,7 +243,7 @@ function preparing({ summary, now, nowMs, rows }: StatusInput): RunStatus {
   const sofar = say('preparingSince', soFarOf(since, nowMs));
   const hospitals = count(summary.hospitals);
   const first =
-    rows === null
+    rows === null || summary.kind === 'train'
       ? say('preparingPlain', { hospitals })
       : summary.model === null || summary.model === 'minilm-med'
         ? say('preparing', { rows: count(rows), hospitals })
@@ -332,7 +357,10 @@ function phaseSentence(summary: RunSummary, now: RunNow): StatusSentence {
         ? say('centralised', { step: count(now.step), steps: count(now.steps) })
         : say('centralisedPlain');
     case 'training':
-      return say('training', { step: count(now.step), steps: count(now.steps) });
+      if (now.states !== null) return say('reading');
+      return now.step < now.steps
+        ? say('training', { step: count(now.step), steps: count(now.steps) })
+        : say('measuring');
     case 'saving':
       return say('saving');
     case 'preparing':

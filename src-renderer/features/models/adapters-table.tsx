@@ -69,7 +69,9 @@ export function AdaptersTable({ rows, runs }: AdaptersTableProps): ReactElement 
           sortBy: ({ roundsDone }) => roundsDone,
           cell: ({ roundsDone, rounds }) => (
             <span className="num">
-              {t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
+              {rounds === 0
+                ? '–'
+                : t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
             </span>
           ),
         },

@@ -1,14 +1,13 @@
-// A simulation of one's own: how many hospitals, how different their data, what is trained. The schema of the contract
-// decides what is allowed; this form only asks.
+// A run of one's own: on a dataset here, or a simulation with so many hospitals and such data; what is trained. The schema of the
+// contract decides what is allowed; this form only asks.
 
-import { useCallback, useEffect, useState, type ReactElement } from 'react';
+import { useCallback, useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm, type Control, type FieldErrors } from 'react-hook-form';
 import type { z } from 'zod';
 import {
-  cutShare,
-  fittingLength,
   simulationChoiceSchema,
+  trainingChoiceSchema,
   type SimulationChoice,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
@@ -28,6 +27,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
 import { DataFields, useDataChoice, useDataRefusal } from './data-fields.tsx';
 import { estimateOf } from './estimate.ts';
+import { KindChoice, type RunKind } from './kind-choice.tsx';
+import { LengthField } from './length-field.tsx';
 import { MethodCard, useCutProblem } from './method-card.tsx';
 import { PeopleCard } from './people-card.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
@@ -38,7 +39,6 @@ const bounds = {
   rounds: { min: 1, max: 100 },
   rank: { min: 1, max: 256 },
   virtualTokens: { min: 1, max: 256 },
-  maxTokens: { min: 16, max: 512 },
   seed: { min: 0, max: 4_294_967_295 },
 } as const;
 type NumberName = keyof typeof bounds;
@@ -61,8 +61,12 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const runs = useApp((state) => state.runs);
   const isBusy = liveRun(runs ?? []) !== null && liveRun(runs ?? [])?.state !== 'paused';
   const fields = watch();
-  const start = async (choice: SimulationChoice): Promise<void> => {
+  const [ownKind, setOwnKind] = useState<RunKind>('train');
+  // The sample is there to show hospitals.
+  const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
+  const start = async (asked: SimulationChoice): Promise<void> => {
     setStarting(true);
+    const choice = isSimulation ? asked : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train' });
     const started = await attempt(api.runs.start(choice));
     if (started === undefined) setStarting(false);
     else go({ kind: 'home' });
@@ -76,28 +80,24 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     setValue('study', comesWith.study);
   }, [comesWith?.dataset, comesWith?.study, setValue]);
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
-  const hasOwnLength = formState.dirtyFields.maxTokens === true;
-  useEffect(() => {
-    // The sample is a first look, with a length that is known to do.
-    const fitting = lengths === null || data.dataset === null ? initial.maxTokens : fittingLength(lengths);
-    if (!hasOwnLength) setValue('maxTokens', fitting);
-  }, [lengths, data.dataset, hasOwnLength, setValue]);
   const models = useApp((state) => state.models);
   const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
   const cutProblem = useCutProblem(fields.method ?? initial.method, model);
-  const blockedReason = isBusy ? t('runs.newSimulation.busy') : (refusal ?? cutProblem);
+  const blockedReason = isBusy ? t('runs.newSimulation.busy') : (refusal ?? (isSimulation ? cutProblem : undefined));
   const submit = handleSubmit(start);
   const setEpsilon = useCallback((epsilon: number | null) => setValue('epsilon', epsilon), [setValue]);
   return (
     <form className="page" onSubmit={(event) => void submit(event)} noValidate>
-      <SimulationBanner hospitals={fields.hospitals ?? initial.hospitals} dataset={data.dataset} />
+      {isSimulation ? (
+        <SimulationBanner hospitals={fields.hospitals ?? initial.hospitals} dataset={data.dataset} />
+      ) : null}
       <PageHeader
-        title={t('runs.newSimulation.title')}
-        help={t('runs.newSimulation.help')}
+        title={t(isSimulation ? 'runs.newSimulation.title' : 'runs.newTraining.title')}
+        help={t(isSimulation ? 'runs.newSimulation.help' : 'runs.newTraining.help')}
         breadcrumb={[{ label: t('runs.title'), href: formatPlace({ kind: 'runs' }) }]}
         actions={
           <Button variant="primary" type="submit" icon="play" isPending={isStarting} blockedReason={blockedReason}>
-            {t('common.startSimulation')}
+            {t(isSimulation ? 'common.startSimulation' : 'runs.newTraining.start')}
           </Button>
         }
       />
@@ -109,29 +109,34 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
           setValue('study', study);
         }}
       />
-      <Controller
-        control={control}
-        name="method"
-        render={({ field }) => (
-          <MethodCard value={field.value ?? initial.method} onChange={field.onChange} model={model} />
-        )}
-      />
-      <div className="split even">
-        <HospitalFields control={control} />
-        <TrainingFields
+      {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
+      {isSimulation ? (
+        <Controller
           control={control}
-          adapter={fields.adapter ?? initial.adapter}
-          cut={lengths === null ? null : cutShare(lengths, fields.maxTokens ?? initial.maxTokens)}
+          name="method"
+          render={({ field }) => (
+            <MethodCard value={field.value ?? initial.method} onChange={field.onChange} model={model} />
+          )}
         />
+      ) : null}
+      <div className={isSimulation ? 'split even' : undefined}>
+        {isSimulation ? <HospitalFields control={control} /> : null}
+        <TrainingFields control={control} adapter={fields.adapter ?? initial.adapter}>
+          <LengthField
+            value={fields.maxTokens ?? null}
+            onChange={(limit) => setValue('maxTokens', limit)}
+            lengths={lengths}
+          />
+        </TrainingFields>
       </div>
       <PeopleCard
         dataset={data.dataset}
-        hospitals={fields.hospitals ?? initial.hospitals}
-        isSplit={fields.method?.kind === 'split'}
+        hospitals={isSimulation ? (fields.hospitals ?? initial.hospitals) : 1}
+        isSplit={isSimulation && fields.method?.kind === 'split'}
         value={fields.epsilon ?? null}
         onChange={setEpsilon}
       />
-      <CompareFields control={control} />
+      {isSimulation ? <CompareFields control={control} /> : null}
       <EstimateNote fields={fields} />
     </form>
   );
@@ -189,13 +194,9 @@ function HospitalFields({ control }: PartProps): ReactElement {
 function TrainingFields({
   control,
   adapter,
-  cut,
-}: PartProps & {
-  readonly adapter: SimulationChoice['adapter'];
-  /** Of the texts, those that are longer than what is chosen; null: not known yet. */
-  readonly cut: number | null;
-}): ReactElement {
-  const { t, format } = useTexts();
+  children,
+}: PartProps & { readonly adapter: SimulationChoice['adapter']; readonly children: ReactNode }): ReactElement {
+  const { t } = useTexts();
   const models = useApp((state) => state.models);
   const known = models ?? [];
   return (
@@ -252,18 +253,8 @@ function TrainingFields({
               help={t('runs.newSimulation.tokensHelp')}
             />
           ) : null}
-          <NumberChoice
-            control={control}
-            name="maxTokens"
-            label={t('runs.newSimulation.maxTokens')}
-            help={t('runs.newSimulation.maxTokensHelp')}
-          />
+          {children}
         </div>
-        {cut === null ? null : (
-          <p className="t2 sm" role="status">
-            {t(cut === 0 ? 'runs.newSimulation.cutNone' : 'runs.newSimulation.cut', { share: format.percent(cut, 0) })}
-          </p>
-        )}
       </div>
     </Card>
   );
@@ -353,7 +344,6 @@ function FormErrors({ errors }: { readonly errors: FieldErrors<Fields> }): React
     rounds: t('common.rounds'),
     rank: t('runs.newSimulation.rank'),
     virtualTokens: t('runs.newSimulation.tokens'),
-    maxTokens: t('runs.newSimulation.maxTokens'),
     seed: t('runs.record.seed'),
   };
   const isNumberName = (name: string): name is NumberName => Object.hasOwn(bounds, name);

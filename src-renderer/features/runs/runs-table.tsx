@@ -152,7 +152,9 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
           sortBy: ({ roundsDone }) => roundsDone,
           cell: ({ roundsDone, rounds }) => (
             <span className="num">
-              {t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
+              {rounds === 0
+                ? '–'
+                : t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
             </span>
           ),
         },

@@ -2,15 +2,13 @@
 
 import { useState, type ReactElement } from 'react';
 import {
-  cutShare,
   encodingOptions,
   encodings,
-  fittingLength,
   hasPair,
-  longestTrialText,
   mostTrialRows,
   trialHospitals,
   type ChosenFile,
+  type TextLengths,
   type TrialReading,
   type TrialView,
 } from '../../../src-main/contract/index.ts';
@@ -29,6 +27,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { SheetSelect } from '../dataset-import/sheet-select.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { Loading } from '../frame/loading.tsx';
+import { KindChoice, type RunKind } from '../new-simulation/kind-choice.tsx';
+import { LengthField } from '../new-simulation/length-field.tsx';
 import { HidingChoice } from '../privacy/hiding-choice.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
 import { answerProblem, columnsOf, type TrialColumns } from './trial-columns.ts';
@@ -94,11 +94,14 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
   const [columns, setColumns] = useState(() => columnsOf(view));
   const [mayUse, setMayUse] = useState(false);
   const [epsilon, setEpsilon] = useState<number | null>(null);
+  const [kind, setKind] = useState<RunKind>('train');
+  const [maxTokens, setMaxTokens] = useState<number | null>(null);
+  const lengths = useLengths(ticket, reading, columns);
   const [isStarting, setStarting] = useState(false);
   const live = useApp((state) => liveRun(state.runs ?? []));
   const problem = answerProblem(view, columns);
   const { source } = view;
-  const people = Math.ceil(Math.min(source.rowsEstimate, mostTrialRows) / trialHospitals);
+  const people = Math.ceil(Math.min(source.rowsEstimate, mostTrialRows) / (kind === 'train' ? 1 : trialHospitals));
   const answers = source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0;
   const blockedReason =
     problem !== null
@@ -113,7 +116,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
     if (text === null || answer === null) return;
     setStarting(true);
     const choice = { reading, task, text, pair, answer, mayUse: true as const };
-    const started = await attempt(api.trials.start({ ticket, choice, epsilon }));
+    const started = await attempt(api.trials.start({ ticket, choice, kind, maxTokens, epsilon }));
     setStarting(false);
     if (started === undefined) return;
     chooseForTrial(null);
@@ -140,11 +143,21 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
               {t('trial.start')}
             </Button>
           </div>
-          <HidingChoice value={epsilon} onChange={setEpsilon} people={people} answers={answers} />
-          {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
           <p className="t2 sm">
-            <TrialKept /> <CutWords ticket={ticket} reading={reading} columns={columns} />
+            <TrialKept />
           </p>
+        </div>
+      </Card>
+      <Card title={t('trial.how')}>
+        <div className="stack loose">
+          <KindChoice value={kind} onChange={setKind} />
+          <div className="field-pair">
+            <div className="stack">
+              <HidingChoice value={epsilon} onChange={setEpsilon} people={people} answers={answers} />
+              {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
+            </div>
+            <LengthField value={maxTokens} onChange={setMaxTokens} lengths={lengths} />
+          </div>
         </div>
       </Card>
     </>
@@ -211,20 +224,10 @@ function ReadOtherwise({ view, reading, onReading }: Omit<TrialFormProps, 'ticke
   );
 }
 
-type CutWordsProps = Pick<TrialFormProps, 'ticket' | 'reading'> & { readonly columns: TrialColumns };
-
-/** How many texts lose their end, before anybody starts. */
-function CutWords({ ticket, reading, columns }: CutWordsProps): ReactElement | null {
-  const { t, format } = useTexts();
-  const { task, text, pair } = columns;
-  const { answer: lengths } = useAnswer(
-    // Where it cannot be measured, the trial says it when it has started.
+/** Null until they are measured, and where they cannot be. */
+function useLengths(ticket: string, reading: TrialReading, { task, text, pair }: TrialColumns): TextLengths | null {
+  return useAnswer(
     async () => (text === null ? null : await api.trials.lengths({ ticket, reading, task, text, pair })),
     JSON.stringify({ ticket, reading, task, text, pair }),
-  );
-  if (lengths === null) return null;
-  const tokens = fittingLength(lengths, longestTrialText);
-  const share = cutShare(lengths, tokens);
-  if (share === 0) return null;
-  return <>{t('trial.cut', { share: format.percent(share, 0), tokens: format.count(tokens) })}</>;
+  ).answer;
 }

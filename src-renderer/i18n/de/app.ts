@@ -52,6 +52,7 @@ export const app: Texts<typeof english> = {
     simulation: '{{hospitals}} virtuelle Krankenhäuser · {{rows}} Zeilen · {{process}}',
     simulationEarly: '{{hospitals}} virtuelle Krankenhäuser · {{process}}',
     idle: '{{rows}} öffentliche Beispielzeilen · {{process}}',
+    training: '{{rows}} eigene Zeilen · {{process}}',
     own_one: '{{count}} Datensatz, {{rows}} Zeilen · {{process}}',
     own_other: '{{count}} Datensätze, {{rows}} Zeilen · {{process}}',
     study: '{{rows}} Zeilen in {{title}} · {{process}}',

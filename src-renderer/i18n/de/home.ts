@@ -39,6 +39,7 @@ export const home: Texts<typeof english> = {
   sub: {
     preparing: 'Gestartet {{time}}',
     round: 'Runde {{round}} von {{rounds}} · {{adapter}} auf {{model}} · {{rows}} Zeilen · gestartet {{time}}',
+    here: '{{adapter}} auf {{model}} · {{rows}} Zeilen · gestartet {{time}}',
     done_one: '{{rounds}} Runde · {{adapter}} auf {{model}} · {{rows}} Zeilen · gestartet {{time}}',
     done_other: '{{rounds}} Runden · {{adapter}} auf {{model}} · {{rows}} Zeilen · gestartet {{time}}',
   },
@@ -62,6 +63,7 @@ export const home: Texts<typeof english> = {
   },
   actions: {
     pause: 'Nach dieser Runde anhalten',
+    pauseHere: 'Anhalten',
     resume: 'Fortsetzen',
     stop: 'Beenden …',
     see: 'Ergebnis ansehen',
@@ -70,6 +72,7 @@ export const home: Texts<typeof english> = {
     retry: 'Jetzt versuchen',
   },
   stop: {
+    titleHere: 'Das Training beenden?',
     titleEarly: 'Vor dem Ende von Runde 1 beenden?',
     title: 'Nach Runde {{round}} beenden?',
     text: 'Der bisherige Adapter bleibt erhalten, und der Lauf kann fortgesetzt werden.',
@@ -124,6 +127,7 @@ export const home: Texts<typeof english> = {
     aloneTitle: 'Jedes Krankenhaus allein, zum Vergleich',
   },
   roundFinished: 'Runde {{round}} fertig, {{hospitals}} von {{all}} Krankenhäusern, {{accuracy}}.',
+  progress: { reading: 'Texte lesen', training: 'Trainieren' },
   withoutThem: 'Sie lässt aus, wer herausgenommen wurde.',
   shorter: 'Dieser Computer ist langsamer als geplant: {{rounds}} Runden statt {{planned}}.',
   status: {
@@ -163,6 +167,19 @@ export const home: Texts<typeof english> = {
     centralised: 'Zum Vergleich wird mit allen Daten an einem Ort trainiert, Schritt {{step}} von {{steps}}.',
     centralisedPlain: 'Zum Vergleich wird mit allen Daten an einem Ort trainiert.',
     training: 'Trainingsschritt {{step}} von {{steps}}.',
+    reading: 'Jeder Text wird einmal gelesen.',
+    measuring: 'Aus dem Gelesenen wird gelernt und gemessen.',
+    here: {
+      preparingPlain: 'Zeilen und Modell werden vorbereitet.',
+      pausing: 'Hält an, sobald der Stand gesichert ist.',
+      paused: 'Von Ihnen angehalten.',
+      stoppedEarly: 'Von Ihnen beendet.',
+      interrupted: 'Unterbrochen: Der isolierte Prozess oder der Computer wurde beendet.',
+      interruptedNext: 'Der Stand bleibt erhalten. Fortsetzen geht vom letzten gesicherten Schritt an weiter.',
+      restartingNext: 'Der Lauf geht vom letzten gesicherten Schritt an weiter.',
+      brokenNext: 'Fortsetzen geht vom letzten gesicherten Schritt an weiter, wenn die Ursache behoben ist.',
+      finishedPlain: 'Fertig.',
+    },
     saving: 'Das Ergebnis wird gesichert.',
     phaseSince: 'Seit {{since}} ({{sofar}}).',
     roundsAreDone_one: 'Die Runde ist fertig; der gemeinsame Adapter ändert sich nicht mehr.',

@@ -5,7 +5,7 @@ import type { Texts } from '../texts.ts';
 
 export const runs: Texts<typeof english> = {
   title: 'Läufe',
-  help: 'Alle Läufe auf diesem Computer, die neuesten zuerst. Alle sind Simulationen: Nichts davon ging hinaus.',
+  help: 'Alle Läufe auf diesem Computer, die neuesten zuerst. Nichts davon ging hinaus.',
   name: 'Lauf vom {{time}}',
   empty: { title: 'Noch keine Läufe.', text: 'Eine Simulation braucht keine Einrichtung.' },
   compare: 'Vergleichen',
@@ -216,6 +216,27 @@ export const runs: Texts<typeof english> = {
     },
   },
   missing: { title: 'Dieser Lauf ist nicht hier.', all: 'Alle Läufe' },
+  kind: {
+    label: 'Was mit den Zeilen geschieht',
+    train: 'Hier trainieren',
+    trainHelp: 'Ein Modell aus allen Zeilen.',
+    simulate: 'Eine Studie simulieren',
+    simulateHelp: 'Virtuelle Krankenhäuser teilen sich die Zeilen und trainieren gemeinsam.',
+  },
+  length: {
+    limit: 'Höchstzahl der Token eines Textes',
+    whole: 'Keine Grenze: Jeder Text wird ganz gelesen.',
+    help: 'Leer lassen, um jeden Text ganz zu lesen.',
+    cutNone: 'Keiner der angesehenen Texte ist länger.',
+    unread: 'Etwa {{share}} des Textes werden nicht gelesen.',
+    cut: '{{share}} der Texte verlieren ihr Ende.',
+  },
+  newTraining: {
+    title: 'Mit eigenen Daten trainieren',
+    help: 'Auf diesem Computer. Es wird kein Netz benutzt.',
+    start: 'Training starten',
+    anew: 'Neu trainieren …',
+  },
   newSimulation: {
     title: 'Neue Simulation',
     help: 'Virtuelle Krankenhäuser auf diesem Computer. Es wird kein Netz benutzt.',
@@ -242,10 +263,6 @@ export const runs: Texts<typeof english> = {
     rankHelp: '1 bis 256; mehr lernt mehr und sendet mehr',
     tokens: 'Virtuelle Token',
     tokensHelp: '1 bis 256',
-    maxTokens: 'Längster Text',
-    maxTokensHelp: '16 bis 512 Token; längere Texte werden gekürzt, kürzere Grenzen sind schneller',
-    cut: 'Etwa {{share}} der Texte sind länger und verlieren ihr Ende.',
-    cutNone: 'Bei dieser Länge wird kein Text gekürzt.',
     compare: 'Vergleichen mit',
     local: 'Jedes Krankenhaus allein',
     localHelp: 'Zeigt, was Mitmachen bringt. Verdoppelt etwa die Zeit.',

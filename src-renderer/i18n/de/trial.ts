@@ -22,7 +22,7 @@ export const trial: Texts<typeof english> = {
   kept: 'Ein Probelauf gehört nie zu einer Studie. Das Ergebnis und das Gelernte werden nach {{days}} Tagen gelöscht, oder sobald die Datei importiert ist. Die Briefe werden nicht aufbewahrt.',
   keptCopy:
     'Ein Probelauf gehört nie zu einer Studie. Das Ergebnis, das Gelernte und diese Kopie der Datei werden nach {{days}} Tagen gelöscht, oder sobald die Datei importiert ist.',
-  cut: 'Etwa {{share}} der Texte sind länger als {{tokens}} Token: Ihr Ende wird im Probelauf nicht gelesen.',
+  how: 'Wie trainiert wird',
   problems: {
     'no-text': 'Wählen Sie die Spalte mit dem Text.',
     'no-answer':

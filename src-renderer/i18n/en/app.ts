@@ -52,6 +52,7 @@ export const app = defineTexts({
     simulation: '{{hospitals}} virtual hospitals · {{rows}} rows · {{process}}',
     simulationEarly: '{{hospitals}} virtual hospitals · {{process}}',
     idle: '{{rows}} public sample rows · {{process}}',
+    training: '{{rows}} rows of your own · {{process}}',
     own_one: '{{count}} dataset, {{rows}} rows · {{process}}',
     own_other: '{{count}} datasets, {{rows}} rows · {{process}}',
     study: '{{rows}} rows in {{title}} · {{process}}',

@@ -37,6 +37,7 @@ export const home = defineTexts({
   sub: {
     preparing: 'Started {{time}}',
     round: 'Round {{round}} of {{rounds}} · {{adapter}} on {{model}} · {{rows}} rows · started {{time}}',
+    here: '{{adapter}} on {{model}} · {{rows}} rows · started {{time}}',
     done_one: '{{rounds}} round · {{adapter}} on {{model}} · {{rows}} rows · started {{time}}',
     done_other: '{{rounds}} rounds · {{adapter}} on {{model}} · {{rows}} rows · started {{time}}',
   },
@@ -61,6 +62,7 @@ export const home = defineTexts({
   },
   actions: {
     pause: 'Pause after this round',
+    pauseHere: 'Pause',
     resume: 'Resume',
     stop: 'Stop…',
     see: 'See result',
@@ -69,6 +71,7 @@ export const home = defineTexts({
     retry: 'Retry now',
   },
   stop: {
+    titleHere: 'Stop training?',
     titleEarly: 'Stop before round 1 is finished?',
     title: 'Stop after round {{round}}?',
     text: 'The adapter so far is kept, and the run can be resumed.',
@@ -124,6 +127,7 @@ export const home = defineTexts({
   },
   // Said to screen readers when a round ends.
   roundFinished: 'Round {{round}} finished, {{hospitals}} of {{all}} hospitals, {{accuracy}}.',
+  progress: { reading: 'Reading the texts', training: 'Training' },
   withoutThem: 'It leaves out whoever was taken out.',
   shorter: 'This computer is slower than planned: {{rounds}} rounds instead of {{planned}}.',
   status: {
@@ -162,6 +166,20 @@ export const home = defineTexts({
     centralised: 'For comparison all data is trained on in one place, step {{step}} of {{steps}}.',
     centralisedPlain: 'For comparison all data is trained on in one place.',
     training: 'Training step {{step}} of {{steps}}.',
+    reading: 'Reading every text once.',
+    measuring: 'Learning from what was read, and measuring.',
+    // Of training in one place, where the sentence of that name speaks of hospitals or rounds.
+    here: {
+      preparingPlain: 'Preparing the rows and the model.',
+      pausing: 'Pausing as soon as its place is saved.',
+      paused: 'Paused by you.',
+      stoppedEarly: 'Stopped by you.',
+      interrupted: 'Interrupted: the isolated process or the computer ended.',
+      interruptedNext: 'Its place is kept. Resume goes on from the last saved step.',
+      restartingNext: 'The run goes on from its last saved step.',
+      brokenNext: 'Resume goes on from the last saved step once the cause is gone.',
+      finishedPlain: 'Finished.',
+    },
     saving: 'Saving the result.',
     phaseSince: 'Since {{since}} ({{sofar}}).',
     roundsAreDone_one: 'The round is done; the combined adapter does not change any more.',

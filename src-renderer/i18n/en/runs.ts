@@ -4,7 +4,7 @@ import { defineTexts } from '../texts.ts';
 
 export const runs = defineTexts({
   title: 'Runs',
-  help: 'Every run on this computer, the newest first. All of them are simulations: nothing of them left.',
+  help: 'Every run on this computer, the newest first. Nothing of them left it.',
   name: 'Run of {{time}}',
   empty: { title: 'No runs yet.', text: 'A simulation needs no set-up.' },
   compare: 'Compare',
@@ -213,6 +213,27 @@ export const runs = defineTexts({
     title: 'This run is not here.',
     all: 'All runs',
   },
+  kind: {
+    label: 'What to do with the rows',
+    train: 'Train here',
+    trainHelp: 'One model from all rows.',
+    simulate: 'Simulate a study',
+    simulateHelp: 'Virtual hospitals share the rows and train together.',
+  },
+  length: {
+    limit: 'Limit on tokens of a text',
+    whole: 'No limit: every text is read whole.',
+    help: 'Leave it empty to read every text whole.',
+    cutNone: 'None of the texts that were looked at is longer.',
+    unread: 'About {{share}} of the text is not read.',
+    cut: '{{share}} of the texts lose their end.',
+  },
+  newTraining: {
+    title: 'Train on your data',
+    help: 'On this computer. No network is used.',
+    start: 'Start training',
+    anew: 'Train anew…',
+  },
   newSimulation: {
     title: 'New simulation',
     help: 'Virtual hospitals on this computer. No network is used.',
@@ -239,10 +260,6 @@ export const runs = defineTexts({
     rankHelp: '1 to 256; more learns more and sends more',
     tokens: 'Virtual tokens',
     tokensHelp: '1 to 256',
-    maxTokens: 'Longest text',
-    maxTokensHelp: '16 to 512 tokens; longer texts are cut, shorter limits are quicker',
-    cut: 'About {{share}} of the texts are longer, and lose their end.',
-    cutNone: 'No text is cut at this length.',
     compare: 'Compare with',
     local: 'Each hospital training alone',
     localHelp: 'Shows what joining brings. About doubles the time.',

@@ -20,7 +20,7 @@ export const trial = defineTexts({
   kept: 'A trial is never part of a study. The result and what was learned are deleted after {{days}} days, or once the file is imported. The letters are not kept.',
   keptCopy:
     'A trial is never part of a study. The result, what was learned and this copy of the file are deleted after {{days}} days, or once the file is imported.',
-  cut: 'About {{share}} of the texts are longer than {{tokens}} tokens: their end is not read in a trial.',
+  how: 'How it is trained',
   problems: {
     'no-text': 'Choose the column with the text.',
     'no-answer':

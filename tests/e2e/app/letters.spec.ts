@@ -72,16 +72,13 @@ async function sign(app: RunningApp): Promise<void> {
   await press(app, 'Sign and register');
 }
 
-/** Opens the form with the letters chosen, and learns from them for a round. */
+/** Opens the form with the letters chosen, and learns from them. */
 async function trainOnLetters(app: RunningApp): Promise<string> {
   const { page, api } = app;
   const before = new Set((await api.runs.list()).map(({ id }) => id));
   await press(app, 'Train on it');
-  await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
-  await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
   await choose(page, /Base model/, tinyModel);
-  await page.getByText('Each hospital training alone').click();
-  await press(app, 'Start simulation');
+  await press(app, 'Start training');
   const begun = async () => (await api.runs.list()).find(({ id }) => !before.has(id))?.id ?? '';
   await expect.poll(begun).not.toBe('');
   const id = await begun();

@@ -46,6 +46,7 @@ function allSentences(): ReadonlyMap<string, StatusSentence> {
     runNow({ phase }),
     runNow({ phase, longestSilenceSeconds: 10 }),
     runNow({ phase, isTogether: true }),
+    runNow({ phase, states: { doneBytes: 1, totalBytes: 2 } }),
     runNow({ phase, step: 0, steps: 0, hospitals: [] }),
     runNow({ phase, hospitals: [], hospital: null }),
     runNow({ phase, hospitals: runNow().hospitals.map((one) => ({ ...one, state: 'sending' })) }),
@@ -60,6 +61,7 @@ function allSentences(): ReadonlyMap<string, StatusSentence> {
             { guessing: 0.5, federated: metrics(0.9), seconds: 80, roundsDone: 4 },
             { federated: metrics(0.9), model: 'other' },
             { isResumed: true },
+            { kind: 'train' as const },
             { kind: 'train' as const, test: metrics(0.9) },
             { federated: metrics(0.5), guessing: 0.5 },
             { federated: { ...metrics(0.5), examples: 20 }, guessing: 0.5 },
@@ -105,7 +107,9 @@ describe.each(['en', 'de'])('status sentences in %s', (locale) => {
 
 describe('status texts', () => {
   it('are all used', () => {
-    const written = new Set(Object.keys(en.home.status).map((key) => key.replace(/_(one|other)$/, '')));
+    const { here, ...others } = en.home.status;
+    const keys = [...Object.keys(others), ...Object.keys(here).map((key) => `here.${key}`)];
+    const written = new Set(keys.map((key) => key.replace(/_(one|other)$/, '')));
     expect([...written].filter((key) => !sentences.has(key))).toEqual([]);
   });
 });

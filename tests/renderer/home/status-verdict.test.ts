@@ -7,6 +7,8 @@ import {
   type RunStatus,
   type StatusInput,
 } from '../../../src-renderer/features/home/status-verdict.ts';
+import { home } from '../../../src-renderer/i18n/en/home.ts';
+import type { RunNow, RunState } from '../../../src-main/contract/index.ts';
 import { enclave, metrics, runNow, startMs, summary } from '../records.ts';
 
 const roundRow = (round: number, seconds: number) => ({
@@ -190,4 +192,32 @@ describe('the verdict on a run at rest', () => {
     expect(of({ federated: metrics(0.7), localOnly: metrics(0.9) })).toBe('learnedNothing');
     expect(of({ federated: metrics(0.5), guessing: 0.5 })).toBe('learnedNothing');
   });
+});
+
+describe('the verdict on training in one place', () => {
+  const here = (state: RunState) => summary({ kind: 'train', state, hospitals: 0, rounds: 0, roundsDone: 0 });
+
+  it('says whether texts are read or trained on', () => {
+    const doing = (now: Partial<RunNow>) =>
+      keysOf({
+        summary: here('running'),
+        now: runNow({ phase: 'training', hospitals: [], step: 0, steps: 0, ...now }),
+      })[1];
+    expect(doing({ states: { doneBytes: 1, totalBytes: 4 } })).toBe('reading');
+    expect(doing({})).toBe('measuring');
+    expect(doing({ step: 3, steps: 9 })).toBe('training');
+  });
+
+  it.each(['preparing', 'pausing', 'paused', 'stopped', 'interrupted', 'failed', 'finished'] as const)(
+    'speaks of no round and no hospital when it is %s',
+    (state) => {
+      const now = state === 'pausing' ? runNow({ phase: 'training', hospitals: [] }) : null;
+      const { first, second } = runStatus(input({ summary: here(state), now }));
+      const sentences = new Map<string, unknown>([
+        ...Object.entries(home.status),
+        ...Object.entries(home.status.here).map(([key, words]) => [`here.${key}`, words] as const),
+      ]);
+      for (const { key } of [first, ...second]) expect(sentences.get(key)).not.toMatch(/round|hospital|sent/i);
+    },
+  );
 });

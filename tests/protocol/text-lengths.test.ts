@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { simulationChoiceSchema, trainingChoiceSchema } from '../../src-enclave/protocol/enclave-contract.ts';
+import { cutBy } from '../../src-enclave/protocol/text-lengths.ts';
+import { startTrialSchema } from '../../src-enclave/protocol/trial.ts';
+
+const lengths = { tokens: [100, 100, 200, 600] };
+
+it('says of a limit how many texts it cuts, and how much of all text', () => {
+  expect(cutBy(lengths, 200)).toEqual({ texts: 0.25, tokens: 0.4 });
+  expect(cutBy(lengths, 600)).toEqual({ texts: 0, tokens: 0 });
+  expect(cutBy(lengths, null)).toEqual({ texts: 0, tokens: 0 });
+  expect(cutBy({ tokens: [] }, 16)).toEqual({ texts: 0, tokens: 0 });
+});
+
+it('sets no limit unless a person does, wherever the app trains', () => {
+  expect(simulationChoiceSchema.parse({}).maxTokens).toBeNull();
+  expect(trainingChoiceSchema.parse({ kind: 'train' }).maxTokens).toBeNull();
+  expect(startTrialSchema.omit({ choice: true }).parse({})).toMatchObject({ kind: 'train', maxTokens: null });
+});
