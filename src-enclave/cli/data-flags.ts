@@ -66,6 +66,7 @@ export const withdrawFlags: readonly FlagGroup[] = [
     ['--dataset <name>', 'with --keys: out of this dataset only; alone: the whole dataset'],
     ['--hospital', 'all datasets of this hospital'],
     ['--name <hospital>', 'name of the hospital on the certificate'],
+    ['--require-match', 'a key that matches nobody is an error: exit code 2, and nothing is withdrawn'],
     ['--yes', 'do not ask once more'],
     outFlag,
   ],

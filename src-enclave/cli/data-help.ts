@@ -32,6 +32,8 @@ Examples:
       exit code 0 permitted, 4 refused, with the reason
   $ cloister consent withdraw --keys people.txt
       one key a line; they are never given on the command line, where other programs see them
+  $ cloister consent withdraw --keys people.txt --require-match --yes
+      for scripts: exit code 2 where a key matches nobody
   $ cloister consent withdraw --dataset discharge-letters
   $ cloister consent retrain WC-0001
       trains the runs that had used the rows again, without them

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
 import { asFailure, Failure, hasCode, type FailureCode, orFail } from '../base/failure.ts';
 import { parseHostPort, type HostPort } from '../base/host-port.ts';
 import { formatCount } from '../report/format.ts';
@@ -44,6 +45,11 @@ export async function readGiven(path: string, what = 'file'): Promise<Buffer> {
       throw new Failure('option-invalid', `There is no ${what} ${path}. Check the path.`, { cause: error });
     throw asFailure(error, `reading ${path}`, 'try again');
   });
+}
+
+/** The same, or standard input for `-`. @throws Failure option-invalid. */
+export async function readGivenOrInput(path: string, what = 'file'): Promise<Buffer> {
+  return path === '-' ? await buffer(process.stdin) : await readGiven(path, what);
 }
 
 /** The same with a sentence of its own, whatever is wrong with the file. @throws Failure. */

@@ -2,21 +2,20 @@
 // was answered.
 
 import { resolve } from 'node:path';
-import { text as readStream } from 'node:stream/consumers';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import { parseJsonBytes } from '../base/json.ts';
-import { importAnswersSchema, importStepIds, type ImportAnswers } from '../protocol/import-steps.ts';
+import { typedText } from '../data/readers/typed-text.ts';
+import { hasHiddenRows, importAnswersSchema, importStepIds, type ImportAnswers } from '../protocol/import-steps.ts';
 import type { ImportProgress, ImportView } from '../protocol/import-view.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import type { TryTraining } from '../registry/training-sample.ts';
 import type { Detectors } from '../runs/word-detectors.ts';
 import { rowsOf } from '../registry/card-facts.ts';
 import { formatCount } from '../report/format.ts';
-import type { Asked, GivenFlags } from './asked.ts';
+import { printable, type Asked, type GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { optionalText, readGiven } from './given-flags.ts';
+import { optionalText, readGivenOrInput } from './given-flags.ts';
 import { answerOnTerminal } from './import-prompts.ts';
 import { describeProblem, describeReading, describeSource, describeSplit } from './import-words.ts';
 import { watchInterrupts } from './interrupts.ts';
@@ -70,7 +69,11 @@ export async function runImport(
         : await data.imports.view(resumed);
     if (given['printAnswers'] === true) {
       if (resumed === null) await data.imports.cancel(begun.id);
-      context.stdout.write(`${JSON.stringify({ ...begun.suggestions, ...toFillIn, ...begun.answers }, null, 2)}\n`);
+      const hidden = hasHiddenRows(begun.facts) ? { source: { hiddenRows: 'leave-out', ...begun.answers.source } } : {};
+      const all = { ...begun.suggestions, ...toFillIn, ...begun.answers, ...hidden };
+      context.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
+      for (const { message } of isJson ? [] : (begun.facts.source?.notes ?? []))
+        context.stderr.write(`note: ${printable(message)}\n`);
       return exitCodes.ok;
     }
     const session: ImportSession = {
@@ -199,12 +202,11 @@ const largestAnswers = 1_000_000;
 async function answersOf(given: GivenFlags): Promise<ImportAnswers | null> {
   const path = optionalText(given, 'answers');
   if (path === null) return null;
-  const text =
-    path === '-' ? await readStream(process.stdin) : (await readGiven(path, 'answers file')).toString('utf8');
+  const text = typedText(await readGivenOrInput(path, 'answers file'));
   if (text.length > largestAnswers) throw new Failure('option-invalid', 'The answers are longer than 1 MB.');
   let value: unknown;
   try {
-    value = parseJsonBytes(Buffer.from(text, 'utf8'));
+    value = JSON.parse(text);
   } catch {
     throw new Failure('option-invalid', 'The answers are not valid JSON. --print-answers writes a file to begin with.');
   }

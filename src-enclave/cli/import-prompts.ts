@@ -5,18 +5,11 @@ import { duoTerms } from '../protocol/dataset.ts';
 import { hasPair, importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/import-steps.ts';
 import type { ImportView } from '../protocol/import-view.ts';
 import { lawfulBases } from '../protocol/records.ts';
-import { encodingNames, encodings } from '../protocol/source-kinds.ts';
 import { Failure } from '../base/failure.ts';
 import type { ImportSession } from './import-command.ts';
 import { readSample, reviewFindings } from './import-review.ts';
-import {
-  describeFirstRows,
-  describeProblem,
-  describeReading,
-  describeSource,
-  describeSplit,
-  describeTraining,
-} from './import-words.ts';
+import { askHiddenRows, checkSource } from './import-source-prompts.ts';
+import { describeProblem, describeReading, describeSplit, describeTraining } from './import-words.ts';
 import type { Prompter } from './prompter.ts';
 
 /** Until all is answered and right. @throws Failure cancelled. */
@@ -45,6 +38,7 @@ export async function answerOnTerminal(
     const before = view;
     view = await imports.work(view.id, session);
     if (before.facts.reading === null) {
+      view = await imports.work((await askHiddenRows(view, session, prompter)).id, session);
       session.say(describeReading(view));
       view = await askSpelling(view, session, prompter);
     }
@@ -53,39 +47,6 @@ export async function answerOnTerminal(
   }
   for (const problem of view.problems) session.say([`note: ${describeProblem(problem)}`]);
   return view;
-}
-
-/** Three rows, before anything else is asked: wrong letters or columns are seen there, and read otherwise. */
-async function checkSource(begun: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
-  const { imports } = session.data;
-  let view = begun;
-  for (;;) {
-    session.say(describeFirstRows(await imports.firstRows(view.id)));
-    const { source } = view.facts;
-    const hasText = source !== null && source.encoding !== null;
-    const answer = await prompter.select(
-      'Are the letters and columns right?',
-      [
-        { value: 'yes', name: 'yes' },
-        ...(hasText ? [{ value: 'encoding', name: 'no, the letters are wrong: choose another encoding' }] : []),
-        ...(source?.kind === 'csv'
-          ? [{ value: 'delimiter', name: 'no, the columns are wrong: choose what separates them' }]
-          : []),
-        ...(source?.kind === 'workbook' ? [{ value: 'sheet', name: 'no, it is another sheet' }] : []),
-      ],
-      'yes',
-    );
-    if (answer === 'yes') return view;
-    const changed = await askForm(answer, source?.encoding ?? undefined, prompter);
-    try {
-      view = await imports.answer(view.id, 'source', { ...view.answers.source, ...changed }, session.signal);
-      session.say(describeSource(view));
-    } catch (error) {
-      // The source cannot be read so: it is asked again.
-      if (!(error instanceof Failure) || error.code === 'cancelled') throw error;
-      session.say([error.message]);
-    }
-  }
 }
 
 /** Answers typed by hand differ in case; whether they are the same is for a person to say. */
@@ -99,22 +60,6 @@ async function askSpelling(view: ImportView, session: ImportSession, prompter: P
   const { imports } = session.data;
   await imports.answer(view.id, 'minimise', { ...view.answers.minimise, ignoreCase }, session.signal);
   return await imports.work(view.id, session);
-}
-
-async function askForm(what: string, encoding: string | undefined, prompter: Prompter): Promise<object> {
-  if (what === 'sheet')
-    return { sheet: await prompter.input('Name of the sheet, or all for those with the same columns') };
-  if (what === 'encoding') {
-    const choices = encodings.map((value) => ({ value, name: encodingNames[value] }));
-    return { encoding: await prompter.select('Encoding', choices, encoding) };
-  }
-  const delimiter = await prompter.select('Columns are separated by', [
-    { value: ',', name: 'commas' },
-    { value: ';', name: 'semicolons' },
-    { value: '\t', name: 'tabs' },
-    { value: '|', name: 'vertical lines' },
-  ]);
-  return { delimiter };
 }
 
 /** What training takes is worth knowing, and no reason to stop. */

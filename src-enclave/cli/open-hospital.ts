@@ -2,10 +2,11 @@
 // or a hidden question. Never from the command line, where other programs see it.
 
 import { Failure } from '../base/failure.ts';
+import { readingsOf } from '../data/readers/typed-text.ts';
 import { openHospitalData, type HospitalData } from '../registry/hospital-data.ts';
 import { systemKeystore, type Keystore } from '../storage/keystore.ts';
 import { createVault, openVault, openVaultBeside, vaultStatus, type Vault } from '../storage/vault.ts';
-import { shortestPassphrase, type Protection, type Unlock } from '../storage/vault-key.ts';
+import { shortestPassphrase, type Passphrase, type Protection, type Unlock } from '../storage/vault-key.ts';
 import type { Asked } from './asked.ts';
 import { optionalText, readGiven } from './given-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
@@ -52,7 +53,7 @@ export async function openStored(asked: Asked, options: OpenOptions): Promise<Va
       'dataset-missing',
       'Nothing is stored on this computer yet. Begin with cloister import FILE, or cloister record add --from FILE.',
     );
-  const passphrase = await passphraseOf(asked);
+  const passphrase = (await passphraseOf(asked))?.passphrase ?? null;
   if (passphrase === null && isKeystoreAvailable) return await createVault(dataRoot, { passphrase: null, keystore });
   const chosen = passphrase ?? (prompter === null ? null : await choosePassphrase(prompter, asked));
   if (chosen === null)
@@ -72,13 +73,18 @@ export async function unlockOf(
   prompter: Prompter | null,
 ): Promise<Unlock> {
   if (protection === 'keystore') return { passphrase: null, keystore };
-  const passphrase = (await passphraseOf(asked)) ?? (await prompter?.secret('Passphrase of the stored data'));
-  if (passphrase === undefined)
+  const passphrase = (await passphraseOf(asked)) ?? (await askPassphrase(prompter, 'stored data'));
+  if (passphrase === null)
     throw new Failure(
       'vault-locked',
       'The stored data is locked. Give its passphrase in a file: --passphrase-file FILE, or CLOISTER_PASSPHRASE_FILE in the environment.',
     );
-  return { passphrase, keystore };
+  return { ...passphrase, keystore };
+}
+
+/** Null where nobody can be asked. */
+export async function askPassphrase(prompter: Prompter | null, of: string): Promise<Passphrase | null> {
+  return prompter === null ? null : { passphrase: await prompter.secret(`Passphrase of the ${of}`) };
 }
 
 async function choosePassphrase(prompter: Prompter, { context }: Asked): Promise<string> {
@@ -96,13 +102,17 @@ export async function newPassphrase(prompter: Prompter, next: string): Promise<s
   return first;
 }
 
-async function passphraseOf({ given, context }: Asked): Promise<string | null> {
+async function passphraseOf({ given, context }: Asked): Promise<Passphrase | null> {
   const path = optionalText(given, 'passphraseFile') ?? context.environment['CLOISTER_PASSPHRASE_FILE'] ?? null;
   return path === null || path === '' ? null : await readPassphrase(path);
 }
 
 /** The first line of the file. @throws Failure option-invalid. */
-export async function readPassphrase(path: string): Promise<string> {
-  const text = (await readGiven(path, 'passphrase file')).toString('utf8');
-  return text.split(/\r?\n/, 1)[0] ?? '';
+export async function readPassphrase(path: string): Promise<Passphrase> {
+  const bytes = await readGiven(path, 'passphrase file');
+  const [likeliest, ...others] = readingsOf(bytes);
+  // Earlier releases took every file for UTF-8, mark and all: what they stored opens with that. cmd.exe's echo adds a blank.
+  const lines = [likeliest, bytes.toString('utf8'), ...others].map((text) => text.split(/\r?\n/, 1)[0] ?? '');
+  const [passphrase = '', ...otherReadings] = new Set([...lines, lines[0]?.trimEnd() ?? '']);
+  return { passphrase, otherReadings };
 }

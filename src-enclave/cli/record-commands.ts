@@ -2,9 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { text as readStream } from 'node:stream/consumers';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
-import { parseJsonBytes } from '../base/json.ts';
+import { typedText } from '../data/readers/typed-text.ts';
 import type { GovernanceRecord } from '../protocol/records.ts';
 import { addRecord } from '../registry/add-record.ts';
 import { toFhirR5 } from '../registry/export/fhir-r5.ts';
@@ -12,7 +11,7 @@ import { toIso27560 } from '../registry/export/iso-27560.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
-import { neededText, optionalText, readGiven } from './given-flags.ts';
+import { neededText, optionalText, readGivenOrInput } from './given-flags.ts';
 import { withHospital } from './open-hospital.ts';
 
 type RecordAction = 'add' | 'list' | 'show' | 'export';
@@ -92,17 +91,12 @@ function describe(record: GovernanceRecord): string {
 
 /** A file, or standard input for `-`. @throws Failure option-invalid. */
 export async function readJson(path: string): Promise<unknown> {
-  const text = await readText(path);
+  const text = typedText(await readGivenOrInput(path));
   try {
-    return parseJsonBytes(Buffer.from(text, 'utf8'));
+    return JSON.parse(text);
   } catch {
     throw new Failure('option-invalid', `${path === '-' ? 'Standard input' : path} is not valid JSON.`);
   }
-}
-
-export async function readText(path: string): Promise<string> {
-  if (path === '-') return await readStream(process.stdin);
-  return (await readGiven(path)).toString('utf8');
 }
 
 /** Before what cannot be taken back. @throws Failure run-exists. */

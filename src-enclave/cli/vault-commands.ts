@@ -8,7 +8,7 @@ import { copyVault } from '../storage/vault-copy.ts';
 import { vaultStatus } from '../storage/vault.ts';
 import type { Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
-import { newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
+import { askPassphrase, newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
 
 /**
@@ -19,8 +19,8 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   const { given, context, print } = asked;
   const prompter = terminalPrompter(asked);
   const path = optionalText(given, 'backupPassphraseFile');
-  const passphrase = path === null ? await prompter?.secret('Passphrase of the backup') : await readPassphrase(path);
-  if (passphrase === undefined)
+  const passphrase = path === null ? await askPassphrase(prompter, 'backup') : await readPassphrase(path);
+  if (passphrase === null)
     throw new Failure(
       'option-invalid',
       'A backup has a passphrase of its own. Give it with --backup-passphrase-file FILE.',
@@ -36,7 +36,7 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   if (state === 'absent')
     throw new Failure('dataset-missing', 'Nothing is stored yet, so there is nothing to back up.');
   const unlock = await unlockOf(protection, keystore, asked, prompter);
-  await copyVault(dataRoot, unlock, resolve(folder), passphrase);
+  await copyVault(dataRoot, unlock, resolve(folder), passphrase.passphrase);
   print(
     { folder },
     `The stored data is copied to ${folder}. Only its passphrase opens it. Pad books and the audit log are not in it.`,

@@ -9,6 +9,7 @@ import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { groupBy } from '../base/group-by.ts';
 import type { Random } from '../base/random.ts';
 import { groupByLabel } from './partition.ts';
+import { typedText } from './readers/typed-text.ts';
 
 type Ratio = { readonly kind: 'ratio'; readonly train: number; readonly validation: number };
 export type FixedSplit = {
@@ -93,7 +94,7 @@ async function readSplitFile(path: string): Promise<FixedSplit> {
 
 async function readBounded(path: string): Promise<string | null> {
   const found = await stat(path);
-  return found.isFile() && found.size <= maximumSplitFileBytes ? readFile(path, 'utf8') : null;
+  return found.isFile() && found.size <= maximumSplitFileBytes ? typedText(await readFile(path)) : null;
 }
 
 function checkHospitals(

@@ -35,7 +35,7 @@ export type RowOptions = {
   /** A file or a folder, as an import takes them. */
   readonly path: string;
   /** How it is read, where that is not to be found out. */
-  readonly reading?: Pick<ReadOptions, 'encoding' | 'sheet'>;
+  readonly reading?: Pick<ReadOptions, 'encoding' | 'sheet' | 'hiddenRows'>;
   readonly task: Task;
   readonly seed: number;
   /** Names, dates and numbers of people are masked in this style, as an import masks them where nobody decides otherwise. */

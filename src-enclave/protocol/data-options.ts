@@ -6,7 +6,7 @@ import { datasetNameSchema } from './dataset.ts';
 import { complainTo, labels, name, oneOf, split, whole } from './option-values.ts';
 import { recordIdSchema } from './records.ts';
 import { taskSchema } from './run-events.ts';
-import { encodings } from './source-kinds.ts';
+import { encodings, hiddenRowsChoices } from './source-kinds.ts';
 
 export const dataFields = {
   /** A file or folder of rows; null is the embedded sample (RQE question pairs). */
@@ -15,6 +15,8 @@ export const dataFields = {
   encoding: oneOf(encodings).nullable().default(null),
   /** Of a workbook; null is the first that holds a table. */
   sheet: name().nullable().default(null),
+  /** Of a workbook; null leaves them out, and says so. */
+  hiddenRows: oneOf(hiddenRowsChoices).nullable().default(null),
   /** A registered dataset instead of a file: its card says task, columns and split. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),
@@ -46,7 +48,7 @@ const neededColumns = {
   generation: ['text', 'answer'],
 } as const;
 
-const readingFields = ['encoding', 'sheet'] as const;
+const readingFields = ['encoding', 'sheet', 'hiddenRows'] as const;
 const rowFields = ['text', 'pair', 'label', 'answer', 'person', 'split', 'labels', 'mostRows'] as const;
 
 /** Columns without a file, or a file without its columns, are told before anything is read. */

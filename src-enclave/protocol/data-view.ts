@@ -29,11 +29,19 @@ export const datasetEntrySchema = datasetViewSchema.extend({
 });
 export type DatasetEntry = z.infer<typeof datasetEntrySchema>;
 
-export const withdrawnSchema = z.object({
-  signed: signedCertificateSchema,
-  /** Keys that no row of any dataset has: they are on the list all the same. */
-  unknownKeys: count,
+/** What became of the keys of a withdrawal. For the person who gave them: it is stored and logged nowhere. */
+const keysFoundSchema = z.object({
+  /** Keys that nobody has, by their place in the list from 1, with keys of people that are one slip of the hand away. */
+  unmatched: z.array(z.object({ key: z.string(), place: count, near: z.array(z.string()) })),
+  /** Keys that a dataset has in another writing. */
+  foundAs: z.array(z.object({ key: z.string(), as: z.string() })),
+  /** Datasets without a column of people: no key finds anybody in them. */
+  withoutKeys: z.array(z.string()),
 });
+export type KeysFound = z.infer<typeof keysFoundSchema>;
+
+/** Keys that nobody has are on the list all the same. */
+export const withdrawnSchema = keysFoundSchema.extend({ signed: signedCertificateSchema });
 export type Withdrawn = z.infer<typeof withdrawnSchema>;
 
 const keys = z.array(z.string().max(300)).min(1).max(5000);
@@ -48,13 +56,11 @@ export const withdrawalRequestSchema = z.discriminatedUnion('scope', [
 
 export type WithdrawalRequest = z.infer<typeof withdrawalRequestSchema>;
 
-export const withdrawalEffectSchema = z.object({
+export const withdrawalEffectSchema = keysFoundSchema.extend({
   /** Null: of whole datasets. */
   people: count.nullable(),
   rows: count,
-  unknownKeys: count,
-  /** Those keys as they were typed, with keys of people that are one slip of the hand away. */
-  suggestions: z.array(z.object({ key: z.string(), near: z.array(z.string()) })),
+  /** Those that a program is at. */
   runsStopped: z.array(z.string()),
   notUndone: certificateSchema.shape.notUndone,
 });

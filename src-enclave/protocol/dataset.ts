@@ -11,6 +11,9 @@ const line = z.string().trim().min(1).max(300);
 /** Groups smaller than this are never counted out. */
 export const smallestCell = 10;
 
+/** Goes up when the readers give something else for the same file. */
+export const readersVersion = 2;
+
 /** Also the name of its folder, and what commands call it. */
 export const datasetIdSchema = z
   .string()
@@ -74,6 +77,8 @@ export const datasetRowSchema = z.strictObject({
   outcome: z.string(),
   /** Keyed hash of the person's key, 64 hexadecimal digits; null where the source has none. */
   person: hash.nullable(),
+  /** The same of the number that a cell of a workbook stores, where it shows another key: 4821 for 00004821. */
+  stored: hash.optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
 });
@@ -157,6 +162,8 @@ export const datasetCardSchema = z.strictObject({
     sizeBytes: count,
     rows: count,
     rowErrors: count,
+    /** `readersVersion` of the import; absent for the first one. */
+    readers: z.int().positive().optional(),
   }),
   columns: z.array(z.strictObject({ name: z.string(), use: columnUseSchema })),
   rows: z.strictObject({ train: count, validation: count, test: count }),

@@ -8,7 +8,7 @@ import { wantedPrivacySchema } from './personal-privacy.ts';
 import { officeTaskSchema } from './office.ts';
 import { arithmeticSchema, taskSchema } from './run-events.ts';
 import { weightsSchema } from './run-options.ts';
-import { encodings } from './source-kinds.ts';
+import { encodings, hiddenRowsChoices } from './source-kinds.ts';
 import { labelMapSchema, studyIdSchema } from './study-record.ts';
 
 const text = z.string().min(1);
@@ -19,6 +19,7 @@ const localDataSchema = z.strictObject({
   /** How it is read, as for a run; left out, it is found out. */
   encoding: z.enum(encodings).nullable().optional(),
   sheet: text.nullable().optional(),
+  hiddenRows: z.enum(hiddenRowsChoices).nullable().optional(),
   ignoreCase: z.boolean().optional(),
   maskIdentifiers: z.boolean().optional(),
   /** Left out: as the study began here. */

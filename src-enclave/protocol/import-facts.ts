@@ -40,6 +40,8 @@ export const sourceFactsSchema = z.object({
 export type SourceFacts = z.infer<typeof sourceFactsSchema>;
 
 const readingFactsSchema = z.object({
+  /** As on the card. */
+  readers: z.int().positive().optional(),
   /** Rows with what the task needs, before identifiers and repeats are taken out. */
   rows: count,
   rowErrors: count,

@@ -6,7 +6,7 @@ import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUs
 import type { ImportFacts, RecordDates } from './import-facts.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
 import { taskSchema, type Task } from './run-events.ts';
-import { encodings, sourceKinds } from './source-kinds.ts';
+import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 
 const line = z.string().trim().min(1).max(300);
@@ -21,6 +21,8 @@ const sourceAnswers = z.strictObject({
   delimiter: z.string().length(1).nullable().default(null),
   /** Of a workbook; null is the first that holds a table. */
   sheet: z.string().min(1).max(300).nullable().default(null),
+  /** Of a workbook. Left out: a person is asked where there are such rows; without one they are left out, and counted. */
+  hiddenRows: z.enum(hiddenRowsChoices).optional(),
   hasHeader: z.boolean().nullable().default(null),
   onRowError: z.enum(['skip', 'stop']).default('skip'),
 });
@@ -198,6 +200,11 @@ function problems(step: ImportStepId) {
 
 const mostLabels = 1000;
 const fewestPeople = 10;
+
+/** As far as the source was read: its beginning, or all of it. */
+export function hasHiddenRows({ source, reading }: ImportFacts): boolean {
+  return [...(source?.notes ?? []), ...(reading?.notes ?? [])].some(({ code }) => code.startsWith('hidden-rows'));
+}
 
 export const hasPair = (task: Task): boolean => task === 'pair' || task === 'context';
 

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { sourceKindNames } from './source-kinds.ts';
+import { tableNoteWords } from './table-note-words.ts';
 
 export const toldNoteSchema = z.object({
   code: z.string(),
@@ -20,6 +21,7 @@ type Words = string | readonly [one: string, several: string];
 
 export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, Words>>>> = {
   en: {
+    ...tableNoteWords.en,
     'encoding-guessed': 'The file is not UTF-8 and does not say what it is. It looks like {encoding}.',
     'no-header': 'The first row looks like data, not names. The columns are called 1, 2, 3…',
     'title-rows': 'The table begins in line {line}; what is above is left out.',
@@ -132,6 +134,7 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
       'The model came with a classifier for other answers ({answers}). It is left out, and a new one begins.',
   },
   de: {
+    ...tableNoteWords.de,
     'encoding-guessed': 'Die Datei ist kein UTF-8 und sagt nicht, was sie ist. Sie sieht aus wie {encoding}.',
     'no-header': 'Die erste Zeile sieht nach Daten aus, nicht nach Namen. Die Spalten heißen 1, 2, 3…',
     'title-rows': 'Die Tabelle beginnt in Zeile {line}; was darüber steht, wird weggelassen.',

@@ -169,6 +169,15 @@ export type Retraining = z.infer<typeof retrainingSchema>;
 export const certificateSchema = z.strictObject({
   schema: z.literal(1),
   id: certificateIdSchema,
+  /**
+   * Keys that matched nobody, where there were such: how many, and of the first ones their place in the list, from 1, and how many
+   * keys of people are near them.
+   */
+  unmatched: z
+    .strictObject({ keys: count, first: z.array(z.strictObject({ place: count, nearKeys: count })) })
+    .exactOptional(),
+  /** Datasets without a column of people, where there were such: nobody was taken out of them. */
+  notSearched: z.array(datasetIdSchema).exactOptional(),
   hospital: line,
   scope: z.enum(withdrawalScopes),
   dataset: datasetIdSchema.nullable(),

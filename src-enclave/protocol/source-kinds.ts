@@ -39,6 +39,10 @@ export const sourceKindNames: Readonly<Record<'en' | 'de', Readonly<Record<Sourc
 /** In the place of a sheet's name: all sheets of a workbook that have the same columns, one after the other. A sheet that is called so is meant first. */
 export const allSheets = 'all';
 
+/** What happens with rows of a sheet that a filter or a person hid. */
+export const hiddenRowsChoices = ['leave-out', 'read'] as const;
+export type HiddenRows = (typeof hiddenRowsChoices)[number];
+
 export const encodings = [
   'utf-8',
   'utf-8-bom',

@@ -7,12 +7,13 @@ import { Failure } from '../base/failure.ts';
 import { everyEntry } from '../ledger/audit-chain.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
 import { restoreVault } from '../storage/vault-copy.ts';
+import type { Passphrase } from '../storage/vault-key.ts';
 
 /** @throws Failure not-permitted when people were withdrawn after the backup was made, and those of restoreVault. */
 export async function restoreBackup(
   dataRoot: string,
   from: string,
-  passphrase: string,
+  passphrase: Passphrase,
   nowMs: () => number,
 ): Promise<void> {
   await openAuditLog(dataFolders(dataRoot).ledger, nowMs).use(async (chain) => {

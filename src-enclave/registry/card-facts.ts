@@ -10,3 +10,8 @@ export function needsSecondSignatureOf({ identifiers }: Pick<DatasetCard, 'ident
 export function rowsOf({ rows }: Pick<DatasetCard, 'rows'>): number {
   return rows.train + rows.validation + rows.test;
 }
+
+/** By the first readers, which changed some keys and texts without a word. */
+export function wasMisread({ source }: Pick<DatasetCard, 'source'>): boolean {
+  return source.readers === undefined;
+}

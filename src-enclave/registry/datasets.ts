@@ -19,6 +19,7 @@ import {
   type DatasetUse,
 } from '../protocol/dataset.ts';
 import { retrainingSchema, type Retraining } from '../protocol/records.ts';
+import { countedAs } from '../storage/person-key.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOf } from './card-facts.ts';
@@ -38,6 +39,17 @@ const mostLookedAt = 5000;
 
 /** People whose rows are left out, by their hashes. */
 type LeftOut = { readonly has: (person: string) => boolean };
+
+/** The people of a version, each as `countedAs` has the hash. */
+export type People = {
+  /** How many rows of each are in loads. */
+  readonly rows: ReadonlyMap<number, number>;
+  /** The hash of a key as a cell shows it, by the key as the cell stores it. */
+  readonly byStored: ReadonlyMap<number, string>;
+};
+
+const isAmong = ({ person, stored }: DatasetRow, people: LeftOut): boolean =>
+  person !== null && (people.has(person) || (stored !== undefined && people.has(stored)));
 
 type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
   /** Of the run's files. */
@@ -170,12 +182,23 @@ export class DatasetRegistry {
   async countRows(card: DatasetCard, isMeant: LeftOut): Promise<Pick<DatasetCard, 'rows'> & { people: number }> {
     const rows = { train: 0, validation: 0, test: 0 };
     const people = new Set<string>();
-    for await (const { part, person } of this.#rows(card)) {
-      if (person === null || !isMeant.has(person)) continue;
-      rows[part]++;
-      people.add(person);
+    for await (const row of this.#rows(card)) {
+      if (row.person === null || !isAmong(row, isMeant)) continue;
+      rows[row.part]++;
+      people.add(row.person);
     }
     return { rows, people: people.size };
+  }
+
+  async peopleOf(card: DatasetCard, leftOut: LeftOut): Promise<People> {
+    const [rows, byStored] = [new Map<number, number>(), new Map<number, string>()];
+    for await (const row of this.#rows(card)) {
+      if (row.person === null) continue;
+      const person = countedAs(row.person);
+      rows.set(person, (rows.get(person) ?? 0) + (isAmong(row, leftOut) ? 0 : 1));
+      if (row.stored !== undefined) byStored.set(countedAs(row.stored), row.person);
+    }
+    return { rows, byStored };
   }
 
   async *#rows(card: DatasetCard): AsyncGenerator<DatasetRow, void, undefined> {
@@ -319,9 +342,10 @@ async function taskDatasetOf(
   const numbers = new Map(card.labels.map((label, number) => [label, number]));
   const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
   let row = -1;
-  for await (const { part, first, second, outcome, person, group } of rows) {
+  for await (const kept of rows) {
     row++;
-    if (person !== null && leftOut.has(person)) continue;
+    if (isAmong(kept, leftOut)) continue;
+    const { part, first, second, outcome, person, group } = kept;
     examples[part].push({
       row,
       first,

@@ -43,6 +43,7 @@ export function cardOfImport(
       sizeBytes: source.sizeBytes,
       rows: reading.rows + reading.withoutText + reading.withoutLabel + reading.outsideWindow,
       rowErrors: reading.rowErrors,
+      ...(reading.readers === undefined ? {} : { readers: reading.readers }),
     },
     columns: source.columns.map(({ name }) => ({ name, use: uses[name] ?? 'leave-out' })),
     rows: { ...split.rows },

@@ -122,7 +122,10 @@ function missing(): Failure {
 
 /** Of everything that decides what is staged. */
 export function stagingHash({ answers }: Draft): string {
-  const { source, task, fields, minimise, identifiers } = answers;
+  const { task, fields, minimise, identifiers } = answers;
+  // To leave hidden rows out is what was read before anybody was asked.
+  const { hiddenRows, ...asRead } = answers.source ?? {};
+  const source = hiddenRows === 'read' ? answers.source : asRead;
   const model = identifiers?.model ?? null;
   return sha256OfJson({
     source,

@@ -1,17 +1,16 @@
 // What taking people or datasets out does and cannot undo: counted before it is done, for the person who decides and for the
 // certificate. Changes nothing.
 
-import { createSecretKey } from 'node:crypto';
-import { Failure, hasCode } from '../base/failure.ts';
+import { hasCode } from '../base/failure.ts';
 import { isFolderTaken } from '../base/folder-lock.ts';
+import type { WithdrawalEffect } from '../protocol/data-view.ts';
 import type { DatasetUse } from '../protocol/dataset.ts';
 import type { Certificate } from '../protocol/records.ts';
-import { countedAs, personHash } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOf } from './card-facts.ts';
 import type { DatasetRegistry, OpenUse } from './datasets.ts';
+import { PeopleSearch } from './find-people.ts';
 import { leftOutOf } from './left-out.ts';
-import { nearKeys } from './near-keys.ts';
 import type { Records } from './records.ts';
 
 export type WithdrawalRequest =
@@ -20,53 +19,18 @@ export type WithdrawalRequest =
   | { readonly scope: 'dataset'; readonly dataset: string }
   | { readonly scope: 'hospital' };
 
-type Effect = {
-  /** Null: of whole datasets. */
-  readonly people: number | null;
-  readonly rows: number;
-  /** Keys that no row of any dataset has. */
-  readonly unknownKeys: number;
-  /** Those keys, where they are few, with keys of people that are one slip of the hand away. */
-  readonly suggestions: readonly { readonly key: string; readonly near: readonly string[] }[];
-  /** Those that a program is at. */
-  readonly runsStopped: readonly string[];
-  /** All that did not end in order, those whose program was killed too: none of them goes on. */
+type Effect = WithdrawalEffect & {
+  /** All runs that did not end in order, those whose program was killed too: none of them goes on. */
   readonly runsBarred: readonly string[];
-  readonly notUndone: Certificate['notUndone'];
+  /** What goes on the list of those who are left out; `dataset` null: of all. */
+  readonly listed: readonly { readonly dataset: string | null; readonly hashes: readonly string[] }[];
 };
 
 type Registry = { readonly vault: Vault; readonly datasets: DatasetRegistry; readonly records: Records };
 
-const mostKeys = 1_000_000;
-/** More than these are a list from a file, where nobody types. */
-const mostSuggested = 20;
-
 export function datasetsOf(request: WithdrawalRequest, datasets: DatasetRegistry): readonly string[] {
   if (request.scope === 'hospital' || request.dataset === null) return datasets.names();
   return [datasets.version(request.dataset, null).card.dataset];
-}
-
-/** As one export or another has a key: where a cell of the column is empty, many programs write all others as "1234.0". */
-function writingsOf(key: string): readonly string[] {
-  const plain = key.trim().replace(/^(\d+)\.0+$/, '$1');
-  return /^\d+$/.test(plain) ? [plain, `${plain}.0`] : [plain];
-}
-
-/**
- * The hashes that stand for these people, each with the one that is theirs alone.
- * @throws Failure option-invalid where no key is given, or too many.
- */
-export function hashesOf(vault: Pick<Vault, 'subkey'>, keys: readonly string[]): ReadonlyMap<string, string> {
-  const secret = createSecretKey(vault.subkey('person-key'));
-  const hashes = new Map<string, string>();
-  for (const key of keys) {
-    const [own, ...others] = writingsOf(key).flatMap((writing) => personHash(secret, writing) ?? []);
-    if (own !== undefined) for (const hash of [own, ...others]) hashes.set(hash, own);
-  }
-  if (hashes.size === 0) throw new Failure('option-invalid', 'No key of a person is given: one a line.');
-  if (keys.length > mostKeys)
-    throw new Failure('option-invalid', 'More than 1,000,000 keys. Withdraw the dataset instead.');
-  return hashes;
 }
 
 /** @throws Failure option-invalid, dataset-missing, dataset-damaged. */
@@ -80,8 +44,10 @@ async function effectOnWhole(request: WithdrawalRequest, { datasets }: Registry)
   return {
     people: null,
     rows: newest.reduce((sum, { card }) => sum + rowsOf(card), 0),
-    unknownKeys: 0,
-    suggestions: [],
+    unmatched: [],
+    foundAs: [],
+    withoutKeys: [],
+    listed: [],
     ...(await endedRuns(meant.flatMap((name) => datasets.underWay(name)))),
     notUndone: meant.flatMap((name) => datasets.usesOf(name).map(usedBy)),
   };
@@ -91,38 +57,30 @@ async function effectOnPeople(
   request: Extract<WithdrawalRequest, { keys: readonly string[] }>,
   { vault, datasets, records }: Registry,
 ): Promise<Effect> {
-  const hashes = hashesOf(vault, request.keys);
-  const asked = new Set(hashes.values()).size;
-  const everyone = asked <= mostSuggested ? new Set<number>() : null;
-  const known = new Set<string>();
-  const people = new Set<string>();
+  const search = new PeopleSearch(vault, request.keys);
+  const listed = [{ dataset: request.dataset, hashes: search.hashes }];
+  const people = new Set<number>();
+  const withoutKeys = new Set<string>();
   const stopped: OpenUse[] = [];
   const notUndone: Certificate['notUndone'] = [];
   let rows = 0;
   for (const name of datasetsOf(request, datasets)) {
     const before = leftOutOf(vault, name);
-    const newest = datasets.version(name, null);
+    /** Of the newest version that has some: older ones can be loaded too. */
+    let newestRows = 0;
     /** Versions with rows that were in loads until now: whatever used another has not learned from these people. */
     const versions = new Set<number>();
     for (const { card, state } of datasets.versionsOf(name)) {
       if (state === 'removed') continue;
-      const found = new Set<string>();
-      const counted = await datasets.countRows(card, {
-        has: (person) => {
-          everyone?.add(countedAs(person));
-          const own = hashes.get(person);
-          if (own === undefined) return false;
-          known.add(own);
-          if (before.has(person)) return false;
-          found.add(own);
-          return true;
-        },
-      });
-      if (found.size > 0) versions.add(card.version);
-      if (card.version !== newest.card.version) continue;
-      rows += rowsOf(counted);
-      for (const person of found) people.add(person);
+      const known = await datasets.peopleOf(card, before);
+      if (known.rows.size === 0) withoutKeys.add(name);
+      const found = search.findIn(card, known);
+      listed.push({ dataset: name, hashes: found.hashes });
+      if (found.rows > 0) versions.add(card.version);
+      for (const place of found.places) people.add(place);
+      if (found.rows > 0) newestRows = found.rows;
     }
+    rows += newestRows;
     const uses = datasets.usesOf(name).filter(({ version }) => versions.has(version));
     notUndone.push(...uses.map(usedBy));
     const runs = new Set(uses.map(({ run }) => run));
@@ -138,33 +96,12 @@ async function effectOnPeople(
   return {
     people: people.size,
     rows,
-    unknownKeys: asked - known.size,
-    suggestions:
-      everyone === null
-        ? []
-        : suggestionsFor(request.keys, vault, (hash) => known.has(hashes.get(hash) ?? hash), everyone),
+    ...search.outcome(),
+    withoutKeys: [...withoutKeys],
+    listed,
     ...(await endedRuns(stopped)),
     notUndone,
   };
-}
-
-/** For keys that nobody has: those one slip away that somebody has. */
-function suggestionsFor(
-  keys: readonly string[],
-  vault: Pick<Vault, 'subkey'>,
-  hasRows: (hash: string) => boolean,
-  everyone: ReadonlySet<number>,
-): Effect['suggestions'] {
-  const secret = createSecretKey(vault.subkey('person-key'));
-  const isKnown = (key: string): boolean => {
-    const hash = personHash(secret, key);
-    return hash !== null && everyone.has(countedAs(hash));
-  };
-  return keys.flatMap((key) => {
-    const hash = personHash(secret, key);
-    if (hash === null || hasRows(hash)) return [];
-    return [{ key: key.trim(), near: [...nearKeys(key)].filter(isKnown).slice(0, 3) }];
-  });
 }
 
 async function endedRuns(uses: readonly OpenUse[]): Promise<Pick<Effect, 'runsStopped' | 'runsBarred'>> {

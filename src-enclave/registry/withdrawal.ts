@@ -8,6 +8,7 @@ import { parseJsonBytes } from '../base/json.ts';
 import type { AuditEntry } from '../ledger/read-chain.ts';
 import { verifierOf } from '../ledger/device-key.ts';
 import type { AuditEvent } from '../protocol/audit-event.ts';
+import type { Withdrawn } from '../protocol/data-view.ts';
 import {
   signedCertificateSchema,
   type Certificate,
@@ -17,7 +18,7 @@ import {
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import type { Records } from './records.ts';
-import { datasetsOf, effectOf, hashesOf, type WithdrawalRequest } from './withdrawal-effect.ts';
+import { datasetsOf, effectOf, type WithdrawalRequest } from './withdrawal-effect.ts';
 
 export type { WithdrawalRequest } from './withdrawal-effect.ts';
 
@@ -37,23 +38,23 @@ type WithdrawalOptions = {
   readonly nowMs: () => number;
 };
 
-export type Withdrawn = {
-  readonly signed: SignedCertificate;
-  /** Keys that no row of any dataset has: they are on the list all the same. */
-  readonly unknownKeys: number;
-};
+const mostCertified = 100;
 
 /** @throws Failure option-invalid (no key), dataset-missing, disk-full when it cannot be logged; nothing was done then. */
 export async function withdraw(request: WithdrawalRequest, options: WithdrawalOptions): Promise<Withdrawn> {
   const { vault, datasets, records, hospital } = options;
   const isOfPeople = 'keys' in request;
-  const { people, rows, unknownKeys, runsStopped, runsBarred, notUndone } = await effectOf(request, options);
+  const { people, rows, runsStopped, runsBarred, notUndone, listed, ...found } = await effectOf(request, options);
+  const { unmatched, withoutKeys } = found;
+  const first = unmatched.slice(0, mostCertified).map(({ place, near }) => ({ place, nearKeys: near.length }));
   const id = nextCertificate(vault);
   const atMs = options.nowMs();
   const dataset = request.scope === 'hospital' ? null : request.dataset;
   const signed = await certify(options, {
     schema: 1,
     id,
+    ...(unmatched.length === 0 ? {} : { unmatched: { keys: unmatched.length, first } }),
+    ...(withoutKeys.length === 0 ? {} : { notSearched: withoutKeys }),
     hospital,
     scope: request.scope,
     dataset,
@@ -67,8 +68,8 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
   vault.database.transaction(() => {
     if (isOfPeople) {
       const sql = 'insert into opt_out values (?, ?, ?, ?) on conflict do nothing';
-      for (const person of hashesOf(vault, request.keys).keys())
-        vault.database.run(sql, [dataset ?? '', person, atMs, id]);
+      for (const { dataset: name, hashes } of listed)
+        for (const person of hashes) vault.database.run(sql, [name ?? '', person, atMs, id]);
     } else
       for (const name of datasetsOf(request, datasets)) {
         for (const consent of records.consentsOf(name)) records.withdrawConsent(consent.id, atMs);
@@ -78,7 +79,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     keepCertificate(vault, signed);
   });
   if (!isOfPeople) await datasets.eraseRemoved();
-  return { signed, unknownKeys };
+  return { ...found, signed };
 }
 
 /** A run was trained again without the rows: the same certificate, signed anew. @throws Failure record-missing. */
@@ -136,6 +137,10 @@ export function certificateOf(vault: Pick<Vault, 'database'>, id: string): Signe
   return found;
 }
 
+/** As a file: in the order of its schema, which begins with what was not found. */
+export const certificateText = (signed: SignedCertificate): string =>
+  `${JSON.stringify(signedCertificateSchema.parse(signed), null, 2)}\n`;
+
 type CertificateVerdict = {
   readonly isGenuine: boolean;
   readonly certificate: Certificate;
@@ -168,7 +173,11 @@ async function certify(
 ): Promise<SignedCertificate> {
   const { log } = options;
   const ids = { certificate: body.id };
-  const counts = { rows: body.rows, ...(body.people === null ? {} : { people: body.people }) };
+  const counts = {
+    rows: body.rows,
+    ...(body.people === null ? {} : { people: body.people }),
+    ...(body.unmatched === undefined ? {} : { unmatched: body.unmatched.keys }),
+  };
   const object = body.dataset === null ? {} : { object: { kind: 'dataset', id: body.dataset } };
   // What cannot be logged is not done.
   await log.append({

@@ -29,8 +29,10 @@ type FileChoices = Pick<
   TrainOptions,
   'data' | 'task' | 'text' | 'pair' | 'label' | 'answer' | 'split' | 'labels' | 'seed'
 > & {
-  readonly [Field in 'encoding' | 'sheet' | 'ignoreCase' | 'maskIdentifiers' | 'mostRows' | 'person' | 'keepsPeople']?:
-    TrainOptions[Field] | undefined;
+  readonly [
+    Field in
+      'encoding' | 'sheet' | 'hiddenRows' | 'ignoreCase' | 'maskIdentifiers' | 'mostRows' | 'person' | 'keepsPeople'
+  ]?: TrainOptions[Field] | undefined;
 } & { readonly maskStyle?: MaskStyle | undefined };
 
 function splitText(split: DataSplit | null): string {
@@ -117,7 +119,11 @@ export async function loadChosenData(
   if (data === null) return await loadSample({ isForEvaluation });
   const options: DatasetOptions = {
     path: data,
-    reading: { encoding: choices.encoding ?? undefined, sheet: choices.sheet ?? undefined },
+    reading: {
+      encoding: choices.encoding ?? undefined,
+      sheet: choices.sheet ?? undefined,
+      hiddenRows: choices.hiddenRows ?? undefined,
+    },
     ignoresCase: choices.ignoreCase ?? false,
     masks: choices.maskIdentifiers === true ? (choices.maskStyle ?? 'words') : null,
     mostRows: choices.mostRows ?? null,

@@ -6,7 +6,7 @@ import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { takeFolder } from '../base/folder-lock.ts';
 import { noKeystore } from './keystore.ts';
 import { openVaultDatabase, type VaultDatabase } from './vault-database.ts';
-import { openDataKey, protectionOf, wrapDataKey, type Unlock } from './vault-key.ts';
+import { openDataKey, protectionOf, wrapDataKey, type Passphrase, type Unlock } from './vault-key.ts';
 import { databaseKeyOf, inUse, pathsIn, vaultFolder } from './vault.ts';
 
 /**
@@ -52,7 +52,7 @@ export async function copyVault(dataRoot: string, unlock: Unlock, to: string, pa
 export async function restoreVault(
   dataRoot: string,
   from: string,
-  passphrase: string,
+  passphrase: Passphrase,
   expectUsable: (database: VaultDatabase) => void,
 ): Promise<void> {
   const folder = vaultFolder(dataRoot);
@@ -69,7 +69,7 @@ export async function restoreVault(
     await rm(staged, { recursive: true, force: true });
     await mkdir(dataRoot, { recursive: true, mode: 0o700 });
     await cp(from, staged, { recursive: true });
-    const dataKey = await openDataKey(paths.key, { passphrase, keystore: noKeystore });
+    const dataKey = await openDataKey(paths.key, { ...passphrase, keystore: noKeystore });
     const database = openVaultDatabase(paths.database, databaseKeyOf(dataKey));
     try {
       expectUsable(database);

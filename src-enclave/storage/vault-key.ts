@@ -48,8 +48,14 @@ const vaultFileSchema = z.strictObject({
 type VaultFile = z.infer<typeof vaultFileSchema>;
 
 export type Protection = VaultFile['protection']['kind'];
+export type Passphrase = { readonly passphrase: string; readonly otherReadings?: readonly string[] };
 /** A passphrase, or null for the keystore. */
-export type Unlock = { readonly passphrase: string | null; readonly keystore: Keystore };
+export type Unlock = {
+  readonly passphrase: string | null;
+  /** What else the file with the passphrase may say: tried when opening, never set. */
+  readonly otherReadings?: readonly string[];
+  readonly keystore: Keystore;
+};
 
 /** Null where there is no vault yet. @throws Failure state-newer, run-invalid. */
 export async function protectionOf(path: string): Promise<Protection | null> {
@@ -73,7 +79,7 @@ export async function wrapDataKey(path: string, dataKey: Uint8Array, { passphras
 }
 
 /** @throws Failure vault-locked, passphrase-wrong, run-invalid, state-newer. */
-export async function openDataKey(path: string, { passphrase, keystore }: Unlock): Promise<Buffer> {
+export async function openDataKey(path: string, { passphrase, otherReadings = [], keystore }: Unlock): Promise<Buffer> {
   const file = await readVaultFile(path);
   if (file === null) throw new Failure('vault-locked', 'There is no stored data on this computer yet.');
   const { protection } = file;
@@ -90,10 +96,11 @@ export async function openDataKey(path: string, { passphrase, keystore }: Unlock
   }
   if (passphrase === null) throw new Failure('vault-locked', 'The stored data is locked. Give its passphrase.');
   const { N, r, p, salt } = protection.scrypt;
-  const wrapping = await derive(passphrase, Buffer.from(salt, 'base64'), { N, r, p });
-  const dataKey = unsealed(protection.key, wrapping);
-  if (dataKey === null) throw new Failure('passphrase-wrong', 'That is not the passphrase of the stored data.');
-  return dataKey;
+  for (const reading of [passphrase, ...otherReadings]) {
+    const dataKey = unsealed(protection.key, await derive(reading, Buffer.from(salt, 'base64'), { N, r, p }));
+    if (dataKey !== null) return dataKey;
+  }
+  throw new Failure('passphrase-wrong', 'That is not the passphrase of the stored data.');
 }
 
 /** Letters and digits that nobody mistakes for each other. */

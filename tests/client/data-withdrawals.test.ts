@@ -54,11 +54,16 @@ it('counts a withdrawal before it is done, certifies it, and finds a log that wa
 
   const request = { scope: 'list', keys: [String(firstPerson), 'nobody'], dataset: 'letters' } as const;
   const asked = { ...request, keys: [...request.keys] };
-  expect(await withdrawals.consider(asked)).toMatchObject({ people: 1, rows: 2, unknownKeys: 1, notUndone: [] });
+  expect(await withdrawals.consider(asked)).toMatchObject({
+    people: 1,
+    rows: 2,
+    unmatched: [{ key: 'nobody' }],
+    notUndone: [],
+  });
   const mistyped = `${String(firstPerson).slice(0, -1)}x`;
   const slip = await withdrawals.consider({ scope: 'person', keys: [mistyped], dataset: null });
-  expect(slip).toMatchObject({ people: 0, rows: 0, unknownKeys: 1 });
-  expect(slip.suggestions[0]?.near).toContain(String(firstPerson));
+  expect(slip).toMatchObject({ people: 0, rows: 0, unmatched: [{ key: mistyped }] });
+  expect(slip.unmatched[0]?.near).toContain(String(firstPerson));
   expect((await datasets.list())[0]?.withdrawn).toBe(0);
   const use = { version: 1, kind: 'train', study: 'pilot', startedAtMs: nowMs(), rowsUsed: 60, again: null } as const;
   const atWork = join(folder, 'at-work');

@@ -43,6 +43,7 @@ describe('defaults', () => {
       data: null,
       encoding: null,
       sheet: null,
+      hiddenRows: null,
       ignoreCase: false,
       maskIdentifiers: false,
       mostRows: null,

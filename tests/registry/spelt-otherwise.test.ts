@@ -33,7 +33,7 @@ it('takes a person out whose number one export writes as 1007 and another as 100
     expect(card.labels).toEqual(['false', 'true']);
   }
 
-  const { signed, unknownKeys } = await data.log.use(
+  const { signed, unmatched } = await data.log.use(
     async (log) =>
       await withdraw(
         { scope: 'list', keys: ['1007', '1008.0'], dataset: null },
@@ -41,6 +41,6 @@ it('takes a person out whose number one export writes as 1007 and another as 100
       ),
   );
   expect(signed.certificate).toMatchObject({ people: 2, rows: 4 });
-  expect(unknownKeys).toBe(0);
+  expect(unmatched).toEqual([]);
   for (const dataset of ['plain', 'floats']) expect((await datasetView(dataset, data)).withdrawn).toBe(2);
 });

@@ -55,7 +55,7 @@ export function emptyData(): DataState {
     firstRows: { columns: [], rows: [] },
     findings: { findings: [], hasMore: false },
     certificates: [],
-    effect: { people: 1, rows: 3, unknownKeys: 0, suggestions: [], runsStopped: [], notUndone: [] },
+    effect: { people: 1, rows: 3, unmatched: [], foundAs: [], withoutKeys: [], runsStopped: [], notUndone: [] },
     audit: [],
     egress: [],
     verdict: { kind: 'empty' },
@@ -110,7 +110,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
     withdrawals: {
       list: () => data.certificates,
       consider: () => data.effect,
-      withdraw: () => ({ signed: found(data.certificates, () => true), unknownKeys: 0 }),
+      withdraw: () => ({ signed: found(data.certificates, () => true), ...data.effect }),
       save: ({ id }) => ({ folderName: 'exports', fileName: `certificate-${id}.json`, checkedAccuracy: null }),
     },
     audit: {

@@ -3,7 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import type { Handlers } from '../../protocol/contract.ts';
 import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
-import { certificateOf, listCertificates, withdraw } from '../../registry/withdrawal.ts';
+import { certificateOf, certificateText, listCertificates, withdraw } from '../../registry/withdrawal.ts';
 import { effectOf } from '../../registry/withdrawal-effect.ts';
 import { underFreeName } from '../save-place.ts';
 import type { DataVault } from './data-vault.ts';
@@ -19,13 +19,8 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
   return {
     list: () => (vault.data === null ? [] : [...listCertificates(vault.data.vault)]),
     consider: async (request) => {
-      const effect = await effectOf(request, vault.expectOpen());
-      return {
-        ...effect,
-        suggestions: effect.suggestions.map(({ key, near }) => ({ key, near: [...near] })),
-        runsStopped: [...effect.runsStopped],
-        notUndone: [...effect.notUndone],
-      };
+      const { listed: _listed, runsBarred: _barred, ...effect } = await effectOf(request, vault.expectOpen());
+      return effect;
     },
     withdraw: async ({ request, hospital }) => {
       const { vault: stored, datasets, records, log } = vault.expectOpen();
@@ -36,7 +31,7 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
       return done;
     },
     save: async ({ id, folder }) => {
-      const text = `${JSON.stringify(certificateOf(vault.expectOpen().vault, id), null, 2)}\n`;
+      const text = certificateText(certificateOf(vault.expectOpen().vault, id));
       return await underFreeName(folder, [`certificate-${id}`, '.json'], async (path) => {
         await writeFile(path, text, { flag: 'wx', mode: 0o600 });
       });

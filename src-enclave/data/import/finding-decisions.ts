@@ -73,12 +73,13 @@ export class FindingDecisions {
   }
 
   masked(row: StagedRow): Omit<DatasetRow, 'part'> {
-    const { first, second, outcome, person, year, group } = row;
+    const { first, second, outcome, person, stored, year, group } = row;
     return {
       first: this.#mask(row, 0, first),
       second: second === null ? null : this.#mask(row, 1, second),
       outcome: this.#mask(row, 2, outcome),
       person,
+      ...(stored === undefined ? {} : { stored }),
       year,
       group,
     };

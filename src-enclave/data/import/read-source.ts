@@ -3,7 +3,7 @@
 
 import { createSecretKey } from 'node:crypto';
 import { franc } from 'franc-min';
-import type { ColumnUse } from '../../protocol/dataset.ts';
+import { readersVersion, type ColumnUse } from '../../protocol/dataset.ts';
 import type { ReadingFacts } from '../../protocol/import-facts.ts';
 import type { ImportAnswer } from '../../protocol/import-steps.ts';
 import { countedAs, personHash } from '../../storage/person-key.ts';
@@ -44,12 +44,13 @@ const longestGroup = 60;
 const sampledLanguages = 300;
 
 export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
-  const { kind, encoding, delimiter, sheet, hasHeader, onRowError } = source;
+  const { kind, encoding, delimiter, sheet, hiddenRows, hasHeader, onRowError } = source;
   return {
     kind: kind ?? undefined,
     encoding: encoding ?? undefined,
     delimiter: delimiter ?? undefined,
     sheet: sheet ?? undefined,
+    hiddenRows,
     hasHeader: hasHeader ?? undefined,
     onRowError,
   };
@@ -98,7 +99,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     { ...readOptionsOf(options.source), columns: wanted },
     { signal: options.signal, onProgress: options.onProgress, onFinish: (given) => (summary = given) },
   );
-  for await (const { fields, row } of records) {
+  for await (const { fields, row, stored } of records) {
     if (minimise.mostRows !== null && row >= minimise.mostRows) break;
     const field = (name: string | null): string | null => (name === null ? null : (fields.get(name) ?? ''));
     const first = (field(columns.first) ?? '').trim();
@@ -119,12 +120,14 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         isGeneration ? await check(outcome) : [],
       ];
       const person = personHash(personSecret, field(columns.person) ?? '');
+      const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
       const staged: StagedRow = {
         row,
         first,
         second: pair,
         outcome,
         person,
+        ...(person === null || number === null ? {} : { stored: number }),
         year,
         group: field(columns.group)?.trim().slice(0, longestGroup) || null,
         findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
@@ -230,6 +233,7 @@ class ReadingTally {
 
   facts(summary: ReadSummary | null): ReadingFacts {
     return {
+      readers: readersVersion,
       rows: this.#rows,
       rowErrors: summary?.rowErrors ?? 0,
       firstRowErrors: (summary?.firstRowErrors ?? []).map((error) => ({ ...error })),

@@ -19,6 +19,7 @@ const stagedRowSchema = z.strictObject({
   second: z.string().nullable(),
   outcome: z.string(),
   person: z.string().nullable(),
+  stored: z.string().optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
   /** Of first, second and outcome. */

@@ -34,7 +34,7 @@ export async function inspectSource(
   const form = source.leading?.form;
   const isParquet = form?.kind === 'parquet';
   const { rowErrors, notes } = log.summary(true);
-  if (log.rows + rowErrors === 0 && source.recordBytes <= sampleBytes) throw withoutRows(source.name);
+  if (log.rows + rowErrors === 0 && source.recordBytes <= sampleBytes) throw withoutRows(source.name, notes);
   const share = source.recordBytes / Math.max(1, Math.min(source.recordBytes, progress.sampledBytes));
   const rowsEstimate =
     isParquet && source.kind === 'parquet' && source.leading !== null

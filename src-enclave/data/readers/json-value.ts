@@ -5,10 +5,16 @@ import { maximumJsonDepth } from './limits.ts';
 type ParsedJson =
   { readonly kind: 'value'; readonly value: unknown } | { readonly kind: 'not-json' } | { readonly kind: 'too-deep' };
 
+/** Whole numbers that a float64 would round are given as their digits: ids of 64 bits. */
+function keepDigits(_: string, value: unknown, { source = '' }: { readonly source?: string } = {}): unknown {
+  if (typeof value !== 'number' || Number.isSafeInteger(value)) return value;
+  return /^(-?\d+)(?:\.0+)?$/.exec(source)?.[1] ?? value;
+}
+
 export function parseJson(text: string): ParsedJson {
   if (isTooDeep(text)) return { kind: 'too-deep' };
   try {
-    return { kind: 'value', value: JSON.parse(text) };
+    return { kind: 'value', value: /[:,[]\s*-?\d{16}/.test(text) ? JSON.parse(text, keepDigits) : JSON.parse(text) };
   } catch {
     const repaired = withoutNan(text);
     // The cause would quote the text.

@@ -42,9 +42,9 @@ export class MergedCells {
   }
 
   /** The row with what shows in it. Rows come in their order. */
-  spread({ line, cells }: TableRecord): TableRecord {
-    if (this.#open.length === 0 && (this.#waiting.at(-1)?.first ?? Number.POSITIVE_INFINITY) > line)
-      return { line, cells };
+  spread(record: TableRecord): TableRecord {
+    const { line, cells } = record;
+    if (this.#open.length === 0 && (this.#waiting.at(-1)?.first ?? Number.POSITIVE_INFINITY) > line) return record;
     const filled = [...cells];
     this.#open = this.#open.filter(({ last }) => last >= line);
     for (const { column, text } of this.#open) {
@@ -56,6 +56,6 @@ export class MergedCells {
       const text = next.first === line ? (cells[next.column] ?? '') : '';
       if (text !== '' && next.last > line) this.#open = [...this.#open, { ...next, text }];
     }
-    return { line, cells: filled };
+    return { ...record, cells: filled };
   }
 }

@@ -1,6 +1,7 @@
 // Sheets of an OpenDocument spreadsheet (ISO/IEC 26300), row by row. A cell is what it shows; nothing is calculated or fetched.
 
-import { RowCells, numberText } from './sheet-rows.ts';
+import { numberText } from './cell-format.ts';
+import { RowCells } from './sheet-rows.ts';
 import type { Sheet } from './sheet-rows.ts';
 import { formatCount, invalid } from './source-failure.ts';
 import type { TableRecord } from './table-layout.ts';
@@ -15,10 +16,18 @@ const mostRepeats = 100_000;
 
 /** Throws Failure `data-invalid`. Goes over the file once, to see its sheets. */
 export async function openOds(file: ZipPackage): Promise<readonly Sheet[]> {
-  const names: string[] = [];
+  const tables: { readonly name: string; readonly style: string }[] = [];
+  // A sheet is hidden by its style (table:display), which stands before it.
+  const hidden = new Set<string>();
+  let style = '';
   const reader = new XmlReader(file.name, {
     open: (name, attributes) => {
-      if (name === 'table') names.push(attributes()['table:name'] ?? '');
+      if (name === 'style') style = attributes()['style:name'] ?? '';
+      else if (name === 'table-properties' && attributes()['table:display'] === 'false') hidden.add(style);
+      else if (name === 'table') {
+        const { 'table:name': title = '', 'table:style-name': its = '' } = attributes();
+        tables.push({ name: title, style: its });
+      }
     },
     close: () => {},
     text: () => {},
@@ -26,9 +35,9 @@ export async function openOds(file: ZipPackage): Promise<readonly Sheet[]> {
   for await (const chunk of file.text(content)) reader.write(chunk);
   reader.end();
   const sizeBytes = file.sizeOf(content);
-  return names.map((name, index) => ({
+  return tables.map(({ name, style: its }, index) => ({
     name,
-    isHidden: false,
+    isHidden: hidden.has(its),
     sizeBytes,
     read: (onText = () => {}) => readTable(file, index, onText),
   }));
@@ -50,6 +59,25 @@ async function* readTable(
   reader.end();
 }
 
+/** What a cell shows, and the number that it stores. The file has both (office:value, text:p), unless a script wrote it. */
+function shownBy(given: Readonly<Record<string, string>>, text: string): readonly [string, string | null] {
+  // A date is shown in many ways, and kept in one.
+  const date = given['office:date-value']?.replace('T', ' ');
+  if (date !== undefined) return [date, null];
+  const { 'office:value': value = '', 'office:value-type': type } = given;
+  if (value === '' || type === 'string')
+    return [
+      text || (given['office:string-value'] ?? given['office:time-value'] ?? given['office:boolean-value'] ?? ''),
+      null,
+    ];
+  const number = numberText(value);
+  if (text === '') return [type === 'percentage' ? `${numberText(String(100 * Number(value)))}%` : number, null];
+  // A decimal comma is the computer's, not the cell's; a key with an exponent is none.
+  const isPlain =
+    text.replace(',', '.') === number || /^#+$|\dE\+0*(?:9|[1-9]\d)$/i.test(text) || /^\d{16,}$/.test(value);
+  return isPlain ? [number.padStart(/^0\d+$/.test(text) ? text.length : 0, '0'), null] : [text, number];
+}
+
 class TableReader implements XmlHandler {
   isDone = false;
   readonly #file: string;
@@ -62,7 +90,9 @@ class TableReader implements XmlHandler {
   readonly #cells = new RowCells();
   #column = 0;
   #cellRepeats = 1;
-  #value: string | null = null;
+  #isHidden = false;
+  /** Null for a cell that a merged one covers: it does not show. */
+  #given: Readonly<Record<string, string>> | null = null;
   #text = '';
   #paragraphs = 0;
   #isText = false;
@@ -84,20 +114,15 @@ class TableReader implements XmlHandler {
     if (name === 'annotation') this.#notes++;
     else if (this.#notes > 0) return;
     else if (name === 'table-row') {
-      this.#rowRepeats = Number(attributes()['table:number-rows-repeated'] ?? 1);
+      const { 'table:number-rows-repeated': repeats = 1, 'table:visibility': visibility = 'visible' } = attributes();
+      this.#rowRepeats = Number(repeats);
+      this.#isHidden = visibility !== 'visible';
       this.#column = 0;
     } else if (name === 'table-cell' || name === 'covered-table-cell') {
       const given = attributes();
       this.#cellRepeats = Number(given['table:number-columns-repeated'] ?? 1);
-      const type = given['office:value-type'] ?? 'string';
-      const number = given['office:value'];
-      // A date is shown in many ways, and kept in one.
-      // What a merged cell covers does not show.
       this.#spanned = Number(given['table:number-rows-spanned'] ?? 1);
-      if (name === 'covered-table-cell') this.#value = '';
-      else
-        this.#value =
-          given['office:date-value']?.replace('T', ' ') ?? (type === 'float' && number ? numberText(number) : null);
+      this.#given = name === 'covered-table-cell' ? null : given;
       [this.#text, this.#paragraphs] = ['', 0];
     } else if (name === 'p') {
       if (this.#paragraphs++ > 0) this.#text += '\n';
@@ -114,16 +139,17 @@ class TableReader implements XmlHandler {
     else if (name === 'table') this.isDone = true;
     else if (name === 'p') this.#isText = false;
     else if (name === 'table-cell' || name === 'covered-table-cell') {
-      const text = this.#value ?? this.#text;
+      const [text, number] = this.#given === null ? ['', null] : shownBy(this.#given, this.#text);
       const end = Math.min(mostColumns, this.#column + this.#cellRepeats);
-      if (text !== '') for (let column = this.#column; column < end; column++) this.#cells.set(column, text);
+      if (text !== '') for (let column = this.#column; column < end; column++) this.#cells.set(column, text, number);
       if (text !== '' && this.#spanned > 1) this.#merged.set(this.#column, { text, last: this.#line + this.#spanned });
       if (name === 'covered-table-cell')
         for (const [column, { text: shown, last }] of this.#merged)
           if (column >= this.#column && column < end && last > this.#line) this.#cells.set(column, shown);
       this.#column = end;
     } else if (name === 'table-row') {
-      const cells = this.#cells.take();
+      const row = this.#cells.take();
+      const { cells } = row;
       if (cells.length > 0) this.#repeated += this.#rowRepeats - 1;
       if (this.#repeated > mostRepeats)
         throw invalid(
@@ -131,7 +157,7 @@ class TableReader implements XmlHandler {
         );
       if (cells.length > 0)
         for (let repeat = 1; repeat <= this.#rowRepeats; repeat++)
-          this.#rows.push({ line: this.#line + repeat, cells });
+          this.#rows.push({ ...row, line: this.#line + repeat, isHidden: this.#isHidden });
       this.#line += this.#rowRepeats;
     }
   };

@@ -12,6 +12,7 @@ import { fieldsOfObject, noteNested } from './json-objects.ts';
 import { maximumColumns, maximumParquetFooterBytes, maximumRowGroupBytes, maximumRowGroups } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import { formatBytes, formatCount, invalid } from './source-failure.ts';
+import { decimalText, takeLongDecimals } from './parquet-decimals.ts';
 import { flatColumns, readByPages } from './parquet-pages.ts';
 import { checkUnchanged, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
@@ -43,6 +44,8 @@ type ParquetTable = {
   readonly metadata: FileMetaData;
   readonly columns: readonly string[];
   readonly rows: number;
+  /** By column: how many of its digits stand behind the point. */
+  readonly decimals: ReadonlyMap<string, number>;
 };
 
 /** Throws Failure `data-invalid` for what is no whole Parquet file within the bounds. */
@@ -71,6 +74,7 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
       file,
       metadata,
       columns,
+      decimals: takeLongDecimals(metadata),
       rows: metadata.row_groups.reduce((sum, group) => sum + Number(group.num_rows), 0),
     };
   } catch (error) {
@@ -100,6 +104,8 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
     for await (const rows of batches) {
       for (const row of rows) {
         line++;
+        for (const [name, scale] of table.decimals)
+          if (name in row) Reflect.set(row, name, decimalText(Reflect.get(row, name), scale));
         const fields = fieldsOfObject(row, (count) => noteNested(context, count));
         if (fields instanceof Map) yield { file: file.name, line, fields };
         else context.log.reject(file.name, line, fields.kind, fields.message);

@@ -21,6 +21,6 @@ export async function readFirst(
   const records: SourceRecord[] = [];
   for await (const record of source.read({ options, log, progress, sampleBytes }))
     if (records.push(record) === count) break;
-  if (records.length === 0) throw withoutRows(source.name);
+  if (records.length === 0) throw withoutRows(source.name, log.summary(true).notes);
   return records;
 }

@@ -34,7 +34,7 @@ export async function* readRecords(
       yield { ...record, fields, row: log.accept(fields) };
     }
     log.finish();
-    if (log.rows === 0) throw withoutRows(source.name);
+    if (log.rows === 0) throw withoutRows(source.name, log.summary(true).notes);
     isComplete = true;
     return log.summary(true, notes);
   } finally {

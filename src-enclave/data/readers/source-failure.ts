@@ -2,6 +2,7 @@
 
 import { Failure, hasCode } from '../../base/failure.ts';
 import { maximumColumns } from './limits.ts';
+import type { SourceNote } from './source-types.ts';
 
 export const formatCount = (count: number): string => count.toLocaleString('en-US');
 
@@ -66,5 +67,11 @@ export function asSourceFailure(error: unknown, name: string): unknown {
   return error;
 }
 
-export const withoutRows = (name: string): Failure =>
-  new Failure('data-empty', `${name} has no rows. Choose a file with data below the header, or export again.`);
+/** @param notes Of the reading: where it left rows out, they say why there are none. */
+export function withoutRows(name: string, notes: readonly SourceNote[]): Failure {
+  const why = notes.map(({ message }) => message).join(' ');
+  return new Failure(
+    'data-empty',
+    `${name} has no rows. ${why === '' ? 'Choose a file with data below the header, or export again.' : why}`,
+  );
+}

@@ -1,7 +1,7 @@
 // What a hospital may choose as a source, what is found out about it before it is read, and what reading it gives.
 // Everything here but `fields` may be shown: names of files and columns, counts and line numbers, never a value.
 
-import type { Encoding, SourceKind } from '../../protocol/source-kinds.ts';
+import type { Encoding, HiddenRows, SourceKind } from '../../protocol/source-kinds.ts';
 
 export type { Encoding, SourceKind } from '../../protocol/source-kinds.ts';
 
@@ -13,6 +13,8 @@ export type ReadOptions = {
   readonly hasHeader?: boolean | undefined;
   /** Of a workbook; the first that holds a table when none is named. */
   readonly sheet?: string | undefined;
+  /** Rows of a workbook that a filter or a person hid; left out and counted unless they are asked for. */
+  readonly hiddenRows?: HiddenRows | undefined;
   /** Only these columns are given out. Parquet reads nothing else. */
   readonly columns?: readonly string[] | undefined;
   /** Names of columns that a person typed: a first row that holds them is the header, whatever it looks like. */
@@ -61,6 +63,18 @@ export const sourceNoteCodes = [
   'no-value',
   'cut-short',
   'sheet',
+  'hidden-sheets',
+  'hidden-rows',
+  'hidden-rows-read',
+  'lines-joined',
+  'lines-apart',
+  'lines-missing',
+  'escapes',
+  'decoded',
+  'blobs-left-out',
+  'repeating-forms',
+  'empty-parts',
+  'parts-without-names',
   'scans',
   'file-table',
   'extension',
@@ -116,6 +130,8 @@ export type SourceRecord = {
   readonly file: string;
   readonly line: number;
   readonly fields: ReadonlyMap<string, string>;
+  /** By column, the whole number that a cell of a workbook stores where it shows something else. */
+  readonly stored?: ReadonlyMap<string, string>;
 };
 /** `row` counts the rows of the source from 0, also those that cannot be read: a split file names rows by it. */
 export type NumberedRecord = SourceRecord & { readonly row: number };

@@ -8,7 +8,14 @@ import { checkColumnCount, formatCount } from './source-failure.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
 
 /** `line` counts from 1 and is where the record ends; in a workbook, the number of the row. */
-export type TableRecord = { readonly cells: readonly string[]; readonly line: number };
+export type TableRecord = {
+  readonly cells: readonly string[];
+  readonly line: number;
+  /** In the places of cells that show something else: the whole number that they store. */
+  readonly stored?: readonly (string | undefined)[];
+  /** By a filter, or by hand. */
+  readonly isHidden?: boolean;
+};
 
 export type TableLayout = {
   readonly hasHeader: boolean;

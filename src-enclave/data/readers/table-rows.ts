@@ -26,7 +26,7 @@ const isTotal = (cells: readonly string[]): boolean =>
 
 /** A record that is no row. */
 type BadRow = { readonly line: number; readonly kind: RowErrorKind; readonly wrong: string };
-type BetweenRows = { readonly line: number; readonly kind: 'header-again' | 'page-rows' };
+type BetweenRows = { readonly line: number; readonly kind: 'header-again' | 'page-rows' | 'hidden-rows' };
 type Item = SourceRecord | BadRow | BetweenRows;
 
 const betweenRows = {
@@ -34,6 +34,8 @@ const betweenRows = {
     `The names of the columns come again in ${formatCount(count)} rows, which are left out.`,
   'page-rows': (count: number) =>
     `${formatCount(count)} lines between the rows, such as totals, titles and numbers of pages, are left out.`,
+  'hidden-rows': (count: number) =>
+    `${formatCount(count)} rows are hidden in the sheet, by a filter or by hand, and are left out. To read them: --hidden-rows read, or "hiddenRows": "read" under source.`,
 } as const;
 
 export class TableRows {
@@ -104,6 +106,7 @@ export class TableRows {
     const { line, cells } = record;
     if (line < startLine || (hasHeader && line === startLine)) return [];
     const filled = extent(cells);
+    if (record.isHidden === true && filled > 0) return [...this.#settle(), { line, kind: 'hidden-rows' }];
     const isRule = filled > 0 && cells.every((cell) => /^\s*[-=+]{2,}\s*$/.test(cell));
     if (isRule || (filled === 0 && cells.length < columns.length)) return [];
     if (filled > columns.length) return [...this.#settle(), { line, kind: 'ragged', wrong: tooMany }];
@@ -163,9 +166,15 @@ export class TableRows {
     );
   }
 
-  #rowOf({ cells, line }: TableRecord): SourceRecord {
+  #rowOf({ cells, line, stored: numbers }: TableRecord): SourceRecord {
     const fields = new Map<string, string>();
     for (const [index, column] of this.#layout.columns.entries()) fields.set(column, cells[index] ?? '');
-    return { file: this.#file, line, fields };
+    if (numbers === undefined) return { file: this.#file, line, fields };
+    const stored = new Map<string, string>();
+    for (const [index, column] of this.#layout.columns.entries()) {
+      const number = numbers[index];
+      if (number !== undefined) stored.set(column, number);
+    }
+    return { file: this.#file, line, fields, stored };
   }
 }

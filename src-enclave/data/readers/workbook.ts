@@ -35,12 +35,13 @@ export type WorkbookForm = SheetForm & {
 };
 
 const lookedAt = 500;
+const fewestSampled = 30;
 /** In OpenDocument all sheets are one text: those behind so much of it are looked at only when all are asked for. */
 const mostGlanced = 20_000_000;
 
 const listed = (names: readonly string[]): string => names.slice(0, 30).join(', ');
 
-type Asked = Pick<ReadOptions, 'sheet' | 'hasHeader' | 'named'>;
+type Asked = Pick<ReadOptions, 'sheet' | 'hasHeader' | 'named' | 'hiddenRows'>;
 type LaidOut = { readonly form: SheetForm; readonly notes: readonly SourceNote[] };
 
 /** What the workbook's table is like. Throws Failure `data-invalid`, `option-invalid` for a sheet that is not there. */
@@ -52,7 +53,10 @@ export async function findWorkbookForm(
     const canBeAll = !sheets.some(({ name }) => isCalled(name, allSheets));
     const areAll = canBeAll && options.sheet === allSheets;
     const chosen = await chooseSheet(file, sheets, areAll ? { named: options.named } : options);
-    const layOut = (records: readonly TableRecord[], sheet: Sheet): LaidOut => {
+    const layOut = (all: readonly TableRecord[], sheet: Sheet): LaidOut => {
+      // Hidden rows above the table are not its names; where hardly a row shows, the hidden ones tell what rows are like.
+      const shown = all.filter(({ isHidden }) => isHidden !== true);
+      const records = options.hiddenRows === 'read' || shown.length < 3 ? all : shown;
       const skipped = Math.min(...records.map(({ cells }) => cells.findIndex((cell) => cell.trim() !== '')));
       const { notes, ...layout } = layOutTable(records.map(leftOut(skipped)), options, file.name);
       return { form: { ...layout, sheet: sheets.indexOf(sheet), skipped }, notes };
@@ -74,6 +78,13 @@ export async function findWorkbookForm(
     const read = [chosen, ...(areAll ? alike : [])];
     const isTold = read.length < sheets.length && (areAll || options.sheet === undefined);
     const told = isTold ? [sheetNote(sheets, read, canBeAll && !areAll ? alike : [])] : [];
+    const hidden = sheets.filter((sheet) => sheet.isHidden && sheet !== chosen).map(({ name }) => name);
+    if (hidden.length > 0 && isTold)
+      told.push({
+        code: 'hidden-sheets',
+        message: `Hidden in the workbook, and not read: ${listed(hidden)}. To read one, choose the sheet by its name.`,
+        args: { sheets: listed(hidden), count: hidden.length },
+      });
     return {
       form: { ...form, sheets: names, hasAlike: canBeAll && alike.length > 0, more },
       notes: [...told, ...notes],
@@ -96,6 +107,9 @@ function sheetNote(sheets: readonly Sheet[], read: readonly Sheet[], alike: read
   };
 }
 
+const hiddenRowsRead = (count: number): string =>
+  `${formatCount(count)} rows are hidden in the sheet, by a filter or by hand, and are read as you chose.`;
+
 export async function* readWorkbook(file: SourceFile, form: WorkbookForm, context: ReadContext): Records {
   const isSample = Number.isFinite(context.sampleBytes);
   const texts = new TextStore();
@@ -109,7 +123,9 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
     });
     // How far it is: the sheets' share that was read, as a share of the file.
     const sizeBytes = parts.reduce((sum, { sheet }) => sum + sheet.sizeBytes, 0);
-    let [characters, told] = [0, 0];
+    let [characters, told, shownRows] = [0, 0, 0];
+    // A filter may hide all of the beginning.
+    const isSampled = (): boolean => characters > context.sampleBytes && shownRows > fewestSampled;
     const progress = (): void => {
       const reached = Math.floor(file.sizeBytes * Math.min(1, characters / Math.max(1, sizeBytes)));
       if (isSample) context.progress.sample(reached - told);
@@ -121,12 +137,17 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
       const rows = new TableRows(place, part, context.log, true);
       const shifted = leftOut(part.skipped);
       for await (const batch of sheet.read((length) => (characters += length))) {
-        for (const record of batch) yield* rows.take(shifted(record));
+        for (const record of batch) {
+          const isTaken = record.isHidden === true && context.options.hiddenRows === 'read';
+          if (isTaken) context.log.note('hidden-rows-read', hiddenRowsRead);
+          if (isTaken || record.isHidden !== true) shownRows++;
+          yield* rows.take(shifted(isTaken ? { ...record, isHidden: false } : record));
+        }
         progress();
-        if (isSample && characters > context.sampleBytes) break;
+        if (isSampled()) break;
       }
       yield* rows.end();
-      if (isSample && characters > context.sampleBytes) break;
+      if (isSampled()) break;
     }
     if (isSample) return;
     characters = Number.POSITIVE_INFINITY;
@@ -172,6 +193,10 @@ async function chooseSheet(
   }
   const [first] = [...tables, ...shown];
   if (first !== undefined) return first;
+  if (sheets.length > 0)
+    throw invalid(
+      `All sheets of ${file.name} are hidden. Choose one by its name: ${listed(sheets.map(({ name }) => name))}.`,
+    );
   throw invalid(`${file.name} holds no sheet with rows. Choose the workbook that holds the table.`);
 }
 
@@ -193,4 +218,11 @@ async function firstRecords(
 
 const leftOut =
   (skipped: number) =>
-  ({ line, cells }: TableRecord): TableRecord => ({ line, cells: skipped === 0 ? cells : cells.slice(skipped) });
+  (record: TableRecord): TableRecord =>
+    skipped === 0
+      ? record
+      : {
+          ...record,
+          cells: record.cells.slice(skipped),
+          ...(record.stored && { stored: record.stored.slice(skipped) }),
+        };

@@ -1,7 +1,8 @@
 // Sheets of an Excel workbook (ECMA-376, SpreadsheetML), row by row. A formula is what it last gave: nothing is calculated, no
 // macro runs, and no link to another file is followed.
 
-import { RowCells, dateText, numberText } from './sheet-rows.ts';
+import { cellFormat, numberText, type CellFormat } from './cell-format.ts';
+import { RowCells } from './sheet-rows.ts';
 import { MergedCells, findMerged } from './merged-cells.ts';
 import type { Sheet } from './sheet-rows.ts';
 import type { TableRecord } from './table-layout.ts';
@@ -12,9 +13,8 @@ import type { ZipPackage } from './zip-package.ts';
 
 type Shared = {
   readonly texts: SharedTexts;
-  /** By number of the cell's format. */
-  readonly areDates: readonly boolean[];
-  readonly isFrom1904: boolean;
+  /** By number of the cell's style. */
+  readonly formatOf: (style: number) => CellFormat;
 };
 
 /** Throws Failure `data-invalid`. `store` keeps the texts that the cells share; whoever gives it closes it. */
@@ -29,15 +29,16 @@ export async function openXlsx(file: ZipPackage, store: TextStore): Promise<read
   const found: { name: string; id: string; isHidden: boolean }[] = [];
   let isFrom1904 = false;
   parse(file.name, await file.smallText(workbook), (name, attributes) => {
-    if (name === 'workbookPr') isFrom1904 = /^(?:1|true)$/.test(attributes()['date1904'] ?? '');
+    // Excel writes a second one among its extensions, which says nothing of dates.
+    if (name === 'workbookPr') isFrom1904 ||= isTrue(attributes()['date1904']);
     if (name !== 'sheet') return;
     const { name: title = '', state = 'visible', ...others } = attributes();
     const id = Object.entries(others).find(([key]) => key.endsWith(':id'))?.[1] ?? '';
     found.push({ name: title, id, isHidden: state !== 'visible' });
   });
   const styles = file.parts.find((part) => /^xl\/styles\d*\.xml$/.test(part));
-  const areDates = dateFormats(file.name, styles === undefined ? '' : await file.smallText(styles));
-  const shared: Shared = { texts: new SharedTexts(file, store), areDates, isFrom1904 };
+  const formatOf = formatsOf(file.name, styles === undefined ? '' : await file.smallText(styles), isFrom1904);
+  const shared: Shared = { texts: new SharedTexts(file, store), formatOf };
   return found.flatMap(({ name, id, isHidden }) => {
     const part = targets.get(id);
     // Charts are sheets too, and hold no rows.
@@ -69,26 +70,26 @@ function parse(
   reader.end();
 }
 
-/** Formats that say a date or a time; those under 164 have no code of their own (ECMA-376 part 1, 18.8.30). */
-function dateFormats(file: string, text: string): readonly boolean[] {
-  const own = new Map<number, boolean>();
-  const formats: boolean[] = [];
-  let isInCells = false;
+/** The number format of each style of cells, made when a cell has it. */
+function formatsOf(file: string, text: string, isFrom1904: boolean): Shared['formatOf'] {
+  const codes = new Map<number, string>();
+  const ids: number[] = [];
+  let within = '';
   parse(file, text, (name, attributes) => {
-    if (name === 'numFmt') {
+    // Styles of conditional formatting (dxfs) have number formats too, whose ids mean nothing to cells.
+    if (/^(?:numFmts|cellStyleXfs|cellXfs|dxfs)$/.test(name)) within = name;
+    else if (name === 'numFmt' && within !== 'dxfs') {
       const { numFmtId: id, formatCode: code = '' } = attributes();
-      // Letters in quotes and in brackets are words and colours; [h] counts hours.
-      own.set(
-        Number(id),
-        /[ymdhs]/i.test(code.replaceAll(/"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]/gi, '')) && !/^general$/i.test(code),
-      );
-    }
-    if (name === 'cellStyleXfs' || name === 'cellXfs') isInCells = name === 'cellXfs';
-    if (name !== 'xf' || !isInCells) return;
-    const id = Number(attributes()['numFmtId'] ?? 0);
-    formats.push(own.get(id) ?? ((id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 58)));
+      codes.set(Number(id), code);
+    } else if (name === 'xf' && within === 'cellXfs') ids.push(Number(attributes()['numFmtId'] ?? 0));
   });
-  return formats;
+  const made = new Map<number, CellFormat>();
+  return (style) => {
+    const id = ids[style] ?? 0;
+    const found = made.get(id) ?? cellFormat(id, codes.get(id), isFrom1904);
+    made.set(id, found);
+    return found;
+  };
 }
 
 /** The texts that cells share, read as far as they are asked for: programs number them as they come. */
@@ -153,7 +154,7 @@ const unescaped = (text: string): string =>
     ? text.replaceAll(/_x([0-9A-Fa-f]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
     : text;
 
-type Cell = { readonly column: number; readonly type: string; readonly format: number; value: string };
+type Cell = { readonly column: number; readonly type: string; readonly style: number; value: string };
 
 async function* readSheet(
   file: ZipPackage,
@@ -168,30 +169,36 @@ async function* readSheet(
     reader.write(chunk);
     onText(chunk.length);
     const batch: TableRecord[] = [];
-    for (const { line, cells } of rows.take()) batch.push(merged.spread({ line, cells: await textsOf(cells, shared) }));
+    for (const { line, cells, isHidden } of rows.take())
+      batch.push(merged.spread({ line, isHidden, ...(await textsOf(cells, shared)) }));
     yield batch;
   }
   reader.end();
 }
 
-async function textsOf(cells: readonly Cell[], { texts, areDates, isFrom1904 }: Shared): Promise<readonly string[]> {
+async function textsOf(cells: readonly Cell[], { texts, formatOf }: Shared): Promise<ReturnType<RowCells['take']>> {
   const row = new RowCells();
-  for (const { column, type, format, value } of cells) {
-    let text: string;
+  for (const { column, type, style, value } of cells) {
+    const format = formatOf(style);
     if (type === 's') {
       const found = texts.get(Number(value));
-      text = (typeof found === 'object' ? await found : found) ?? '';
-    } else if (type === 'b') text = value === '1' ? 'TRUE' : value === '' ? '' : 'FALSE';
-    else if (type === 'inlineStr' || type === 'str') text = unescaped(value);
-    else if (type === 'n') text = areDates[format] === true ? dateText(value, isFrom1904) : numberText(value);
-    else text = value;
-    row.set(column, text);
+      row.set(column, format.text((typeof found === 'object' ? await found : found) ?? ''));
+    } else if (type === 'b') row.set(column, value === '1' ? 'TRUE' : 'FALSE');
+    else if (type === 'inlineStr' || type === 'str') row.set(column, format.text(unescaped(value)));
+    else if (type === 'n') row.set(column, format.number(value), format.isDressing ? numberText(value) : null);
+    else row.set(column, value);
   }
   return row.take();
 }
 
+type Row = { readonly line: number; readonly cells: readonly Cell[]; readonly isHidden: boolean };
+
+const isTrue = (value = ''): boolean => value === '1' || value === 'true';
+
 class SheetReader implements XmlHandler {
-  #rows: { readonly line: number; readonly cells: readonly Cell[] }[] = [];
+  #rows: Row[] = [];
+  #isHidden = false;
+  #isPhonetic = false;
   #line = 0;
   #cells: Cell[] = [];
   #cell: Cell | null = null;
@@ -200,16 +207,17 @@ class SheetReader implements XmlHandler {
 
   readonly open: XmlHandler['open'] = (name, attributes) => {
     if (name === 'row') {
-      const { r: number } = attributes();
+      const { r: number, hidden, ht: height } = attributes();
+      this.#isHidden = isTrue(hidden) || height === '0';
       this.#line = number === undefined ? this.#line + 1 : Number(number);
       this.#cells = [];
       this.#column = -1;
     } else if (name === 'c') {
-      const { r: place, t: type = 'n', s: format = '0' } = attributes();
+      const { r: place, t: type = 'n', s: style = '0' } = attributes();
       this.#column = place === undefined ? this.#column + 1 : columnOf(place);
-      this.#cell = { column: this.#column, type, format: Number(format), value: '' };
-    } else if (name === 'v' || name === 't') this.#isValue = this.#cell !== null;
-    else if (name === 'rPh') this.#isValue = false;
+      this.#cell = { column: this.#column, type, style: Number(style), value: '' };
+    } else if (name === 'v' || name === 't') this.#isValue = this.#cell !== null && !this.#isPhonetic;
+    else if (name === 'rPh') this.#isPhonetic = true;
   };
 
   readonly close: XmlHandler['close'] = (name) => {
@@ -217,15 +225,16 @@ class SheetReader implements XmlHandler {
       if (this.#cell.value !== '' && this.#column < mostColumns) this.#cells.push(this.#cell);
       this.#cell = null;
     } else if (name === 'row') {
-      if (this.#cells.length > 0) this.#rows.push({ line: this.#line, cells: this.#cells });
+      if (this.#cells.length > 0) this.#rows.push({ line: this.#line, cells: this.#cells, isHidden: this.#isHidden });
     } else if (name === 'v' || name === 't') this.#isValue = false;
+    else if (name === 'rPh') this.#isPhonetic = false;
   };
 
   readonly text: XmlHandler['text'] = (piece) => {
     if (this.#isValue && this.#cell !== null) this.#cell.value += piece;
   };
 
-  take(): readonly { readonly line: number; readonly cells: readonly Cell[] }[] {
+  take(): readonly Row[] {
     const taken = this.#rows;
     this.#rows = [];
     return taken;

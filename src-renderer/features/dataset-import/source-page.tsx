@@ -1,7 +1,13 @@
 // What was found in the source, with ways to read it otherwise, and what is to be learned from it.
 
 import { useState, type ReactElement } from 'react';
-import { encodingOptions, encodings, type ImportAnswer, type SourceFacts } from '../../../src-main/contract/index.ts';
+import {
+  encodingOptions,
+  encodings,
+  hasHiddenRows,
+  type ImportAnswer,
+  type SourceFacts,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
@@ -102,6 +108,21 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
         </Card>
         {source === null ? null : (
           <div className="stack loose">
+            {hasHiddenRows(view.facts) || forms.source.hiddenRows !== undefined ? (
+              <Card title={t('importing.source.hiddenRows.title')}>
+                <RadioGroup
+                  label={t('importing.source.hiddenRows.title')}
+                  isLabelHidden
+                  layout="list"
+                  value={forms.source.hiddenRows ?? 'leave-out'}
+                  onChange={(hiddenRows) => reread({ hiddenRows })}
+                  options={(['leave-out', 'read'] as const).map((id) => ({
+                    id,
+                    title: t(`importing.source.hiddenRows.${id}`),
+                  }))}
+                />
+              </Card>
+            ) : null}
             <FirstRowsCard id={view.id} source={view.answers.source} />
             <Found source={source} form={forms.source} onChange={reread} />
           </div>

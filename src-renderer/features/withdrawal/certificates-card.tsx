@@ -45,7 +45,14 @@ export function CertificatesCard(): ReactElement | null {
             id: 'scope',
             header: t('common.takenOut'),
             isWrapping: true,
-            cell: ({ certificate }) => t(`withdrawal.scopes.${certificate.scope}`),
+            cell: ({ certificate: { scope, unmatched } }) =>
+              unmatched === undefined
+                ? t(`withdrawal.scopes.${scope}`)
+                : t('withdrawal.withUnmatched', {
+                    count: unmatched.keys,
+                    keys: format.count(unmatched.keys),
+                    scope: t(`withdrawal.scopes.${scope}`),
+                  }),
           },
           {
             id: 'rows',

@@ -1,15 +1,14 @@
-// What a withdrawal would do and what it cannot undo, counted before it is done. A key that nobody has is no success: it is likely
-// a slip of the hand, and what it may have been stands beside it.
+// What a withdrawal would do and what it cannot undo, counted before it is done.
 
 import type { ReactElement } from 'react';
 import type { WithdrawalEffect } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { FactList } from '../../components/fact-list.tsx';
-import { Note } from '../../components/note.tsx';
 import { useRunWords } from '../../app/run-words.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { KeysNotes } from './keys-notes.tsx';
 
 type EffectCardProps = {
   readonly effect: WithdrawalEffect;
@@ -20,13 +19,13 @@ type EffectCardProps = {
 
 export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: EffectCardProps): ReactElement {
   const { t, format } = useTexts();
-  const { people, rows, unknownKeys, runsStopped } = effect;
-  const isNobody = people === 0 && unknownKeys > 0;
+  const { people, rows, unmatched, runsStopped } = effect;
+  const isNobody = people === 0 && unmatched.length > 0;
   const allRows = t('withdrawal.rows', { count: rows, rows: format.count(rows) });
   return (
     <Card title={t('common.whatHappens')}>
       <div className="stack loose">
-        {unknownKeys === 0 ? null : <Nobody effect={effect} onReplaceKey={onReplaceKey} />}
+        <KeysNotes found={effect} onReplaceKey={onReplaceKey} />
         {isNobody ? null : (
           <FactList
             isStacked
@@ -59,34 +58,6 @@ export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: Effe
         </div>
       </div>
     </Card>
-  );
-}
-
-function Nobody({ effect, onReplaceKey }: Pick<EffectCardProps, 'effect' | 'onReplaceKey'>): ReactElement {
-  const { t, format } = useTexts();
-  const { unknownKeys, suggestions } = effect;
-  const title =
-    suggestions.length === 0
-      ? t('withdrawal.nobody.many', { keys: format.count(unknownKeys) })
-      : t('withdrawal.nobody.title', {
-          count: suggestions.length,
-          keys: format.list(suggestions.map(({ key }) => key)),
-        });
-  const found = suggestions.filter(({ near }) => near.length > 0);
-  return (
-    <Note tone="caution" title={title} isAlert>
-      {found.length === 0 ? t('withdrawal.nobody.none') : null}
-      {found.map(({ key, near }) => (
-        <span className="row wrap" key={key}>
-          {t('withdrawal.nobody.near', { key, near: format.list(near) })}
-          {near.map((one) => (
-            <Button key={one} size="sm" onPress={() => onReplaceKey(key, one)}>
-              {t('withdrawal.nobody.take', { key: one })}
-            </Button>
-          ))}
-        </span>
-      ))}
-    </Note>
   );
 }
 

@@ -20,6 +20,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { VaultDoor } from '../data/vault-door.tsx';
 import { CertificatesCard, saveCertificate } from './certificates-card.tsx';
 import { EffectCard } from './effect-card.tsx';
+import { KeysNotes } from './keys-notes.tsx';
 
 const scopes = ['person', 'list', 'dataset', 'hospital'] as const;
 type Scope = (typeof scopes)[number];
@@ -27,7 +28,8 @@ const all = 'all-datasets';
 
 /** Null: something is missing. */
 function requestOf(scope: Scope, dataset: string, text: string): WithdrawalRequest | null {
-  const keys = text.split(/\r?\n/).flatMap((line) => (line.trim() === '' ? [] : [line.trim()]));
+  // Blank lines stay, so that the place of a key on the certificate is its line.
+  const keys = text.trim() === '' ? [] : text.trimEnd().split(/\r?\n/);
   switch (scope) {
     case 'person':
     case 'list':
@@ -174,23 +176,29 @@ function WithdrawForm({ chosen }: { readonly chosen: string | null }): ReactElem
   );
 }
 
-function Done({ withdrawn: { signed } }: { readonly withdrawn: Withdrawn }): ReactElement {
+/** "Done" is said only where every key found its person. */
+function Done({ withdrawn }: { readonly withdrawn: Withdrawn }): ReactElement {
   const { t, format } = useTexts();
-  const { id, atMs, rows } = signed.certificate;
+  const { id, atMs, rows, people, unmatched, notSearched } = withdrawn.signed.certificate;
+  const isWhole = unmatched === undefined && notSearched === undefined;
+  const outcome = people === 0 ? 'nobodyOut' : isWhole ? 'done' : 'doneInPart';
   return (
-    <Note
-      tone={rows > 0 ? 'proved' : 'neutral'}
-      title={t('withdrawal.done', { time: format.time(atMs) })}
-      isAlert
-      action={
-        <Button size="sm" onPress={() => void saveCertificate(id)}>
-          {t('withdrawal.save')}
-        </Button>
-      }
-    >
-      {rows > 0
-        ? t('withdrawal.doneText', { id, rows: t('withdrawal.rows', { count: rows, rows: format.count(rows) }) })
-        : t('withdrawal.doneNothing', { id })}
-    </Note>
+    <div className="stack">
+      <KeysNotes found={withdrawn} />
+      <Note
+        tone={outcome === 'done' ? 'proved' : 'neutral'}
+        title={t(`withdrawal.${outcome}`, { time: format.time(atMs) })}
+        isAlert
+        action={
+          <Button size="sm" onPress={() => void saveCertificate(id)}>
+            {t('withdrawal.save')}
+          </Button>
+        }
+      >
+        {people === 0
+          ? t(unmatched === undefined ? 'withdrawal.doneBefore' : 'withdrawal.doneNothing', { id })
+          : t('withdrawal.doneText', { id, rows: t('withdrawal.rows', { count: rows, rows: format.count(rows) }) })}
+      </Note>
+    </div>
   );
 }

@@ -65,6 +65,11 @@ export const importing: Texts<typeof english> = {
     },
     firstRows: 'Erste Zeilen, Kennzeichen maskiert',
     sheet: 'Blatt',
+    hiddenRows: {
+      title: 'In diesem Blatt sind Zeilen ausgeblendet oder weggefiltert',
+      'leave-out': 'Weglassen, wie das Blatt es zeigt',
+      read: 'Auch diese lesen',
+    },
     allSheets: 'Alle mit denselben Spalten',
     ignoreCase: 'Antworten, die sich nur durch Groß- und Kleinschreibung unterscheiden, sind eine',
     encoding: 'Zeichenkodierung',

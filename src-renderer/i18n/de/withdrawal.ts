@@ -51,6 +51,17 @@ export const withdrawal: Texts<typeof english> = {
     '(DSGVO Art. 7(3)). Die Bescheinigung sagt, was rückgängig gemacht wurde und was nicht, und wie viele, nie wer.',
   withdraw: 'Entfernen und bescheinigen',
   done: 'Erledigt um {{time}}.',
+  doneInPart: 'Nur zum Teil, um {{time}}.',
+  nobodyOut: 'Niemand wurde herausgenommen.',
+  doneBefore: 'Der Widerruf galt schon. Die Bescheinigung {{id}} sagt, dass sich keine Zeile geändert hat.',
+  withUnmatched_one: '{{scope}}; {{keys}} Schlüssel passte zu niemandem',
+  withUnmatched_other: '{{scope}}; {{keys}} Schlüssel passten zu niemandem',
+  more: '{{keys}} weitere',
+  notSearched: 'Nicht durchsucht: {{datasets}}.',
+  notSearchedText:
+    'Beim Import nannte keine Spalte die Person. Ist sie darin, widerrufen Sie den Datensatz und importieren Sie ihn ohne sie.',
+  foundAs: 'In anderer Schreibweise gespeichert:',
+  keyAs: '{{key}} als {{as}}',
   doneText:
     'Ab jetzt ausgelassen: {{rows}}. Die Bescheinigung {{id}} ist mit dem Schlüssel dieses Computers unterschrieben.',
   save: 'Bescheinigung speichern …',
@@ -61,14 +72,12 @@ export const withdrawal: Texts<typeof english> = {
   nobody: {
     title_one: 'Niemand hier hat den Schlüssel {{keys}}.',
     title_other: 'Niemand hier hat diese {{count}} Schlüssel: {{keys}}.',
-    many: '{{keys}} dieser Schlüssel hat hier niemand.',
     near: 'Meinten Sie bei {{key}}: {{near}}?',
     none: 'Kein Schlüssel einer Person hier ist ihm ähnlich. Vergleichen Sie ihn mit Ihrem Export. Ist er richtig, kann er für kommende Datensätze auf die Liste.',
     take: '{{key}} nehmen',
     keep: 'Schlüssel für kommende Datensätze auf die Liste setzen',
   },
-  doneNothing:
-    'Keine Zeile fällt weg: Niemand hier hat den Schlüssel. Er steht für kommende Datensätze auf der Liste; die Bescheinigung {{id}} sagt das.',
+  doneNothing: 'Was hier niemand hat, steht für kommende Datensätze auf der Liste; die Bescheinigung {{id}} sagt das.',
   staysRuns: '{{run}}: Runden {{from}} bis {{to}}',
   staysRun: '{{run}}: Runde {{from}}',
 };

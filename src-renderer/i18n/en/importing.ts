@@ -62,6 +62,11 @@ export const importing = defineTexts({
     encoding: 'Encoding',
     firstRows: 'First rows, identifiers masked',
     sheet: 'Sheet',
+    hiddenRows: {
+      title: 'A filter or a person hid rows of this sheet',
+      'leave-out': 'Leave them out, as the sheet shows it',
+      read: 'Read them too',
+    },
     allSheets: 'All with the same columns',
     ignoreCase: 'Answers that differ in case only are one',
     delimiter: 'Separated by',

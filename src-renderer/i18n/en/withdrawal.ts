@@ -41,6 +41,17 @@ export const withdrawal = defineTexts({
   lawText: '(GDPR Art. 7(3)). The certificate says what was and was not undone, and how many, never who.',
   withdraw: 'Remove and write certificate',
   done: 'Done at {{time}}.',
+  doneInPart: 'Only in part, at {{time}}.',
+  nobodyOut: 'Nobody was taken out.',
+  doneBefore: 'They were withdrawn before. Certificate {{id}} says that no row changed.',
+  withUnmatched_one: '{{scope}}; {{keys}} key matched nobody',
+  withUnmatched_other: '{{scope}}; {{keys}} keys matched nobody',
+  more: '{{keys}} more',
+  notSearched: 'Not searched: {{datasets}}.',
+  notSearchedText:
+    'No column named the person at the import. If they are in it, withdraw the dataset and import it without them.',
+  foundAs: 'Stored in another writing:',
+  keyAs: '{{key}} as {{as}}',
   doneText: 'Left out from now on: {{rows}}. Certificate {{id}} is signed by the key of this computer.',
   save: 'Save certificate…',
   saveOf: 'Save certificate {{id}}',
@@ -50,14 +61,12 @@ export const withdrawal = defineTexts({
   nobody: {
     title_one: 'Nobody here has the key {{keys}}.',
     title_other: 'Nobody here has these {{count}} keys: {{keys}}.',
-    many: 'Nobody here has {{keys}} of these keys.',
     near: 'For {{key}}, did you mean {{near}}?',
     none: 'No key of a person here is like it. Compare it with your export. If it is right, it can be kept on the list for datasets to come.',
     take: 'Use {{key}}',
     keep: 'Keep the key on the list for datasets to come',
   },
-  doneNothing:
-    'No row was left out: nobody here has the key. It is on the list for datasets to come; certificate {{id}} says so.',
+  doneNothing: 'What nobody here has is on the list for datasets to come; certificate {{id}} says so.',
   staysRuns: '{{run}}: rounds {{from}} to {{to}}',
   staysRun: '{{run}}: round {{from}}',
 });

@@ -123,7 +123,7 @@ function signed(): ReturnType<typeof certificate> {
 
 test('every number of a withdrawal and its certificate is that of the record', async ({ page }) => {
   const { certificate: written } = signed();
-  const effect = { people: 1, rows: written.rows, unknownKeys: 0, suggestions: [], runsStopped: [] };
+  const effect = { people: 1, rows: written.rows, unmatched: [], foundAs: [], withoutKeys: [], runsStopped: [] };
   const data = { registered: [datasetEntry()], certificates: [signed()] };
   const state = (): AppState => ({
     ...withData({ ...data, effect: { ...effect, notUndone: written.notUndone } }),

@@ -1,0 +1,83 @@
+// What the terminal asks about how a source is read: its letters and columns, and what a workbook hides.
+
+import { Failure } from '../base/failure.ts';
+import { hasHiddenRows } from '../protocol/import-steps.ts';
+import type { ImportView } from '../protocol/import-view.ts';
+import { encodingNames, encodings } from '../protocol/source-kinds.ts';
+import type { ImportSession } from './import-command.ts';
+import { describeFirstRows, describeSource } from './import-words.ts';
+import type { Prompter } from './prompter.ts';
+
+/** Three rows, before anything else is asked: wrong letters or columns are seen there, and read otherwise. */
+export async function checkSource(begun: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
+  const { imports } = session.data;
+  let view = await askHiddenSheets(begun, session, prompter);
+  for (;;) {
+    view = await askHiddenRows(view, session, prompter);
+    session.say(describeFirstRows(await imports.firstRows(view.id)));
+    const { source } = view.facts;
+    const hasText = source !== null && source.encoding !== null;
+    const answer = await prompter.select(
+      'Are the letters and columns right?',
+      [
+        { value: 'yes', name: 'yes' },
+        ...(hasText ? [{ value: 'encoding', name: 'no, the letters are wrong: choose another encoding' }] : []),
+        ...(source?.kind === 'csv'
+          ? [{ value: 'delimiter', name: 'no, the columns are wrong: choose what separates them' }]
+          : []),
+        ...(source?.kind === 'workbook' ? [{ value: 'sheet', name: 'no, it is another sheet' }] : []),
+      ],
+      'yes',
+    );
+    if (answer === 'yes') return view;
+    const changed = await askForm(answer, source?.encoding ?? undefined, prompter);
+    try {
+      view = await imports.answer(view.id, 'source', { ...view.answers.source, ...changed }, session.signal);
+      session.say(describeSource(view));
+    } catch (error) {
+      // The source cannot be read so: it is asked again.
+      if (!(error instanceof Failure) || error.code === 'cancelled') throw error;
+      session.say([error.message]);
+    }
+  }
+}
+
+async function askHiddenSheets(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
+  const { sheets = [], notes = [] } = view.facts.source ?? {};
+  const hidden = notes.find(({ code }) => code === 'hidden-sheets');
+  if (hidden === undefined || view.answers.source?.sheet !== null) return view;
+  const choices = sheets.map((name) => ({ value: name, name }));
+  const sheet = await prompter.select(`Which sheet is read? Hidden: ${hidden.args['sheets']}`, choices, sheets[0]);
+  if (sheet === sheets[0]) return view;
+  return await session.data.imports.answer(view.id, 'source', { ...view.answers.source, sheet }, session.signal);
+}
+
+/** Once, as soon as there are known to be some: at the beginning of the sheet, or when all of it is read. */
+export async function askHiddenRows(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
+  if (!hasHiddenRows(view.facts) || view.answers.source?.hiddenRows !== undefined) return view;
+  const hiddenRows = await prompter.select(
+    'Rows of the sheet are hidden, by a filter or by hand. What happens with them?',
+    [
+      { value: 'leave-out', name: 'leave them out, as the sheet shows it' },
+      { value: 'read', name: 'read them too' },
+    ],
+    'leave-out',
+  );
+  return await session.data.imports.answer(view.id, 'source', { ...view.answers.source, hiddenRows }, session.signal);
+}
+
+async function askForm(what: string, encoding: string | undefined, prompter: Prompter): Promise<object> {
+  if (what === 'sheet')
+    return { sheet: await prompter.input('Name of the sheet, or all for those with the same columns') };
+  if (what === 'encoding') {
+    const choices = encodings.map((value) => ({ value, name: encodingNames[value] }));
+    return { encoding: await prompter.select('Encoding', choices, encoding) };
+  }
+  const delimiter = await prompter.select('Columns are separated by', [
+    { value: ',', name: 'commas' },
+    { value: ';', name: 'semicolons' },
+    { value: '\t', name: 'tabs' },
+    { value: '|', name: 'vertical lines' },
+  ]);
+  return { delimiter };
+}

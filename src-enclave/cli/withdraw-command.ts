@@ -1,0 +1,90 @@
+// cloister consent withdraw. Keys of people come from a file or standard input, never from the command line. Keys that match nobody
+// are said first, and before a person is asked to go on.
+
+import { Failure } from '../base/failure.ts';
+import { readingsOf } from '../data/readers/typed-text.ts';
+import type { KeysFound } from '../protocol/data-view.ts';
+import type { HospitalData } from '../registry/hospital-data.ts';
+import { certificateText, withdraw, type WithdrawalRequest } from '../registry/withdrawal.ts';
+import { effectOf } from '../registry/withdrawal-effect.ts';
+import type { Asked, GivenFlags } from './asked.ts';
+import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { optionalText, readGivenOrInput } from './given-flags.ts';
+import { withHospital } from './open-hospital.ts';
+import { terminalPrompter } from './prompter.ts';
+import { expectNewFile, writeOut } from './record-commands.ts';
+import { describeKeys, describeWithdrawal } from './withdrawal-words.ts';
+
+/** A file of keys in a code page can be read in several ways: the likeliest first. */
+type Requests = readonly [WithdrawalRequest, ...WithdrawalRequest[]];
+
+/** @throws Failure. */
+export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
+  const { given, context, say, print } = asked;
+  const requests = await requestsOf(given);
+  const out = optionalText(given, 'out');
+  expectNewFile(out);
+  const isSure = given['yes'] === true;
+  const prompter = isSure ? null : terminalPrompter(asked);
+  if (!isSure && prompter === null)
+    throw new Failure('option-invalid', 'A withdrawal cannot be taken back. Give --yes to do it.');
+  return await withHospital(asked, {}, async (data) => {
+    const request = await bestOf(requests, data);
+    const isStrict = given['requireMatch'] === true;
+    const before = isStrict || prompter !== null ? await effectOf(request, data) : null;
+    if (before !== null && isStrict && before.unmatched.length > 0) {
+      const refusal = 'Nothing was withdrawn: --require-match wants somebody for every key.';
+      print({ ...keysIn(before), certificate: null, out: null }, [...describeKeys(before), refusal]);
+      return exitCodes.badInput;
+    }
+    if (before !== null) say(describeKeys(before));
+    if (prompter !== null && !(await prompter.confirm('A withdrawal cannot be taken back. Go on?', false)))
+      throw new Failure('cancelled', 'Nothing was withdrawn.');
+    const hospital = optionalText(given, 'name') ?? data.records.list('consent').at(-1)?.hospital ?? 'this hospital';
+    const { signed, ...found } = await data.log.use(
+      async (log) => await withdraw(request, { ...data, log, hospital, nowMs: context.nowMs }),
+    );
+    if (out !== null) await writeOut(out, certificateText(signed), context);
+    print({ ...keysIn(found), certificate: signed, out }, [
+      ...(before === null ? describeKeys(found) : []),
+      ...describeWithdrawal(signed.certificate, out),
+    ]);
+    return exitCodes.ok;
+  });
+}
+
+function keysIn({ unmatched, foundAs, withoutKeys }: KeysFound): object {
+  return { unmatched, unknownKeys: unmatched.length, foundAs, withoutKeys };
+}
+
+async function requestsOf(given: GivenFlags): Promise<Requests> {
+  const keysFile = optionalText(given, 'keys');
+  const dataset = optionalText(given, 'dataset');
+  const isHospital = given['hospital'] === true;
+  if (isHospital && keysFile === null && dataset === null) return [{ scope: 'hospital' }];
+  if (!isHospital && keysFile !== null) {
+    const requestOf = (text: string): WithdrawalRequest => {
+      // Blank lines stay, so that the place of a key is its line.
+      const keys = text.trimEnd().split(/\r\n|[\r\n]/);
+      return { scope: keys.filter((key) => key.trim() !== '').length === 1 ? 'person' : 'list', keys, dataset };
+    };
+    const [likeliest, ...others] = readingsOf(await readGivenOrInput(keysFile));
+    return [requestOf(likeliest), ...others.map(requestOf)];
+  }
+  if (!isHospital && dataset !== null) return [{ scope: 'dataset', dataset }];
+  throw new Failure(
+    'option-invalid',
+    'Give --keys FILE, --dataset NAME or --hospital; with --keys, --dataset may stand too.',
+  );
+}
+
+/** The one whose keys find most people. */
+async function bestOf(requests: Requests, data: HospitalData): Promise<WithdrawalRequest> {
+  let [best, fewest] = [requests[0], Number.POSITIVE_INFINITY];
+  for (const request of requests.length === 1 ? [] : requests) {
+    const { length } = (await effectOf(request, data)).unmatched;
+    if (length < fewest) [best, fewest] = [request, length];
+    if (length === 0) break;
+  }
+  return best;
+}

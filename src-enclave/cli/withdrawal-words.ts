@@ -1,0 +1,77 @@
+// What the terminal says of a withdrawal. "Done" is said only where every key found its person.
+
+import type { KeysFound } from '../protocol/data-view.ts';
+import type { Certificate } from '../protocol/records.ts';
+import { formatCount, plural } from '../report/format.ts';
+
+const mostListed = 20;
+
+const quoted = (key: string): string => `"${key.length > 80 ? `${key.slice(0, 80)}…` : key}"`;
+
+function listed(lines: readonly string[]): readonly string[] {
+  const more = lines.length - mostListed;
+  return [...lines.slice(0, mostListed), ...(more > 0 ? [`and ${formatCount(more)} more; --json has all.`] : [])].map(
+    (line) => `  ${line}`,
+  );
+}
+
+const notSearched = (datasets: readonly string[]): readonly string[] =>
+  datasets.map(
+    (name) =>
+      `Not searched: ${name} was imported without a column of people. If they are in it, withdraw the dataset and import it without them.`,
+  );
+
+export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): readonly string[] {
+  return [
+    ...(unmatched.length === 0 ? [] : [`${plural(unmatched.length, 'key matches', 'keys match')} nobody:`]),
+    ...listed(
+      unmatched.map(
+        ({ key, place, near }) =>
+          `line ${place}: ${quoted(key)}${near.length === 0 ? '' : `. Did you mean ${near.map(quoted).join(' or ')}?`}`,
+      ),
+    ),
+    ...notSearched(withoutKeys),
+    ...(foundAs.length === 0 ? [] : [`${plural(foundAs.length, 'key is', 'keys are')} stored in another writing:`]),
+    ...listed(foundAs.map(({ key, as }) => `${quoted(key)} as ${quoted(as)}`)),
+  ];
+}
+
+/** What a certificate says was not found. */
+export function describeMisses({ unmatched, notSearched: datasets = [] }: Certificate): readonly string[] {
+  return [
+    ...(unmatched === undefined ? [] : [`${plural(unmatched.keys, 'key', 'keys')} of the list matched nobody:`]),
+    ...listed(
+      (unmatched?.first ?? []).map(
+        ({ place, nearKeys }) =>
+          `line ${place}${nearKeys === 0 ? '' : `, with ${plural(nearKeys, 'near key', 'near keys')}`}`,
+      ),
+    ),
+    ...notSearched(datasets),
+  ];
+}
+
+export function describeWithdrawal(certificate: Certificate, out: string | null): readonly string[] {
+  const { id, unmatched, notUndone } = certificate;
+  const runs = notUndone.map(
+    ({ run, firstRound, lastRound }) => `${run}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}`,
+  );
+  return [
+    describeLeftOut(certificate),
+    ...(unmatched === undefined
+      ? []
+      : [
+          `In no dataset of this computer: ${plural(unmatched.keys, 'key', 'keys')}, kept on the list for datasets to come.`,
+        ]),
+    ...(runs.length > 0 ? [`Not undone: ${runs.join('; ')}. What those models have learned stays learned.`] : []),
+    ...(runs.length === 0 && certificate.people !== 0 ? ['No run had used them.'] : []),
+    `Certificate ${id}${out === null ? `: cloister consent certificate ${id} --out FILE writes it` : ` is in ${out}`}.`,
+  ];
+}
+
+function describeLeftOut({ people, rows, unmatched, notSearched: datasets, fromNowOn }: Certificate): string {
+  if (people === 0)
+    return unmatched === undefined ? 'Nothing changes: they were withdrawn before.' : 'Nobody was taken out.';
+  const isWhole = unmatched === undefined && datasets === undefined;
+  const whose = people === null ? '' : ` of ${plural(people, 'person', 'people')}`;
+  return `${isWhole ? 'Done.' : 'Only in part.'} Left out of every load from now on: ${plural(rows, 'row', 'rows')}${whose}.${fromNowOn.contentErased ? ' The stored rows are erased.' : ''}`;
+}

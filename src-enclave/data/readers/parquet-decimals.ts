@@ -1,0 +1,33 @@
+// Decimals of Parquet with more digits than a float64 has, as which Spark writes the NUMBER ids of Oracle: hyparquet would round them.
+// They are whole numbers, or bytes of one in two's complement, with a scale (parquet-format, LogicalTypes.md).
+
+import { parquetSchema, type FileMetaData } from 'hyparquet';
+
+const mostDigits = 76;
+
+/** The scale of each such column. The schema is changed so that it gives them as they are stored. */
+export function takeLongDecimals(metadata: FileMetaData): ReadonlyMap<string, number> {
+  const scales = new Map<string, number>();
+  for (const { element } of parquetSchema(metadata).children) {
+    const { name, type, converted_type: converted, precision = 0, scale = 0 } = element;
+    const isRaw = type === 'INT64' || (type === 'FIXED_LEN_BYTE_ARRAY' && (element.type_length ?? 0) <= 32);
+    if (converted !== 'DECIMAL' || !isRaw || precision <= 15 || scale < 0 || scale > mostDigits) continue;
+    delete element.converted_type;
+    delete element.logical_type;
+    scales.set(name, scale);
+  }
+  return scales;
+}
+
+/** Without zeros at the end of a fraction. What is no such number stays as it is. */
+export function decimalText(value: unknown, scale: number): unknown {
+  const whole =
+    value instanceof Uint8Array
+      ? BigInt.asIntN(value.length * 8, BigInt(`0x0${Buffer.from(value).toString('hex')}`))
+      : value;
+  if (typeof whole !== 'bigint') return value;
+  const digits = (whole < 0n ? -whole : whole).toString().padStart(scale + 1, '0');
+  const point = digits.length - scale;
+  const fraction = digits.slice(point).replace(/0+$/, '');
+  return `${whole < 0n ? '-' : ''}${digits.slice(0, point)}${fraction === '' ? '' : `.${fraction}`}`;
+}

@@ -1,0 +1,65 @@
+// What became of the keys of a withdrawal, before and after it. A key that nobody has is no success: it is likely a slip of the
+// hand, and what it may have been stands beside it.
+
+import type { ReactElement } from 'react';
+import type { KeysFound } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Note } from '../../components/note.tsx';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+const mostListed = 20;
+
+type KeysNotesProps = {
+  readonly found: KeysFound;
+  /** Left out where it is done. */
+  readonly onReplaceKey?: (key: string, by: string) => void;
+};
+
+export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement {
+  const { t, format } = useTexts();
+  const registered = useApp((state) => state.registered) ?? [];
+  const { unmatched, foundAs, withoutKeys } = found;
+  const some = (words: readonly string[]): string => {
+    const more = words.length - mostListed;
+    const rest = more > 0 ? [t('withdrawal.more', { keys: format.count(more) })] : [];
+    return format.list([...words.slice(0, mostListed), ...rest]);
+  };
+  const slips = unmatched.filter(({ near }) => near.length > 0).slice(0, mostListed);
+  const titleOf = (name: string): string => registered.find(({ card }) => card.dataset === name)?.card.title ?? name;
+  return (
+    <>
+      {unmatched.length === 0 ? null : (
+        <Note
+          tone="caution"
+          title={t('withdrawal.nobody.title', { count: unmatched.length, keys: some(unmatched.map(({ key }) => key)) })}
+          isAlert
+        >
+          {slips.length === 0 ? t('withdrawal.nobody.none') : null}
+          {slips.map(({ key, near }) => (
+            <span className="row wrap" key={key}>
+              {t('withdrawal.nobody.near', { key, near: format.list(near) })}
+              {onReplaceKey === undefined
+                ? null
+                : near.map((one) => (
+                    <Button key={one} size="sm" onPress={() => onReplaceKey(key, one)}>
+                      {t('withdrawal.nobody.take', { key: one })}
+                    </Button>
+                  ))}
+            </span>
+          ))}
+        </Note>
+      )}
+      {withoutKeys.length === 0 ? null : (
+        <Note tone="caution" title={t('withdrawal.notSearched', { datasets: some(withoutKeys.map(titleOf)) })}>
+          {t('withdrawal.notSearchedText')}
+        </Note>
+      )}
+      {foundAs.length === 0 ? null : (
+        <Note tone="info" title={t('withdrawal.foundAs')}>
+          {some(foundAs.map(({ key, as }) => t('withdrawal.keyAs', { key, as })))}
+        </Note>
+      )}
+    </>
+  );
+}
