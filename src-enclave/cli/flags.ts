@@ -17,12 +17,16 @@ export const registeredGroup: FlagGroup = [
   passphraseFlag,
 ];
 
-export const dataGroup: FlagGroup = [
-  'Data (without --data: the embedded sample, RQE question pairs):',
+export const sourceFlags: readonly Flag[] = [
   ['--data <file>', 'table (CSV, Excel, OpenDocument, JSON, Parquet), FHIR or OMOP export, or folder of letters'],
   ['--encoding <name>', 'of its text, such as windows-1252', 'found out'],
   ['--sheet <name>', 'sheet of a workbook, or all for those with the same columns', 'the first that holds a table'],
   ['--hidden-rows <what>', 'rows of a sheet that a filter hides: leave-out or read', 'leave-out'],
+];
+
+export const dataGroup: FlagGroup = [
+  'Data (without --data: the embedded sample, RQE question pairs):',
+  ...sourceFlags,
   ['--task <task>', 'classification, pair, context or generation'],
   ['--text <column>', 'column of the text, the first text, or the question'],
   ['--pair <column>', 'column of the second text (pair) or the context (context)'],

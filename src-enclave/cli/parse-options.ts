@@ -5,6 +5,7 @@ import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
+import { type PredictOptions, predictSchema } from '../protocol/predict-options.ts';
 import {
   type EvaluateOptions,
   evaluateSchema,
@@ -40,6 +41,12 @@ export function parseEvaluateOptions(given: GivenFlags, machine: Machine): Evalu
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */
 export function parseGenerateOptions(given: GivenFlags, { cores, storeRoot }: Machine): GenerateOptions {
   const choices = parse(generateSchema, given);
+  return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
+}
+
+/** @throws Failure `option-invalid` that names the flag and what it accepts. */
+export function parsePredictOptions(given: GivenFlags, { cores, storeRoot }: Machine): PredictOptions {
+  const choices = parse(predictSchema, given);
   return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
 }
 

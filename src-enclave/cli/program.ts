@@ -40,6 +40,7 @@ import {
 } from './help-texts.ts';
 import type { ModelAction } from './model-commands.ts';
 import type { PadRequest } from './pad-commands.ts';
+import { predictExamples, predictFlags } from './predict-flags.ts';
 import { dataCommands } from './data-program.ts';
 import type { Asked } from './asked.ts';
 import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';
@@ -210,6 +211,15 @@ const commands: readonly CommandText[] = [
     flags: evaluateFlags,
     examples: evaluateExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.evaluate(asked),
+  },
+  {
+    name: 'predict',
+    summary: 'label a file of new texts with an adapter',
+    description:
+      'Writes a table with the label, the probabilities and the deciding passage of each row, or its written answer.',
+    flags: predictFlags,
+    examples: predictExamples,
+    run: async (asked) => await (await import('./predict-command.ts')).runPredict(asked),
   },
   {
     name: 'generate',

@@ -8,8 +8,7 @@ import { printable } from './asked.ts';
 import { barLook } from './terminal-presenter.ts';
 
 type Transfer = {
-  readonly phase:
-    'downloading' | 'checking' | 'copying' | 'inspecting' | 'reading' | 'encoding' | 'comparing' | 'writing';
+  readonly phase: keyof typeof titles;
   readonly file: string;
   /** What is counted, where it is not bytes. */
   readonly unit?: 'rows';
@@ -36,6 +35,7 @@ const titles = {
   encoding: 'Preparing the texts of',
   comparing: 'Comparing the rows of',
   writing: 'Writing',
+  answering: 'Answering',
 } as const;
 
 export function createTransferPresenter(

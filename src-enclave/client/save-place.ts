@@ -16,7 +16,7 @@ export async function underFreeName(
       await make(join(folder, fileName));
       return { folderName: basename(folder), fileName, checkedAccuracy: null };
     } catch (error) {
-      if (!hasCode(error, 'EEXIST')) throw savingFailure(error);
+      if (!hasCode(error, 'EEXIST', 'run-exists')) throw savingFailure(error);
     }
   }
 }

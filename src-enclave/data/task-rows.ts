@@ -157,7 +157,7 @@ function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string)
 }
 
 /** The columns of a source by the names that a person typed. Objects may lack some; a column that none has is missing. */
-class ColumnFinder {
+export class ColumnFinder {
   readonly #source: string;
   readonly #missing: Set<string>;
   readonly #found = new Map<string, string>();

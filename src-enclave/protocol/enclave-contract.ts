@@ -26,6 +26,12 @@ import { certificateIdSchema, recordIdSchema } from './records.ts';
 import { resultLanguages } from './result-numbers.ts';
 import { runIdSchema, runNameSchema, runPatchSchema, runRecordSchema, runSummarySchema } from './run-record.ts';
 import {
+  fileColumnsSchema,
+  predictedSchema,
+  predictionProgressSchema,
+  predictionRequestSchema,
+} from './predictions.ts';
+import {
   columnChoiceSchema,
   columnLabelsSchema,
   labelMapSchema,
@@ -34,14 +40,7 @@ import {
   studyIdSchema,
   studyRecordSchema,
 } from './study-record.ts';
-import {
-  newCasesSchema,
-  pageRequestSchema,
-  reportRequestSchema,
-  triedCasesSchema,
-  triedModelSchema,
-  tryingCalls,
-} from './tried-models.ts';
+import { pageRequestSchema, reportRequestSchema, triedModelSchema, tryingCalls } from './tried-models.ts';
 import { hidingEpsilonSchema, learningSchema } from './personal-privacy.ts';
 
 const id = z.object({ id: runIdSchema });
@@ -161,9 +160,10 @@ export const enclaveContract = {
     expectUsable: invoke(file, z.void()),
     remove: invoke(z.object({ name: z.string() }), z.void()),
     ...tryingCalls,
-    tryFile: invoke(triedModelSchema.extend({ path, cases: newCasesSchema }), triedCasesSchema),
-    /** Writes the answers to the last file of cases into `folder`. */
-    saveAnswers: invoke(z.object({ folder: path, language: z.enum(resultLanguages) }), savedSchema),
+    fileColumns: invoke(triedModelSchema.extend({ path, reading: trialReadingSchema }), fileColumnsSchema),
+    /** Writes the table into `folder`, or goes on with one that the same call has left unfinished there. */
+    predict: invoke(triedModelSchema.extend({ path, folder: path, request: predictionRequestSchema }), predictedSchema),
+    predicting: notify(predictionProgressSchema),
     job: notify(jobSchema),
   },
   /** Agreements and what is taken out; taking part is done by a process of its own for each study. */

@@ -194,7 +194,7 @@ export const trainSchema = z
     if (shielded && cut !== null) complain('cut', 'does not go with --shielded');
   })
   .superRefine((choices, context) => checkAccelerators(choices.shielded, choices, context));
-function checkWhoAnswers(
+export function checkWhoAnswers(
   { adapter, model }: { readonly adapter: string | null; readonly model: string | null },
   context: z.RefinementCtx,
 ): void {

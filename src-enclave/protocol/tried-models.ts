@@ -1,14 +1,13 @@
-// Trying a trained model: on one text, with the words that decided; on a file of new cases; and on the test rows that it got wrong.
+// Trying a trained model: on one text, with the words that decided, and on the test rows that it got wrong.
 // Texts pass in two places only, as the contracts say: what was typed, and mistakes that a person asked to read.
 
 import { z } from 'zod';
-import { invoke, notify } from './contract.ts';
+import { invoke } from './contract.ts';
 import type { Reading } from './reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from './result-numbers.ts';
 import { runIdSchema } from './run-record.ts';
 import { studyIdSchema } from './study-record.ts';
-import { trialReadingSchema } from './trial.ts';
 
 const count = z.int().nonnegative();
 const label = z.string();
@@ -36,6 +35,8 @@ const tryItSchema = z.object({
   adapter: z.array(z.number()),
   /** What each writes, for a run that was trained to answer questions; there are no labels then. */
   answers: z.object({ base: z.string(), adapter: z.string() }).nullable(),
+  /** Where in the text the answer was decided; empty where that cannot be said. */
+  passage: z.string(),
   tokens: count,
   isTruncated: z.boolean(),
 });
@@ -49,39 +50,6 @@ const decidingWordsSchema = z.object({
   texts: z.array(z.array(z.object({ text: z.string(), share: z.number() }))),
 });
 export type DecidingWords = z.infer<typeof decidingWordsSchema>;
-
-const column = z.string().min(1).max(300);
-export const newCasesSchema = z.strictObject({
-  reading: trialReadingSchema,
-  text: column,
-  pair: column.nullable(),
-  answer: column.nullable(),
-});
-export type NewCases = z.infer<typeof newCasesSchema>;
-
-/** More rows of a file are not tried: it is for looking, and each takes its time. */
-export const mostNewCases = 2000;
-
-/** An answer that is less likely than this is called unsure. */
-export const unsureBelow = 0.75;
-
-/** How a file of cases came out: counts, and none of its texts. */
-export const triedCasesSchema = z.object({
-  rows: count,
-  /** Rows of the file without a text, and those beyond the most that are tried. */
-  withoutText: count,
-  beyond: count,
-  /** Texts that were longer than the model reads. */
-  truncated: count,
-  answers: z.array(z.object({ label, base: count, adapter: count })),
-  changed: count,
-  unsure: count,
-  /** Where the file has true answers that the model knows. */
-  right: z
-    .object({ examples: count, base: count, adapter: count, onlyBase: count, onlyAdapter: count, unknown: count })
-    .nullable(),
-});
-export type TriedCases = z.infer<typeof triedCasesSchema>;
 
 export const mostMistakes = 50;
 /** Longer texts are cut where they are shown. */
@@ -121,5 +89,4 @@ export const tryingCalls = {
   /** Of the test rows: masked texts of patients pass here, for a person who asked to read them. Logged as a count. */
   mistakes: invoke(triedModelSchema, mistakesSchema),
   stopTrying: invoke(z.void(), z.void()),
-  trying: notify(z.object({ done: count, of: count })),
 } as const;

@@ -34,9 +34,10 @@ const untrained: LoraConfig = {
 
 const baseModelSchema = z.looseObject({ base_model_name_or_path: z.string().nullish() });
 
-/** @param path The folder of a run or of an adapter. */
+/** @param path The folder of a run, of a hospital's study or of an adapter. */
 export function adapterFolder(path: string): string {
-  return existsSync(join(path, 'adapter', 'adapter_model.safetensors')) ? join(path, 'adapter') : path;
+  const inside = ['adapter', 'SIMULATED-adapter'].map((name) => join(path, name));
+  return inside.find((folder) => existsSync(join(folder, 'adapter_model.safetensors'))) ?? path;
 }
 
 /** The base model that the adapter names; the embedded one for an adapter of Cloister's that names none. */
@@ -103,6 +104,11 @@ export async function openAdapter(
     throw new Failure(
       'adapter-invalid',
       `There is no adapter at ${options.adapter}. Give the folder of a run or of an adapter.`,
+    );
+  if (existsSync(join(folder, 'study.json')))
+    throw new Failure(
+      'adapter-invalid',
+      `${options.adapter} holds a study and no adapter: no round is combined yet, or its server keeps the model. Such a one answers no files; ask it one case at a time with cloister ask.`,
     );
   const checkpoint = await openNamedModel(options.storeRoot, options.model ?? namedBaseModel(folder), options.weights);
   const loaded = loadAdapter(folder, checkpoint.config, checkpoint.weights);

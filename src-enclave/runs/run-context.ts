@@ -20,6 +20,7 @@ import { besideUntrained } from './beside-untrained.ts';
 import { environment } from './environment.ts';
 import { MemoryWatch } from './memory-watch.ts';
 import { learningUpTo, whose } from './personal-privacy.ts';
+import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { saveRunAdapter } from './run-adapter.ts';
 import { newestRun, readRunOptions, RunFolder } from './run-folder.ts';
@@ -354,7 +355,9 @@ export class RunContext {
     const { plan, executor, registered, definition } = this.prepared;
     if (plan.federation === null)
       registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
-    await saveRunAdapter(join(this.folder.path, 'adapter'), this.prepared, parameters, this.state.decision);
+    const adapter = join(this.folder.path, 'adapter');
+    await saveRunAdapter(adapter, this.prepared, parameters, this.state.decision);
+    await writeProfile(adapter, profileOf(this.prepared.texts.train, plan.privacy !== undefined));
     const result: RunResult = {
       kind: 'result',
       command: plan.command,

@@ -36,17 +36,11 @@ import {
   trialTextsSchema,
   trialViewSchema,
 } from '../../src-enclave/protocol/trial.ts';
-import {
-  newCasesSchema,
-  pageRequestSchema,
-  reportRequestSchema,
-  triedCasesSchema,
-  triedModelSchema,
-  tryingCalls,
-} from '../../src-enclave/protocol/tried-models.ts';
+import { pageRequestSchema, reportRequestSchema, tryingCalls } from '../../src-enclave/protocol/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
 import { menuActions } from './menu.ts';
 import { proxyLoginSchema, settingsChangeSchema, settingsViewSchema } from './settings.ts';
+import { predictionCalls } from './predictions.ts';
 import { officeCalls, studyCalls } from './study-calls.ts';
 import { updatesSchema } from './updates.ts';
 
@@ -237,10 +231,7 @@ export const appContract = {
     dismissJob: invoke(z.object({ jobId: z.string() }), z.void()),
     remove: invoke(z.object({ name: z.string().max(200) }), z.void()),
     ...tryingCalls,
-    /** A file of new cases. The ticket is spent when it was tried. */
-    tryFile: invoke(triedModelSchema.extend({ ticket, cases: newCasesSchema }), triedCasesSchema),
-    /** The answers to the last file of cases, as a table. Null: the person changed their mind. */
-    saveAnswers: invoke(pageRequestSchema.pick({ language: true }), savedSchema.nullable()),
+    ...predictionCalls,
     job: notify(jobSchema),
     changed: notify(z.array(modelSummarySchema)),
   },

@@ -4,6 +4,7 @@ export * from './app-contract.ts';
 export * from './error-codes.ts';
 export { chosenFileSchema, type ChosenFile } from './files.ts';
 export * from './menu.ts';
+export type { PredictionState } from './predictions.ts';
 export * from './settings.ts';
 export * from './updates.ts';
 export * from '../../src-enclave/protocol/app-records.ts';
@@ -21,6 +22,8 @@ export * from '../../src-enclave/protocol/text-lengths.ts';
 export * from '../../src-enclave/protocol/text-sample.ts';
 export * from '../../src-enclave/protocol/trial.ts';
 export * from '../../src-enclave/protocol/tried-models.ts';
+export { sayPredicted } from '../../src-enclave/protocol/prediction-words.ts';
+export { tableFormats, type FileColumns, type TableFormat } from '../../src-enclave/protocol/predictions.ts';
 export * from '../../src-enclave/protocol/records.ts';
 export { sayRefusal } from '../../src-enclave/protocol/refusal-words.ts';
 export {

@@ -26,6 +26,7 @@ import { EnclaveSupervisor } from './enclave-supervisor.ts';
 import { graphicsTrial } from './graphics-trial.ts';
 import { createHandlers } from './handlers.ts';
 import { ModelJobs } from './model-jobs.ts';
+import { Predictions } from './predictions.ts';
 import { proxyWithLogin } from './proxy-login.ts';
 import { RunActivity } from './run-activity.ts';
 import { SettingsStore } from './settings-store.ts';
@@ -130,6 +131,14 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     },
   });
 
+  const tickets = new Tickets();
+  const predictions = new Predictions({
+    predict: supervisor.client.models.predict,
+    tickets,
+    describe: (error) => describe(error, 'models.predict'),
+    onChanged: (state) => emit('models.predictionChanged', state),
+  });
+
   const studies = new StudyRuns({
     shell,
     dataRoot,
@@ -195,7 +204,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       'imports.changed': (view) => emit('imports.changed', view),
       'imports.removed': (id) => emit('imports.removed', id),
       'models.job': (job) => jobs.onEnclaveJob(job),
-      'models.trying': (progress) => emit('models.trying', progress),
+      'models.predicting': (progress) => predictions.onProgress(progress),
     },
     reportRefused,
   );
@@ -215,7 +224,6 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
         });
   settings.listen(() => updates?.placeChanged());
 
-  const tickets = new Tickets();
   const handlers = createHandlers({
     shell,
     supervisor,
@@ -224,6 +232,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     egress,
     tickets,
     jobs,
+    predictions,
     studies,
     offices,
     updates,

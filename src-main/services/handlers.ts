@@ -14,6 +14,7 @@ import { auditedChanges, auditedToken } from './audited-settings.ts';
 import type { EgressMeter } from './egress-meter.ts';
 import type { EnclaveSupervisor } from './enclave-supervisor.ts';
 import type { ModelJobs } from './model-jobs.ts';
+import type { Predictions } from './predictions.ts';
 import type { SettingsStore } from './settings-store.ts';
 import type { Shell } from './shell.ts';
 import type { AppUpdates } from './updates/app-updates.ts';
@@ -29,6 +30,7 @@ export type Parts = {
   readonly egress: EgressMeter;
   readonly tickets: Tickets;
   readonly jobs: ModelJobs;
+  readonly predictions: Predictions;
   readonly studies: StudyRuns;
   readonly offices: OfficeRuns;
   /** Null where the shell replaces no program. */
@@ -39,7 +41,7 @@ export type Parts = {
 };
 
 export function createHandlers(parts: Parts): Handlers<AppContract> {
-  const { shell, supervisor, settings, activity, egress, tickets, jobs, studies, offices, emit } = parts;
+  const { shell, supervisor, settings, activity, egress, tickets, jobs, predictions, studies, offices, emit } = parts;
   const enclave: Client<EnclaveContract> = supervisor.client;
 
   /** Records how it went, and passes on what it gave. */
@@ -198,14 +200,14 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         await recorded('model-removed', input.name, enclave.models.remove(input));
         emit('models.changed', await enclave.models.list());
       },
-      tryFile: async ({ ticket, ...asked }) =>
-        await tickets.use(ticket, async ({ path, isOwned }) => {
-          const tried = await enclave.models.tryFile({ ...asked, path });
-          // A copy that was made for this.
-          if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
-          return tried;
-        }),
-      saveAnswers: ({ language }) => inSaveFolder((folder) => enclave.models.saveAnswers({ folder, language })),
+      fileColumns: ({ ticket, ...asked }) => enclave.models.fileColumns({ ...asked, path: tickets.peek(ticket).path }),
+      predict: async (asked) => {
+        const folder = await shell.chooseSaveFolder();
+        if (folder !== null) predictions.start({ ...asked, folder });
+        return folder !== null;
+      },
+      predictOn: () => predictions.goOn(),
+      prediction: () => predictions.state,
     },
     studies: {
       list: () => studies.list(),

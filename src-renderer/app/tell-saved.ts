@@ -4,12 +4,7 @@ import i18next from 'i18next';
 import type { Saved } from '../../src-main/contract/index.ts';
 import { toasts } from '../components/toast.tsx';
 
-type SavedText =
-  | 'common.savedTo'
-  | 'results.cases.saved'
-  | 'runs.exported.report'
-  | 'settings.stored.sheetSaved'
-  | 'trust.server.saved';
+type SavedText = 'common.savedTo' | 'runs.exported.report' | 'settings.stored.sheetSaved' | 'trust.server.saved';
 
 /** @param saved Null: no place was chosen; undefined: it failed, which the person has been told. */
 export function tellSaved(saved: Saved | null | undefined, text: SavedText, timeoutMs = 0): void {

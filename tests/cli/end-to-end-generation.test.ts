@@ -1,10 +1,11 @@
 // From questions and answers in a file to an adapter that answers: train, evaluate and generate as a person types them.
 
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { goldenJson } from '../support/golden.ts';
+import { cliHere } from '../support/cli-here.ts';
 import { resultOf, runCli } from '../support/cli-process.ts';
 import { writeRandomModel } from '../support/random-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -54,4 +55,9 @@ it('learns one answer, and writes it', async () => {
   );
   expect(written.stderr).toBe('');
   expect(written.stdout).toBe(`${answer}\n`);
+
+  const predict = 'predict --adapter run --data data.jsonl --text question --out answers.csv --threads 1'.split(' ');
+  expect((await cliHere(predict, folder, join(folder, 'store'))).exitCode).toBe(0);
+  const table = ['\uFEFFrow,answer,note', ...rows.map((_, row) => `${row + 1},${answer},`), ''];
+  expect(readFileSync(join(folder, 'answers.csv'), 'utf8')).toBe(table.join('\r\n'));
 });

@@ -11,6 +11,7 @@ import {
 } from '../../src-enclave/cli/flags.ts';
 import { generateFlags } from '../../src-enclave/cli/generate-flags.ts';
 import { flagOf } from '../../src-enclave/cli/parse-options.ts';
+import { predictFlags } from '../../src-enclave/cli/predict-flags.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
 import { evaluateSchema, simulateSchema, trainSchema } from '../../src-enclave/protocol/run-options.ts';
 import { fakeContext } from './support/fake-context.ts';
@@ -24,6 +25,7 @@ describe('help', () => {
     ['train', trainFlags],
     ['evaluate', evaluateFlags],
     ['generate', generateFlags],
+    ['predict', predictFlags],
     ['model add', modelAddFlags],
     ['verify', verifyFlags],
   ])('of %s lists its flags', async (command, groups) => {
@@ -32,7 +34,7 @@ describe('help', () => {
     for (const [flag] of flagsOf(groups)) expect(context.stdout.text).toContain(`  ${flag}  `);
   });
 
-  it.each(['simulate', 'train', 'evaluate', 'generate', 'model', 'verify', 'pad'])(
+  it.each(['simulate', 'train', 'evaluate', 'predict', 'generate', 'model', 'verify', 'pad'])(
     'of %s has examples',
     async (command) => {
       const context = fakeContext();

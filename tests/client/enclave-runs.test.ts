@@ -260,6 +260,7 @@ describe('an export', () => {
       'adapter_config.json',
       'adapter_model.safetensors',
       'cloister.json',
+      'text-profile.json',
     ]);
     const card = readFileSync(join(exported, 'README.md'), 'utf8');
     for (const words of ['SIMULATED', 'Not for care decisions', ' of 24 right']) expect(card).toContain(words);

@@ -39,7 +39,10 @@ it('tries what a study has learned', async () => {
   });
   onTestFinished(release);
   const tried = { id: 'pilot-ash', from: 'study' as const };
-  const typed = { text: 'Can I take aspirin with warfarin?', pair: null };
+  const typed = {
+    text: 'Can I take aspirin with warfarin when my head hurts in the morning and nothing else has helped for a week?',
+    pair: null,
+  };
   const { labels, adapter: shares } = await handlers.tryIt({ ...tried, ...typed });
   expect(shares.reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 5);
   const words = await handlers.decidingWords({ ...tried, ...typed });
@@ -47,15 +50,24 @@ it('tries what a study has learned', async () => {
   expect(words?.texts.map((ofText) => ofText.map(({ text }) => text).join(' '))).toEqual([typed.text]);
 
   const path = join(home, 'cases.csv');
-  writeFileSync(path, `mine,truth\n${typed.text},TRUE\n,false\n=1+1,maybe\n`);
-  const cases = { reading: { encoding: null, sheet: null }, text: 'mine', pair: null, answer: 'truth' };
-  const many = await handlers.tryFile({ ...tried, path, cases });
-  expect(many).toMatchObject({ rows: 2, withoutText: 1, beyond: 0, right: { examples: 1, unknown: 1 } });
-  expect(many.answers.reduce((sum, one) => sum + one.adapter, 0)).toBe(2);
-  expect(told.at(-1)).toEqual({ done: 4, of: 4 });
-  const saved = await handlers.saveAnswers({ folder: home, language: 'de' });
+  const rows = [`007,A,${typed.text},TRUE`, '008,B,,false', '009,A,Is it safe to drive after an anaesthetic?,true'];
+  writeFileSync(path, ['Case no,Ward,Question,Truth', ...rows].join('\n'));
+  const reading = { encoding: null, sheet: null };
+  const { labelled, suggested } = await handlers.fileColumns({ ...tried, path, reading });
+  expect({ labelled, suggested }).toMatchObject({
+    labelled: ['Truth'],
+    suggested: { text: 'Question', id: 'Case no' },
+  });
+  const columns = { text: 'Question', pair: null, id: 'Case no', label: 'Truth' };
+  const asked = { ...tried, path, folder: home, request: { reading, columns, format: 'csv', language: 'de' } } as const;
+  const { summary, saved } = await handlers.predict(asked);
+  expect(summary).toMatchObject({ rows: 3, withoutText: 1, shift: null });
+  expect(told.at(-1)).toMatchObject({ done: 3, of: 3 });
   const lines = readFileSync(join(home, saved.fileName), 'utf8').split('\r\n');
-  expect(lines[0]).toBe('\uFEFFZeile;Antwort;sicher (%);vor dem Training;sicher vor dem Training (%);wahre Antwort');
-  expect(lines.slice(1, 3).map((line) => line.split(';')[0])).toEqual(['1', '3']);
-  expect(lines.join()).not.toContain('warfarin');
+  expect(lines[0]).toBe('\uFEFFZeile;Kennung;Antwort;p(false);p(true);Textstelle;wahre Antwort;Hinweis');
+  const [, id, , share = ''] = lines[1]?.split(';') ?? [];
+  expect(id).toBe('"007"');
+  expect(Number(share.replace(',', '.'))).toBeCloseTo(shares[0] ?? 0, 3);
+  expect(lines[2]).toBe('2;"008";;;;;false;nicht beantwortet: kein Text');
+  expect((await handlers.predict(asked)).saved.fileName).toBe('answers-cases-2.csv');
 });

@@ -23,6 +23,7 @@ import {
   type Settings,
   type StudyAnswer,
   type StudyView,
+  type PredictionState,
   type TryItResult,
   type Updates,
 } from '../../src-main/contract/index.ts';
@@ -51,6 +52,7 @@ export type AppState = {
   isolation: Isolation;
   checkup: CheckLine[];
   tryIt: TryItResult;
+  prediction: PredictionState | null;
   studyAnswer: StudyAnswer;
   /** Calls by `group.name` that fail with this code and sentence. */
   failures: Readonly<Record<string, { readonly code: string; readonly detail: string }>>;
@@ -169,11 +171,13 @@ export function emptyState(): AppState {
       areFilesUnchanged: null,
     },
     checkup: [],
+    prediction: null,
     tryIt: {
       labels: ['false', 'true'],
       base: [0.52, 0.48],
       adapter: [0.03, 0.97],
       answers: null,
+      passage: '',
       tokens: 41,
       isTruncated: false,
     },
@@ -298,6 +302,7 @@ export function appDouble(state: AppState): AppDouble & {
         emit('models.changed', state.models);
       },
       tryIt: () => state.tryIt,
+      prediction: () => state.prediction,
       ...triedModels,
     },
     studies: {

@@ -13,6 +13,7 @@ import { padBooks } from './pad-samples.ts';
 import { settingsScenarios } from './settings-scenarios.ts';
 import { officeScenarios } from './office-scenarios.ts';
 import { studyScenarios } from './study-scenarios.ts';
+import { tryScenarios } from './tried-models.ts';
 import { studyView } from './study-views.ts';
 
 export type { Scenario } from './app-double.ts';
@@ -282,8 +283,7 @@ export const scenarios: readonly Scenario[] = [
     }),
   },
   { name: 'add-model', place: '#/add-model', state: emptyState },
-  { name: 'try', place: `#/try/${ids[0]}`, state: () => withRuns(finished()) },
-  { name: 'try-none', place: '#/try', state: emptyState },
+  ...tryScenarios(ids[0], emptyState, () => withRuns(finished())),
   { name: 'data', place: '#/data', state: () => withRuns(finished()) },
   ...dataScenarios,
   { name: 'studies', place: '#/studies', state: emptyState },

@@ -46,9 +46,8 @@ process.on('message', (message: { readonly id: number; readonly name: string }) 
       if (behaviour === 'lies') reply([{ id: 'not a run' }]);
       else reply([]);
       return;
-    case 'models.stopTrying':
-      send({ kind: 'notify', name: 'models.trying', payload: { done: 1, of: 2 } });
-      reply();
+    case 'models.predict':
+      send({ kind: 'notify', name: 'models.predicting', payload: { done: 1, of: 2, secondsLeft: null } });
       return;
     case 'runs.report':
       send({ kind: 'notify', name: 'runs.removed', payload: { id: '2026-01-01-0000-aaaa' } });

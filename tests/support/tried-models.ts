@@ -1,6 +1,7 @@
 // What the double says of a tried model: made-up cases and counts.
 
-import type { AppContract, Handlers } from '../../src-main/contract/index.ts';
+import type { AppContract, Handlers, PredictionState } from '../../src-main/contract/index.ts';
+import type { AppState, Scenario } from './app-double.ts';
 
 const pair = {
   text: 'My father takes warfarin for his heart. Can he have an aspirin when his head hurts?',
@@ -9,7 +10,7 @@ const pair = {
 
 export const triedModels: Pick<
   Handlers<AppContract>['models'],
-  'decidingWords' | 'mistakes' | 'stopTrying' | 'tryFile' | 'saveAnswers'
+  'decidingWords' | 'mistakes' | 'stopTrying' | 'fileColumns' | 'predict' | 'predictOn'
 > = {
   decidingWords: ({ text, pair: second }) => ({
     answer: 'true',
@@ -30,18 +31,53 @@ export const triedModels: Pick<
     ],
   }),
   stopTrying: () => {},
-  tryFile: () => ({
-    rows: 120,
-    withoutText: 2,
-    beyond: 0,
-    truncated: 5,
-    answers: [
-      { label: 'false', base: 61, adapter: 48 },
-      { label: 'true', base: 59, adapter: 72 },
-    ],
-    changed: 43,
-    unsure: 6,
-    right: { examples: 120, base: 62, adapter: 111, onlyBase: 3, onlyAdapter: 52, unknown: 0 },
+  fileColumns: () => ({
+    names: ['Patient ID', 'Ward', 'Letter', 'Known question'],
+    labelled: [],
+    suggested: { text: 'Letter', pair: 'Known question', id: 'Patient ID', label: null },
+    sheets: ['Letters'],
   }),
-  saveAnswers: () => ({ folderName: 'exports', fileName: 'answers-cases.csv', checkedAccuracy: null }),
+  predict: () => true,
+  predictOn: () => {},
 };
+
+export const predicted = {
+  summary: {
+    rows: 5000,
+    withoutText: 2,
+    tooLong: 0,
+    truncated: 0,
+    unsure: 61,
+    labels: [
+      { label: 'false', predicted: 4512, truly: 4490, right: 4461 },
+      { label: 'true', predicted: 486, truly: 508, right: 457 },
+    ],
+    unknownLabels: 0,
+    mostTokens: 65_536,
+    isMasked: true,
+    shift: { similarity: 0.62, tokens: 540, trainedTokens: 608, hasOtherWords: true, hasOtherLength: false },
+    notes: [],
+  },
+  saved: { folderName: 'Documents', fileName: 'answers-new-letters.xlsx', checkedAccuracy: null },
+};
+
+function prediction(id: string, state: PredictionState['state']): PredictionState {
+  return {
+    tried: { id, from: 'run' },
+    fileName: 'new-letters.xlsx',
+    state,
+    progress: { done: 1840, of: 5000, secondsLeft: 410 },
+    failure: null,
+    result: state === 'done' ? predicted : null,
+  };
+}
+
+export const tryScenarios = (id: string, empty: () => AppState, withRun: () => AppState): readonly Scenario[] => [
+  { name: 'try', place: `#/try/${id}`, state: withRun },
+  { name: 'try-none', place: '#/try', state: empty },
+  ...(['working', 'stopped', 'done'] as const).map((state) => ({
+    name: `try-file-${state}`,
+    place: `#/try/${id}`,
+    state: () => ({ ...withRun(), prediction: prediction(id, state) }),
+  })),
+];

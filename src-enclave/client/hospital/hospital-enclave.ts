@@ -16,6 +16,7 @@ import { encodeTensorFrame } from '../../protocol/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/hospital-job.ts';
 import type { InvitationBody, Recipe } from '../../protocol/study.ts';
 import { besideUntrained } from '../../runs/beside-untrained.ts';
+import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { saveTrainedAdapter } from '../../runs/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import { fitDecision, type Decision } from '../../training/decision.ts';
@@ -330,6 +331,7 @@ class HospitalRun {
     const folder = adapterFolderIn(this.#folder.path, isSimulated);
     const trained = { definition, session: this.#model.session(), baseModel: model.name };
     await saveTrainedAdapter(folder, trained, { ...facts, masking }, this.#flat(adapter), decision);
+    await writeProfile(folder, profileOf(this.#model.train, privacyHere(this.#invitation.terms, this.#job) !== null));
     return folder;
   }
 

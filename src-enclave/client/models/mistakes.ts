@@ -7,8 +7,8 @@ import { Failure } from '../../base/failure.ts';
 import { defaultMasked } from '../../data/identifiers/default-masked.ts';
 import { mostMistakeLetters, mostMistakes, type Mistakes, type TriedModel } from '../../protocol/tried-models.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import { openChosenData } from '../../runs/run-data.ts';
-import { judgeExamples } from './judge-examples.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
@@ -35,15 +35,18 @@ export async function mistakesOf(
   { readRows, log }: { readonly readRows: () => Promise<TestRows>; readonly log: AuditLog },
   signal: AbortSignal,
 ): Promise<Mistakes> {
-  const { labels, parameters, task } = model;
+  const { labels, task } = model;
   if (task === 'generation')
     throw new Failure('option-invalid', 'Mistakes can be read of models whose answers are right or wrong.');
   const { dataset, registered, isPublic, study } = await readRows();
   const examples = dataset.examples.test;
-  const judged = await judgeExamples(model, examples, parameters, signal);
-  const wrong = judged.texts
-    .map((text, index) => ({ ...text, example: expectDefined(examples[index], 'row') }))
-    .filter(({ said, example }) => said !== example.label);
+  // They were masked when they were read.
+  const cases = examples.map(({ first, second }) => ({ text: first, pair: second }));
+  const wrong = (await predictTexts({ ...model, masking: null }, cases, signal)).flatMap((one, index) => {
+    const example = expectDefined(examples[index], 'row');
+    if (one.kind !== 'label' || one.label === example.label) return [];
+    return [{ said: one.label, sure: one.probabilities[one.label] ?? 0, example }];
+  });
   const shown = isPublic ? (text: string) => text : defaultMasked;
   const rows = wrong
     .toSorted((a, b) => b.sure - a.sure)

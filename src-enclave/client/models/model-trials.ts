@@ -1,20 +1,21 @@
-// What answers the calls for trying a trained model. It keeps the answers to the last file of cases, until the next one.
+// What answers the calls for trying a trained model and for putting it to use on a file.
 
-import { writeFile } from 'node:fs/promises';
+import { parse } from 'node:path';
+import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import type { AuditLog } from '../../ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../protocol/contract.ts';
 import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
+import type { PredictionProgress, PredictionSummary } from '../../protocol/predictions.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { planPrediction, predictFile } from '../../runs/predict/predict-file.ts';
 import { underFreeName } from '../save-place.ts';
-import { answersFile } from './answers-file.ts';
+import { fileColumns } from './file-columns.ts';
 import { mistakesOf, testRowsOfRun, type TestRows } from './mistakes.ts';
 import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
-import type { AnsweredCases } from './try-cases.ts';
-import { tryCases } from './try-cases.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
 
-type TrialCalls = 'tryIt' | 'decidingWords' | 'mistakes' | 'stopTrying' | 'tryFile' | 'saveAnswers';
+type TrialCalls = 'tryIt' | 'decidingWords' | 'mistakes' | 'stopTrying' | 'fileColumns' | 'predict';
 
 export type ModelTrials = {
   readonly handlers: Pick<Handlers<EnclaveContract>['models'], TrialCalls>;
@@ -31,37 +32,52 @@ type ModelTrialsOptions = OpenedModelsOptions & {
 
 export function createModelTrials({ openDataset, studyRows, log, emit, ...options }: ModelTrialsOptions): ModelTrials {
   const models = openedModels(options);
-  let answered: AnsweredCases | null = null;
+  let isPredicting = false;
+  /** A file may take hours: nothing waits behind it. */
+  const use: typeof models.use = async (tried, work) => {
+    if (isPredicting) throw new Failure('run-busy', 'A file is being answered. Wait until it is done, or stop it.');
+    return await models.use(tried, work);
+  };
+  const onProgress = (progress: PredictionProgress): void => emit('models.predicting', progress);
   return {
     release: async () => await models.release(),
     handlers: {
       tryIt: async ({ text, pair, ...tried }) =>
-        await models.use(tried, async (model) => await tryCase(model, { text, pair })),
+        await use(tried, async (model) => await tryCase(model, { text, pair })),
       decidingWords: async ({ text, pair, ...tried }) =>
-        await models.use(tried, async (model) => await wordsOfCase(model, { text, pair })),
+        await use(tried, async (model) => await wordsOfCase(model, { text, pair })),
       mistakes: async (tried) =>
-        await models.use(tried, async (model, signal) => {
+        await use(tried, async (model, signal) => {
           const readRows = async () =>
             await (tried.from === 'run' ? testRowsOfRun(model, openDataset) : studyRows(tried.id));
           return await mistakesOf(model, tried, { readRows, log }, signal);
         }),
       stopTrying: () => models.stop(),
-      tryFile: async ({ path, cases, ...tried }) =>
-        await models.use(tried, async (model, signal) => {
-          const onProgress = (done: number, of: number): void => emit('models.trying', { done, of });
-          const done = await tryCases(model, path, cases, signal, onProgress);
-          ({ answered } = done);
-          return done.tried;
+      fileColumns: async ({ path, reading, ...tried }) =>
+        await use(tried, async (model) => await fileColumns(path, reading, model)),
+      predict: async ({ path, folder, request, ...tried }) =>
+        await use(tried, async (model, signal) => {
+          isPredicting = true;
+          try {
+            const job = await planPrediction(model, { ...request, path }, { signal });
+            let summary: PredictionSummary | undefined;
+            // The first name that is free, or that this same work has left unfinished.
+            const saved = await underFreeName(
+              folder,
+              [`answers-${parse(path).name}`, `.${job.format}`],
+              async (out) => {
+                summary = await predictFile(
+                  job,
+                  { path: out, resumes: true, overwrites: false },
+                  { signal, onProgress },
+                );
+              },
+            );
+            return { summary: expectDefined(summary, 'summary'), saved };
+          } finally {
+            isPredicting = false;
+          }
         }),
-      saveAnswers: async ({ folder, language }) => {
-        const found = answered;
-        if (found === null)
-          throw new Failure('run-nothing-to-export', 'There are no answers to save. Try a file of cases first.');
-        const name = `answers-${found.fileName.replace(/\.[^.]+$/, '')}`;
-        return await underFreeName(folder, [name, '.csv'], async (path) => {
-          await writeFile(path, answersFile(found, language), { flag: 'wx', mode: 0o600 });
-        });
-      },
     },
   };
 }

@@ -3,34 +3,24 @@
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { flatParameters } from '../../engine/parameter-layout.ts';
 import { Failure } from '../../base/failure.ts';
 import { createInTurn } from '../../base/in-turn.ts';
-import { createExecutor } from '../../engine/choose-engine.ts';
-import type { Checkpoint } from '../../model/checkpoint.ts';
-import { weightSource } from '../../model/weights/weight-source.ts';
-import type { Decision } from '../../protocol/decision.ts';
+import { readDecision } from '../../model/adapters/decision-file.ts';
 import { readingOf } from '../../protocol/reading.ts';
-import type { ModelFacts, TriedModel } from '../../protocol/tried-models.ts';
-import { computingFor } from '../../runs/model-computing.ts';
-import { openAdapter } from '../../runs/open-adapter.ts';
+import type { TriedModel } from '../../protocol/tried-models.ts';
+import { openPredictor, type Predictor } from '../../runs/predict/predictor.ts';
+import { readProfile } from '../../runs/predict/text-profile.ts';
 import { initialParameters } from '../../runs/run-model.ts';
 import { openStoredRun, type StoredRun } from '../../runs/stored-run.ts';
-import { ModelSession } from '../../training/model-session.ts';
 import { optionsOf, type ChoiceSurroundings } from '../runs/choice-options.ts';
 import type { RunFiles } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
 
-export type OpenedModel = ModelFacts & {
-  readonly checkpoint: Checkpoint;
-  readonly session: ModelSession;
+export type OpenedModel = Predictor & {
+  /** Before any training. */
   readonly initial: Float32Array;
-  readonly parameters: Float32Array;
-  /** Belongs to `parameters`. */
-  readonly decision: Decision | null;
   /** Null for a study's. */
   readonly run: StoredRun | null;
-  readonly dispose: () => Promise<void>;
 };
 
 type OpenedModels = {
@@ -53,39 +43,16 @@ export type OpenedModelsOptions = {
 };
 
 async function openStudyModel(adapter: string, { cores, modelsFolder }: ChoiceSurroundings): Promise<OpenedModel> {
-  const { definition, parameters, sidecar, decision, checkpoint } = await openAdapter({
+  const model = await openPredictor({
     adapter,
     model: null,
     weights: 'stored',
-    storeRoot: modelsFolder,
-  });
-  if (sidecar === null) {
-    checkpoint.close();
-    throw new Failure('adapter-invalid', 'This adapter does not say what it was trained for.');
-  }
-  const computing = await computingFor(checkpoint, {
     engine: 'auto',
     arithmetic: 'auto',
     storeRoot: modelsFolder,
     threads: cores,
   });
-  const executor = createExecutor(computing, weightSource(checkpoint.weights), cores);
-  const { task, labels } = sidecar;
-  return {
-    task,
-    labels,
-    ...readingOf(sidecar),
-    checkpoint,
-    session: new ModelSession(definition, executor),
-    initial: initialParameters(definition, 0, checkpoint),
-    parameters: flatParameters(definition.layout, parameters),
-    decision,
-    run: null,
-    dispose: async () => {
-      await executor.dispose();
-      checkpoint.close();
-    },
-  };
+  return { ...model, initial: initialParameters(model.session.definition, 0, model.checkpoint), run: null };
 }
 
 /** A study writes its adapter anew after each round. */
@@ -104,6 +71,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
   };
   const ofRun = async (id: string): Promise<OpenedModel> => {
     const folder = files.folder(id);
+    const profile = await readProfile(join(folder, 'adapter'));
     const run = await openStoredRun(folder, optionsOf(runs().expectIdle(id), folder, surroundings));
     const { task, labels } = run.plan.data;
     const { checkpoint, session, initial, parameters } = run;
@@ -111,6 +79,8 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
       task,
       labels,
       ...readingOf(run.plan.data),
+      masking: run.plan.data.masking ?? null,
+      profile,
       checkpoint,
       session,
       initial,
@@ -126,7 +96,9 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
       throw new Failure('run-busy', 'A run is under way. Wait until it ends, or pause or stop it, and try again.');
     const adapter = from === 'study' ? await studyAdapter(id) : null;
     const { roundsDone } = adapter === null ? runs().summary(id) : { roundsDone: await writtenAtMs(adapter) };
-    const key = `${from} ${id} ${roundsDone}`;
+    // Its threshold may have been moved.
+    const decision = readDecision(adapter ?? join(files.folder(id), 'adapter'));
+    const key = JSON.stringify([from, id, roundsDone, decision]);
     if (open?.key === key) return open.model;
     await close();
     const model = adapter === null ? await ofRun(id) : await openStudyModel(adapter, surroundings);

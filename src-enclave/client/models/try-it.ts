@@ -4,75 +4,50 @@
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/tried-models.ts';
-import { writeAnswers } from '../../training/answers.ts';
+import { predictTexts, type Case, type Prediction } from '../../runs/predict/predict-texts.ts';
+import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
 import { contrastOf, tokenShares } from '../../training/deciding-words.ts';
-import { decide, softmax } from '../../training/decision.ts';
-import { encodeExamples, type EncodedText } from '../../training/encode.ts';
 import { wordsIn } from '../../training/text-words.ts';
 import type { OpenedModel } from './opened-models.ts';
 
-type Case = { readonly text: string; readonly pair: string | null };
-
-function expectFitting({ task }: OpenedModel, { text, pair }: Case): void {
-  if (text.trim() === '') throw new Failure('option-invalid', 'There is no text to try. Type one.');
-  const isPair = task === 'pair' || task === 'context';
-  if (isPair && (pair === null || pair.trim() === ''))
-    throw new Failure('option-invalid', 'This adapter was trained on two texts. Type the second one as well.');
-  if (!isPair && pair !== null)
-    throw new Failure('option-invalid', 'This adapter was trained on single texts. Leave out the second one.');
-}
-
-function encoded(
-  model: OpenedModel,
-  { text, pair }: Case,
-): { readonly text: EncodedText; readonly isTruncated: boolean } {
-  const example = { row: 0, first: text, second: pair, label: 0, answer: null };
-  const { checkpoint } = model;
-  const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
-  return { text: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
-}
-
-async function logitsOf({ session }: OpenedModel, text: EncodedText, parameters: Float32Array): Promise<Float32Array> {
-  return (await session.predict([text], 1, parameters)).logits;
-}
-
-/** The likeliest answer of each, no longer than those the model was trained on. */
-async function answersOf(model: OpenedModel, question: string): Promise<{ base: string; adapter: string }> {
-  const { checkpoint, session, initial, parameters, maxTokens } = model;
-  const write = async (values: Float32Array): Promise<string> => {
-    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: values, maxTokens };
-    return expectDefined((await writeAnswers(writer, [question], 1))[0], 'answer');
-  };
-  return { base: await write(initial), adapter: await write(parameters) };
+async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
+  expectTexts(model, given.pair !== null, 'the second text');
+  const prediction = expectDefined((await predictTexts(model, [given]))[0], 'prediction');
+  if (prediction.kind === 'empty') throw new Failure('option-invalid', 'There is no text to try. Type one.');
+  if (prediction.kind === 'too-long') throw prediction.failure;
+  return prediction;
 }
 
 /** @throws Failure option-invalid, data-invalid. */
 export async function tryCase(model: OpenedModel, given: Case): Promise<TryItResult> {
-  expectFitting(model, given);
-  const { initial, parameters, labels, task } = model;
-  const { text, isTruncated } = encoded(model, given);
-  const isWriting = task === 'generation';
+  const adapter = await predicted(model, given);
+  const base = await predicted({ ...model, parameters: model.initial, decision: null }, given);
+  const { encoded, isTruncated } = adapter.read;
   return {
-    labels: [...labels],
-    base: isWriting ? [] : [...softmax(await logitsOf(model, text, initial))],
-    adapter: isWriting ? [] : [...decide(await logitsOf(model, text, parameters), model.decision).probabilities],
-    answers: isWriting ? await answersOf(model, given.text) : null,
-    tokens: text.ids.length,
+    labels: [...model.labels],
+    base: base.kind === 'label' ? [...base.probabilities] : [],
+    adapter: adapter.kind === 'label' ? [...adapter.probabilities] : [],
+    answers:
+      base.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
+    passage: adapter.kind === 'label' ? adapter.passage : '',
+    tokens: encoded.ids.length,
     isTruncated,
   };
 }
 
 /** Null where words cannot be told apart from the answer: the model writes, or is steered by words of its own. */
 export async function wordsOfCase(model: OpenedModel, given: Case): Promise<DecidingWords | null> {
-  expectFitting(model, given);
-  const { parameters, labels, task, session, checkpoint } = model;
-  if (task === 'generation' || labels.length < 2) return null;
+  const { parameters, labels, session, checkpoint } = model;
+  if (labels.length < 2) return null;
+  const prediction = await predicted(model, given);
+  if (prediction.kind !== 'label') return null;
+  const { read, label, probabilities } = prediction;
   const tokenizer = checkpoint.tokenizer();
-  const { text } = encoded(model, given);
-  const contrast = contrastOf(await logitsOf(model, text, parameters));
+  const text = read.encoded;
+  const contrast = contrastOf(Float32Array.from(probabilities, (share, index) => (index === label ? 2 : share)));
   const shares = await tokenShares(session, tokenizer, text, contrast, parameters);
   if (shares === null) return null;
-  const written = [given.text, ...(given.pair === null ? [] : [given.pair])];
+  const written = [read.text, ...(read.pair === null ? [] : [read.pair])];
   const texts = wordsIn(written, [...text.ids], tokenizer).map((words) =>
     words.map((word) => ({
       text: word.text,

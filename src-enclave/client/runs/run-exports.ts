@@ -13,6 +13,7 @@ import type { Metrics } from '../../protocol/run-events.ts';
 import { readEvents } from '../../report/read-events.ts';
 import { renderReport } from '../../report/render-report.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { readProfile, writeProfile } from '../../runs/predict/text-profile.ts';
 import { saveRunAdapter } from '../../runs/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import { openChosenData } from '../../runs/run-data.ts';
@@ -85,6 +86,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
         try {
           if (choice.kind === 'train') await cp(join(own, 'adapter'), made, { recursive: true });
           else await saveRunAdapter(made, stored, stored.parameters, stored.decision);
+          await writeProfile(made, await readProfile(join(own, 'adapter')));
           const metrics = await measureAgain(made, stored, openDataset);
           await writeFile(
             join(made, 'README.md'),

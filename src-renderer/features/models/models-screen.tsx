@@ -9,16 +9,19 @@ import { readAll, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { Unread } from '../frame/unread.tsx';
+import { roundsDone } from '../studies/study-numbers.ts';
 import { AdaptersTable } from './adapters-table.tsx';
 import { JobsCard } from './jobs-card.tsx';
 import { runsWithAdapter } from './model-facts.ts';
 import { ModelsTable } from './models-table.tsx';
+import { StudyAdapters } from './study-adapters.tsx';
 import './models.css';
 
 export function ModelsScreen(): ReactElement {
   const { t } = useTexts();
   const models = useApp((state) => state.models);
   const failure = useApp((state) => state.modelsFailure);
+  const studies = (useApp((state) => state.studies) ?? []).filter((study) => roundsDone(study) > 0);
   return (
     <div className="page">
       <PageHeader
@@ -38,12 +41,14 @@ export function ModelsScreen(): ReactElement {
           <ModelsTable models={models} />
         </Card>
       )}
-      <AdaptersCard />
+      {studies.length === 0 ? null : <StudyAdapters studies={studies} />}
+      <AdaptersCard isAlone={studies.length === 0} />
     </div>
   );
 }
 
-function AdaptersCard(): ReactElement | null {
+/** @param isAlone No study has an adapter either. */
+function AdaptersCard({ isAlone }: { readonly isAlone: boolean }): ReactElement | null {
   const { t } = useTexts();
   const runs = useApp((state) => state.runs);
   const failure = useApp((state) => state.runsFailure);
@@ -52,6 +57,7 @@ function AdaptersCard(): ReactElement | null {
   if (runs === null)
     return failure !== null && hasModels ? <FailurePanel failure={failure} onRetry={() => void readAll()} /> : null;
   const rows = runsWithAdapter(runs);
+  if (rows.length === 0 && !isAlone) return null;
   return (
     <Card
       title={t('models.adapters.title')}

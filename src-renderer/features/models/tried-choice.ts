@@ -21,9 +21,12 @@ export type TriedChoice = Pick<RunSummary, 'task' | 'dataset'> & {
   readonly test: Metrics | null;
 };
 
-/** Its adapter is on this computer; a model that the server keeps is asked there. */
+/** Its server keeps the model, which is asked there. */
+export const isKept = ({ terms }: StudyView): boolean => terms.recipe.split?.keepsModel === true;
+
+/** Its adapter is on this computer. */
 export function hasOwnAdapter(study: StudyView): boolean {
-  return roundsDone(study) > 0 && study.terms.recipe.split?.keepsModel !== true;
+  return roundsDone(study) > 0 && !isKept(study);
 }
 
 /** Newest first; studies before runs, as they are what people wait for. */

@@ -118,6 +118,12 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
             {believed}
           </Note>
         )}
+        {answer.passage === '' || answer.passage === typed.text.trim() ? null : (
+          <section className="stack" aria-label={t('results.words.passage')}>
+            <h3 className="med">{t('results.words.passage')}</h3>
+            <p className="written-answer">{answer.passage}</p>
+          </section>
+        )}
         <DecidingWords
           tried={choice.tried}
           typed={typed}

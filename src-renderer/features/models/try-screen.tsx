@@ -22,10 +22,11 @@ import { Unread } from '../frame/unread.tsx';
 import { CaseFields, isComplete, type TypedCase } from './case-fields.tsx';
 import { FailureNote } from './failure-text.tsx';
 import { isTraining } from './model-facts.ts';
-import { useTriedChoices, type TriedChoice } from './tried-choice.ts';
-import { TryFile } from './try-file.tsx';
+import { isKept, useTriedChoices, type TriedChoice } from './tried-choice.ts';
+import { PredictFile } from './predict-file.tsx';
 import { TryResult } from './try-result.tsx';
 import { useTryFields } from './try-fields.ts';
+import { usePrediction } from './use-prediction.ts';
 import './models.css';
 
 type TryScreenProps = {
@@ -60,9 +61,14 @@ function TryBody({ runs, id, isStudy }: TryScreenProps & { readonly runs: readon
   const { t } = useTexts();
   const choices = useTriedChoices(runs);
   const isBusy = isTraining(runs);
+  const prediction = usePrediction();
+  const isAtServer = useApp(
+    ({ studies }) => isStudy && (studies ?? []).some((study) => study.id === id && isKept(study)),
+  );
   const from = isStudy ? 'study' : 'run';
   const choice =
     choices.find(({ tried }) => tried.id === id && tried.from === from) ?? (id === null ? choices[0] : undefined);
+  if (isAtServer) return <Note>{t('models.trying.atServer')}</Note>;
   if (choices.length === 0)
     return (
       <EmptyState
@@ -81,7 +87,11 @@ function TryBody({ runs, id, isStudy }: TryScreenProps & { readonly runs: readon
         {isBusy ? t('models.trying.noneBusy') : t('models.trying.noneText')}
       </EmptyState>
     );
-  const blockedReason = isBusy ? t('models.adapters.tryBusy') : undefined;
+  const blockedReason = isBusy
+    ? t('models.adapters.tryBusy')
+    : prediction?.state === 'working'
+      ? t('results.cases.busy')
+      : undefined;
   return (
     <>
       <ModelChoice choices={choices} choice={choice} />
@@ -90,7 +100,7 @@ function TryBody({ runs, id, isStudy }: TryScreenProps & { readonly runs: readon
       ) : (
         <Fragment key={keyOf(choice)}>
           <TryForm choice={choice} blockedReason={blockedReason} />
-          <TryFile choice={choice} blockedReason={blockedReason} />
+          <PredictFile choice={choice} prediction={prediction} blockedReason={blockedReason} />
         </Fragment>
       )}
     </>

@@ -4,7 +4,7 @@ import type { models as english } from '../en/models.ts';
 import type { Texts } from '../texts.ts';
 
 export const models: Texts<typeof english> = {
-  help: 'Basismodelle auf diesem Computer und die Adapter, die Läufe daraus gemacht haben.',
+  help: 'Basismodelle auf diesem Computer und die Adapter, die Läufe und Studien daraus gemacht haben.',
   add: 'Modell hinzufügen …',
   base: {
     title: 'Basismodelle',
@@ -32,7 +32,10 @@ export const models: Texts<typeof english> = {
   adapters: {
     title: 'Adapter aus Läufen',
     help: 'Kleine Dateien, die zu ihrem Basismodell gehören',
-    empty: 'Noch keine Adapter. Ein Lauf hat einen, sobald seine erste Runde beendet ist.',
+    empty: 'Noch keine Adapter. Ein Lauf oder eine Studie hat einen, sobald die erste Runde beendet ist.',
+    ofStudies: 'Adapter aus Studien',
+    study: 'Aus Studie',
+    atServer: 'Bleibt auf dem Server der Studie',
     run: 'Aus Lauf',
     accuracy: 'Genauigkeit auf Testzeilen',
     notTested: 'nicht getestet',
@@ -159,6 +162,8 @@ export const models: Texts<typeof english> = {
     none: 'Noch kein Adapter zum Ausprobieren.',
     noneText: 'Eine Simulation macht einen in ein bis zwei Minuten.',
     noneBusy: 'Ein Lauf ist im Gang. Sein Adapter kann ausprobiert werden, wenn er beendet ist.',
+    atServer:
+      'Der Server dieser Studie behält ihr Modell, daher kann es hier keine Dateien beantworten. Fragen Sie es einzeln, auf der Seite der Studie.',
     unknownRun: 'Dieser Lauf ist nicht hier, oder er hat noch keinen Adapter.',
   },
 };

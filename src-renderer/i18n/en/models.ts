@@ -3,7 +3,7 @@
 import { defineTexts } from '../texts.ts';
 
 export const models = defineTexts({
-  help: 'Base models on this computer, and the adapters that runs have made from them.',
+  help: 'Base models on this computer, and the adapters that runs and studies have made from them.',
   add: 'Add model…',
   base: {
     title: 'Base models',
@@ -31,7 +31,10 @@ export const models = defineTexts({
   adapters: {
     title: 'Adapters from runs',
     help: 'Small files that go with their base model',
-    empty: 'No adapters yet. A run has one when its first round has ended.',
+    empty: 'No adapters yet. A run or a study has one when its first round has ended.',
+    ofStudies: 'Adapters from studies',
+    study: 'From study',
+    atServer: 'Stays at the study’s server',
     run: 'From run',
     accuracy: 'Accuracy on test rows',
     notTested: 'not tested',
@@ -155,6 +158,8 @@ export const models = defineTexts({
     none: 'No adapter to try yet.',
     noneText: 'A simulation makes one in a minute or two.',
     noneBusy: 'A run is under way. Its adapter can be tried when it has ended.',
+    atServer:
+      'The server of this study keeps its model, so it cannot answer files here. Ask it one case at a time, on the page of the study.',
     unknownRun: 'This run is not here, or it has no adapter yet.',
   },
 });

@@ -61,13 +61,22 @@ describe('the enclave', () => {
     expect(statuses.at(-1)).toMatchObject({ state: 'ready', restarts: 0 });
   });
 
-  it('is heard by the window while it goes through a file of cases', async () => {
-    const { services, api } = await open();
-    const told = new Promise((resolve) => {
-      createListen(appContract, { listen: services.listen }, () => {})('models.trying', resolve);
+  it('is heard by the window while it answers a file', async () => {
+    const { services, api, home } = await open();
+    const { ticket } = await services.issueTicket(home, false);
+    const told: unknown[] = [];
+    createListen(appContract, { listen: services.listen }, () => {})('models.predictionChanged', (one) =>
+      told.push(one),
+    );
+    const columns = { text: 'text', pair: null, id: null, label: null };
+    await api.models.predict({
+      id: 'pilot-ash',
+      from: 'study',
+      ticket,
+      request: { reading: { encoding: null, sheet: null }, columns, format: 'csv', language: 'en' },
     });
-    await api.models.stopTrying();
-    expect(await told).toEqual({ done: 1, of: 2 });
+    await expect.poll(() => told.at(-1)).toMatchObject({ state: 'working', progress: { done: 1, of: 2 } });
+    expect(await api.models.prediction()).toEqual(told.at(-1));
   });
 
   it('is started again after it was killed, and the activity says so', async () => {

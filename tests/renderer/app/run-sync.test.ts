@@ -111,8 +111,10 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       decidingWords: () => null,
       mistakes: () => other('models.mistakes'),
       stopTrying: nothing,
-      tryFile: () => other('models.tryFile'),
-      saveAnswers: () => null,
+      fileColumns: () => other('models.fileColumns'),
+      predict: () => false,
+      predictOn: nothing,
+      prediction: () => null,
     },
     shielding: { cost: () => null, measure: () => other('shielding.measure') },
     office: {

@@ -14,8 +14,8 @@ test('the pseudo-locale has English numbers', () => expect(formatFor('en-XA').co
 
 test('a number in a text is written as its language does', async () => {
   initI18n('en');
-  const said = (): string => i18next.t('results.cases.truncated', { count: 1204 });
-  expect(said()).toContain('1,204 texts');
+  const said = (): string => i18next.t('importing.identifiers.setAside', { count: 1204 });
+  expect(said()).toContain('1,204 rows');
   await changeLocale('de');
-  expect(said()).toContain('1.204 Texte');
+  expect(said()).toContain('1.204 Zeilen');
 });

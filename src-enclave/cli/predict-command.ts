@@ -1,0 +1,75 @@
+// cloister predict: a table of what an adapter makes of each row of a file.
+
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, dirname, extname, join, resolve, sep } from 'node:path';
+import { Failure, isAbort } from '../base/failure.ts';
+import { sayPredicted } from '../protocol/prediction-words.ts';
+import type { PredictionProgress, PredictionSummary } from '../protocol/predictions.ts';
+import { formatCount } from '../report/format.ts';
+import { planPrediction, predictFile } from '../runs/predict/predict-file.ts';
+import { openPredictor } from '../runs/predict/predictor.ts';
+import { expectFreePlace, unfinishedFolder } from '../runs/predict/unfinished-table.ts';
+import type { Asked } from './asked.ts';
+import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { watchInterrupts } from './interrupts.ts';
+import { parsePredictOptions } from './parse-options.ts';
+import { createReadingLine } from './reading-line.ts';
+import { reportError } from './report-error.ts';
+import { createTransferPresenter } from './transfer-presenter.ts';
+
+const real = (path: string): string =>
+  existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
+
+/** @throws Failure option-invalid. */
+function expectApart(data: string, out: string): void {
+  if (`${real(resolve(out))}${sep}`.startsWith(`${real(resolve(data))}${sep}`))
+    throw new Failure('option-invalid', '--out is the data itself, or lies in its folder. Name a file elsewhere.');
+}
+
+function summaryLines(summary: PredictionSummary, out: string): readonly string[] {
+  const { done, cautions, remarks } = sayPredicted(summary, 'en');
+  const width = Math.max(0, ...summary.labels.map(({ label }) => label.length));
+  const labels = summary.labels.map(({ label, predicted, truly, right }) => {
+    const found = truly === 0 ? '' : `  (found ${formatCount(right)} of ${formatCount(truly)})`;
+    return `  ${label.padEnd(width)}  ${formatCount(predicted).padStart(9)}${found}`;
+  });
+  const notes = summary.notes.map(({ message }) => message);
+  return [done, ...labels, ...remarks, ...notes, ...cautions.map((line) => `warning: ${line}`), `Saved as ${out}.`];
+}
+
+/** @throws Failure option-invalid, run-exists before anything starts. */
+export async function runPredict({ given, isJson, context, print }: Asked): Promise<ExitCode> {
+  const options = parsePredictOptions(given, context);
+  const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language } = options;
+  const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
+  expectApart(data, out);
+  expectFreePlace(place);
+  const model = await openPredictor({ ...options, engine: 'auto', hasPair: pair !== null });
+  const reading = createReadingLine(context, isJson, data);
+  const presenter = createTransferPresenter(context, isJson);
+  const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit at once.'));
+  const { signal } = watch;
+  let written = 0;
+  try {
+    const format = extname(out).toLowerCase() === '.xlsx' ? 'xlsx' : 'csv';
+    const job = await planPrediction(
+      model,
+      { path: data, reading: { encoding, sheet, hiddenRows }, columns: { text, pair, id, label }, format, language },
+      { signal, onProgress: (done, total) => reading.show('reading', done, total) },
+    ).finally(reading.close);
+    const onProgress = ({ done, of }: PredictionProgress): void => {
+      written = done;
+      presenter.show({ phase: 'answering', file: basename(data), unit: 'rows', doneBytes: done, totalBytes: of });
+    };
+    const summary = await predictFile(job, place, { signal, onProgress }).finally(() => presenter.close());
+    print({ out, ...summary }, summaryLines(summary, out));
+    return exitCodes.ok;
+  } catch (error) {
+    const kept = `${formatCount(written)} rows are kept in ${unfinishedFolder(out)}: go on with the same command and --resume.`;
+    const cause: unknown = isAbort(error, signal) ? signal.reason : error;
+    return reportError(cause, context, isJson, 'running cloister predict', written === 0 ? null : kept);
+  } finally {
+    watch.stop();
+    await model.dispose();
+  }
+}

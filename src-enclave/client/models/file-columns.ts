@@ -1,0 +1,44 @@
+// The columns of a file of new texts, from its first rows: which a model would read, which names the rows, and which can hold the true
+// label. Names only; no value leaves.
+
+import { basename } from 'node:path';
+import { readOptionsOf } from '../../data/import/read-source.ts';
+import { suggestAnswers } from '../../data/import/suggest.ts';
+import { readFirst } from '../../data/readers/read-first.ts';
+import { importAnswerSchemas } from '../../protocol/import-steps.ts';
+import type { FileColumns } from '../../protocol/predictions.ts';
+import type { TrialReading } from '../../protocol/trial.ts';
+import type { ModelFacts } from '../../protocol/tried-models.ts';
+import { sourceFacts } from '../../registry/source-facts.ts';
+import { LabelVotes } from '../../runs/predict/new-rows.ts';
+import { readsTwo } from '../../runs/predict/predictor.ts';
+
+const mostLooked = 500;
+const idName = /(?:^|[\s_.-])(?:id|nr|no|number|key)\.?$|nummer$|^file$/i;
+
+/** @throws Failure of inspecting the file. */
+export async function fileColumns(path: string, reading: TrialReading, model: ModelFacts): Promise<FileColumns> {
+  const answer = importAnswerSchemas.source.parse(reading);
+  const source = await sourceFacts(path, answer);
+  const records = await readFirst(path, readOptionsOf(answer), mostLooked);
+  const names = source.columns.map(({ name }) => name);
+  const labelled = names.filter((name) => {
+    const votes = new LabelVotes(model.labels);
+    for (const { fields } of records) votes.add(fields.get(name) ?? '');
+    return votes.areKnown;
+  });
+  const uses = suggestAnswers(source, basename(path)).fields?.columns ?? {};
+  const usedAs = (use: string): string | undefined => names.find((name) => uses[name] === use);
+  const longest = source.columns.toSorted((a, b) => b.averageCharacters - a.averageCharacters).map(({ name }) => name);
+  const text = usedAs('text') ?? longest[0] ?? null;
+  const pair = readsTwo(model) ? (usedAs('pair') ?? longest.find((name) => name !== text) ?? null) : null;
+  const free = source.columns.filter(({ name }) => name !== text && name !== pair);
+  const id =
+    free.find(({ name, distinct }) => idName.test(name) && distinct === source.rowsSampled)?.name ??
+    usedAs('person') ??
+    free.find(({ name }) => idName.test(name))?.name ??
+    null;
+  // Many columns say yes and no: only what would be taken for the answer anyway.
+  const label = labelled.find((name) => name === usedAs('answer')) ?? null;
+  return { names, labelled, suggested: { text, pair, id, label }, sheets: source.sheets };
+}

@@ -1,0 +1,117 @@
+// The rows of a file of new texts, in bounded memory: read once to know that all of it can be read, how much it is and what it holds,
+// before any is answered.
+
+import { createHash } from 'node:crypto';
+import { basename } from 'node:path';
+import { Failure } from '../../base/failure.ts';
+import { readRecords } from '../../data/readers/read-records.ts';
+import type { ReadControls } from '../../data/readers/source-types.ts';
+import { ColumnFinder } from '../../data/task-rows.ts';
+import { labelOf, LabelSpelling } from '../../protocol/label-spelling.ts';
+import type { DataNote } from '../../protocol/note-words.ts';
+import type { PredictionRequest } from '../../protocol/predictions.ts';
+import type { HiddenRows } from '../../protocol/source-kinds.ts';
+import type { Case } from './predict-texts.ts';
+
+export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
+  readonly path: string;
+  readonly reading: { readonly hiddenRows?: HiddenRows | null };
+};
+
+export type NewRow = Case & {
+  /** From 1 below the heading; rows that cannot be read count. */
+  readonly row: number;
+  readonly id: string | null;
+  /** The true label as the file has it. */
+  readonly truth: string | null;
+};
+
+export const charactersOf = ({ text, pair }: Case): number => text.length + (pair?.length ?? 0);
+
+/** @throws Failure option-invalid for a column that is not there, and those of `readRecords`. */
+export async function* newRows(
+  { path, reading, columns }: NewSource,
+  controls: ReadControls,
+): AsyncGenerator<NewRow, void, void> {
+  const named = Object.values(columns).filter((name) => name !== null);
+  const finder = new ColumnFinder(basename(path), named);
+  const { encoding, sheet, hiddenRows } = reading;
+  const options = {
+    encoding: encoding ?? undefined,
+    sheet: sheet ?? undefined,
+    hiddenRows: hiddenRows ?? undefined,
+    named,
+  };
+  for await (const { fields, row } of readRecords(path, options, controls)) {
+    const cell = (name: string | null): string | null =>
+      name === null ? null : (fields.get(finder.find(name, fields)) ?? '');
+    const { text, pair, id, label } = columns;
+    const read = { row: row + 1, id: cell(id), text: cell(text) ?? '', pair: cell(pair), truth: cell(label) };
+    if (finder.hasSearchedLong) await finder.end();
+    yield read;
+  }
+  await finder.end();
+}
+
+/** The number of the label that a cell names, in whatever case: -1 for one that the model does not know, null for none. */
+export function labelIn(cell: string, labels: readonly string[]): number | null {
+  const label = labelOf(cell);
+  if (label === '') return null;
+  return labels.indexOf(labels.includes(label) ? label : new LabelSpelling(labels).of(label));
+}
+
+/** Whether a column holds true labels: most of its filled cells name one that the model knows. */
+export class LabelVotes {
+  readonly #labels: readonly string[];
+  #lead = 0;
+
+  constructor(labels: readonly string[]) {
+    this.#labels = labels;
+  }
+
+  add(cell: string): void {
+    const label = labelIn(cell, this.#labels);
+    if (label !== null) this.#lead += label === -1 ? -1 : 1;
+  }
+
+  get areKnown(): boolean {
+    return this.#lead > 0;
+  }
+}
+
+export type Survey = {
+  readonly rows: number;
+  readonly characters: number;
+  /** Of the cells that are read. */
+  readonly sha256: string;
+  readonly notes: readonly DataNote[];
+};
+
+/** @throws Failure data-empty, label-unknown, and those of `newRows`. */
+export async function surveyRows(
+  source: NewSource,
+  labels: readonly string[],
+  controls: ReadControls,
+): Promise<Survey> {
+  const hash = createHash('sha256');
+  const votes = new LabelVotes(labels);
+  const notes: DataNote[] = [];
+  const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
+  let [rows, characters, hasText] = [0, 0, false];
+  for await (const row of newRows(source, { ...controls, onFinish })) {
+    hash.update(JSON.stringify(row));
+    votes.add(row.truth ?? '');
+    rows += 1;
+    characters += charactersOf(row);
+    hasText ||= row.text.trim() !== '';
+  }
+  const { text, label } = source.columns;
+  if (!hasText)
+    throw new Failure('data-empty', `No row of ${basename(source.path)} has a text in "${text}". Name another column.`);
+  if (label !== null && !votes.areKnown)
+    throw new Failure(
+      'label-unknown',
+      `The column "${label}" does not hold the labels of this adapter (${labels.slice(0, 10).join(', ') || 'it has none'}). Name another column as the true label, or none.`,
+    );
+  return { rows, characters, sha256: hash.digest('hex'), notes };
+}

@@ -1,0 +1,158 @@
+// A file of new texts to a table of predictions, for `cloister predict` and the app: streamed in pieces, each of which is on disk
+// before the next begins. Pieces follow from the rows alone, so that a table that was stopped ends as the same file.
+
+import { basename } from 'node:path';
+import { productVersion } from '../../base/assets.ts';
+import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
+import { expectDefined } from '../../base/expect.ts';
+import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
+import type { ReadControls } from '../../data/readers/source-types.ts';
+import {
+  unsureBelow,
+  type PredictionProgress,
+  type PredictionRequest,
+  type PredictionSummary,
+} from '../../protocol/predictions.ts';
+import { readingOf } from '../../protocol/reading.ts';
+import { usualBatch } from '../../protocol/run-options.ts';
+import { formatCount } from '../../report/format.ts';
+import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
+import { predictTexts, type Prediction } from './predict-texts.ts';
+import { expectTexts, type Predictor } from './predictor.ts';
+import { tableWriter } from './table-formats.ts';
+import { tableColumns } from './table-lines.ts';
+import { addText, noTexts, shiftFrom } from './text-profile.ts';
+import { openTable, type Counted, type TablePlace } from './unfinished-table.ts';
+
+/** Of a piece, which is what a stop may cost: a few seconds with the built-in model. */
+const mostRows = 128;
+const mostCharacters = 64_000;
+
+type PredictionJob = PredictionRequest & NewSource & { readonly model: Predictor; readonly survey: Survey };
+
+/** Reads the whole file and writes nothing. @throws Failure for a file or columns that cannot be answered; cancelled. */
+export async function planPrediction(
+  model: Predictor,
+  request: PredictionRequest & NewSource,
+  controls: ReadControls = {},
+): Promise<PredictionJob> {
+  expectTexts(model, request.columns.pair !== null, '--pair');
+  const survey = await surveyRows(request, model.labels, controls);
+  const { mostLines } = tableWriter(request.format, request.language);
+  if (survey.rows >= mostLines)
+    throw new Failure('option-invalid', `A workbook holds ${formatCount(mostLines - 1)} rows. Save more as CSV.`);
+  return { ...request, model, survey };
+}
+
+function fingerprintOf({ model, survey, format, language }: PredictionJob): string {
+  const { task, labels, masking, decision, checkpoint, parameters } = model;
+  const adapter = sha256Hex(new Uint8Array(parameters.buffer, parameters.byteOffset, parameters.byteLength));
+  const base = [checkpoint.sha256(), checkpoint.weightFormat];
+  const reading = [task, labels, readingOf(model), masking, decision];
+  return sha256OfJson([productVersion(), base, adapter, reading, survey.sha256, format, language]);
+}
+
+async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenerator<NewRow[], void, void> {
+  let [piece, characters]: [NewRow[], number] = [[], 0];
+  for await (const row of rows) {
+    characters += charactersOf(row);
+    if (piece.push(row) < most && characters < mostCharacters) continue;
+    yield piece;
+    [piece, characters] = [[], 0];
+  }
+  if (piece.length > 0) yield piece;
+}
+
+const nothingCounted = (labels: readonly string[]): Counted => ({
+  tally: {
+    rows: 0,
+    withoutText: 0,
+    tooLong: 0,
+    truncated: 0,
+    unsure: 0,
+    labels: labels.map((label) => ({ label, predicted: 0, truly: 0, right: 0 })),
+    unknownLabels: 0,
+  },
+  sums: noTexts(),
+});
+
+/** @param truth As `labelIn` gives it. */
+function count({ tally, sums }: Counted, prediction: Prediction, truth: number | null): void {
+  tally.rows += 1;
+  if (prediction.kind === 'empty') tally.withoutText += 1;
+  if (prediction.kind === 'too-long') tally.tooLong += 1;
+  if (!('read' in prediction)) return;
+  addText(sums, prediction.read.encoded);
+  if (prediction.read.isTruncated) tally.truncated += 1;
+  if (prediction.kind !== 'label') return;
+  const said = expectDefined(tally.labels[prediction.label], 'label');
+  said.predicted += 1;
+  if ((prediction.probabilities[prediction.label] ?? 0) < unsureBelow) tally.unsure += 1;
+  if (truth === prediction.label) said.right += 1;
+  if (truth === -1) tally.unknownLabels += 1;
+  else if (truth !== null) expectDefined(tally.labels[truth], 'label').truly += 1;
+}
+
+/** Time left by the work of this start, after its first piece, which also compiles programs. */
+function createPace({ rows, characters }: Survey): (work: number) => number | null {
+  let first: { readonly work: number; readonly atMs: number } | null = null;
+  return (work) => {
+    first ??= { work, atMs: performance.now() };
+    if (work === first.work) return null;
+    return ((rows + characters - work) * (performance.now() - first.atMs)) / (work - first.work) / 1000;
+  };
+}
+
+type Watching = { readonly signal: AbortSignal; readonly onProgress: (progress: PredictionProgress) => void };
+
+async function writeTable(job: PredictionJob, place: TablePlace, { signal, onProgress }: Watching): Promise<Counted> {
+  const { model, survey } = job;
+  const columns = tableColumns(model.labels, job.columns, job.language);
+  const writer = tableWriter(job.format, job.language);
+  const start = writer.start + writer.line(columns.map(([head]) => head));
+  const table = await openTable(place, fingerprintOf(job), { ...writer, start });
+  try {
+    const counted = table.counted ?? nothingCounted(model.labels);
+    const secondsLeft = createPace(survey);
+    let [rows, characters] = [0, 0];
+    onProgress({ done: counted.tally.rows, of: survey.rows, secondsLeft: null });
+    const most = model.task === 'generation' ? usualBatch(model.task) : mostRows;
+    for await (const piece of piecesOf(newRows(job, { signal }), most)) {
+      rows += piece.length;
+      for (const row of piece) characters += charactersOf(row);
+      if (rows <= counted.tally.rows) continue;
+      const predictions = await predictTexts(model, piece, signal);
+      const lines = piece.map((row, index) => {
+        const prediction = expectDefined(predictions[index], 'prediction');
+        count(counted, prediction, labelIn(row.truth ?? '', model.labels));
+        return writer.line(columns.map(([, cell]) => cell(row, prediction)));
+      });
+      await table.add(lines.join(''), counted);
+      onProgress({ done: rows, of: survey.rows, secondsLeft: secondsLeft(rows + characters) });
+      throwIfCancelled(signal);
+    }
+    if (rows !== survey.rows || characters !== survey.characters)
+      throw new Failure('data-invalid', `${basename(job.path)} changed while it was read. Begin anew.`);
+    await table.finish();
+    return counted;
+  } finally {
+    await table.close();
+  }
+}
+
+/** @throws Failure run-exists, data-folder-in-use, disk-full, no-permission, cancelled; the lines so far stay. */
+export async function predictFile(
+  job: PredictionJob,
+  place: TablePlace,
+  watching: Watching,
+): Promise<PredictionSummary> {
+  try {
+    const { tally, sums } = await writeTable(job, place, watching);
+    const { model, survey } = job;
+    const notes = survey.notes.filter(({ code }) => code !== 'formula-cells');
+    const shift = shiftFrom(model.profile, sums);
+    return { ...tally, mostTokens: model.maxTokens, isMasked: model.masking !== null, shift, notes };
+  } catch (error) {
+    throw asFailure(error, `writing ${basename(place.path)}`, 'go on from where it stopped');
+  }
+}

@@ -1,0 +1,85 @@
+// A trained model as it is put to use: with all that says how it was trained to read a text.
+
+import { Failure } from '../../base/failure.ts';
+import { createExecutor } from '../../engine/choose-engine.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import type { Decision } from '../../protocol/decision.ts';
+import type { Masking } from '../../protocol/masking.ts';
+import type { TextProfile } from '../../protocol/predictions.ts';
+import { readingOf } from '../../protocol/reading.ts';
+import type { EvaluateOptions } from '../../protocol/run-options.ts';
+import type { ModelFacts } from '../../protocol/tried-models.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { computingFor } from '../model-computing.ts';
+import { adapterFolder, openAnswerer } from '../open-adapter.ts';
+import { readProfile } from './text-profile.ts';
+
+export type Predictor = ModelFacts & {
+  /** Null where it was trained on texts as they were. */
+  readonly masking: Masking | null;
+  /** Calibration and threshold of `parameters`. */
+  readonly decision: Decision | null;
+  readonly profile: TextProfile | null;
+  readonly checkpoint: Checkpoint;
+  readonly session: ModelSession;
+  readonly parameters: Float32Array;
+  readonly dispose: () => Promise<void>;
+};
+
+type PredictorChoice = Pick<
+  EvaluateOptions,
+  'adapter' | 'model' | 'weights' | 'storeRoot' | 'engine' | 'arithmetic' | 'threads'
+> & {
+  /** Decides the task of a classifier that does not say what it was trained for. */
+  readonly hasPair?: boolean;
+  /** Also for an adapter that does not say so. */
+  readonly maskIdentifiers?: boolean;
+};
+
+/** @throws Failure as `openAnswerer`, and engine-failed. */
+export async function openPredictor(choice: PredictorChoice): Promise<Predictor> {
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(choice);
+  try {
+    const { head, layout, virtualTokens } = definition;
+    const classes = head.kind === 'classification' ? head.classes : 0;
+    // Versions that did not write their masking down had another style.
+    const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
+    const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
+    const computing = await computingFor(checkpoint, choice);
+    const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
+    return {
+      task: sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification'),
+      // As transformers calls labels that have no names.
+      labels: sidecar?.labels ?? published?.labels ?? Array.from({ length: classes }, (_, row) => `LABEL_${row}`),
+      ...readingOf(sidecar ?? { maxTokens: Math.min(512, checkpoint.config.maxPositions - virtualTokens) }),
+      masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? { style } : null),
+      decision,
+      profile,
+      checkpoint,
+      session: new ModelSession(definition, executor),
+      parameters: flatParameters(layout, parameters),
+      dispose: async () => {
+        await executor.dispose();
+        checkpoint.close();
+      },
+    };
+  } catch (error) {
+    checkpoint.close();
+    throw error;
+  }
+}
+
+export const readsTwo = ({ task }: ModelFacts): boolean => task === 'pair' || task === 'context';
+
+/** @throws Failure option-invalid where a second text is missing, or one too many. */
+export function expectTexts(model: ModelFacts, hasPair: boolean, second: string): void {
+  if (hasPair === readsTwo(model)) return;
+  throw new Failure(
+    'option-invalid',
+    hasPair
+      ? `This adapter was trained on single texts. Leave out ${second}.`
+      : `This adapter was trained on two texts. Give ${second} as well.`,
+  );
+}

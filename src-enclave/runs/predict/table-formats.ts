@@ -1,0 +1,95 @@
+// A table as CSV or as a workbook, written line by line. What is text stays text: no cell is a formula.
+
+import { createReadStream, createWriteStream } from 'node:fs';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import type { TableFormat } from '../../protocol/predictions.ts';
+import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+
+export type Cell = string | number;
+
+export type TableWriter = {
+  /** Of the file that the lines are written to. */
+  readonly linesFile: string;
+  /** With its heading. */
+  readonly mostLines: number;
+  readonly start: string;
+  readonly line: (cells: readonly Cell[]) => string;
+  /** Makes the table of its lines; null where they are the table. */
+  readonly pack: ((lines: string, table: string) => Promise<void>) | null;
+};
+
+/** RFC 4180. A German spreadsheet expects semicolons and decimal commas. */
+function csv(language: ResultLanguage): TableWriter {
+  const [separator, point] = language === 'de' ? [';', ','] : [',', '.'];
+  const written = (cell: Cell): string => {
+    if (typeof cell === 'number') return String(cell).replace('.', point);
+    // What a spreadsheet would take for a formula (OWASP, "CSV Injection"); a negative number is none.
+    const text = /^(?:\s*[=+\-@＝＋－＠]|[\t\r])/.test(cell) && !/^-\d+$/.test(cell) ? `'${cell}` : cell;
+    // Either separator is quoted, whichever the spreadsheet expects.
+    return /["\r\n\t,;]|^[\d\s]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  };
+  return {
+    linesFile: 'table.csv',
+    mostLines: Infinity,
+    // With its mark, spreadsheets read it as UTF-8.
+    start: '\uFEFF',
+    line: (cells) => `${cells.map(written).join(separator)}\r\n`,
+    pack: null,
+  };
+}
+
+const schemas = 'http://schemas.openxmlformats.org';
+const sheetType = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
+const relation = (type: string, target: string): string =>
+  `<Relationships xmlns="${schemas}/package/2006/relationships"><Relationship Id="r1" Type="${schemas}/officeDocument/2006/relationships/${type}" Target="${target}"/></Relationships>`;
+
+/** The least that a workbook has beside its sheet (ECMA-376, part 1, 12.2). */
+const workbookParts = {
+  '[Content_Types].xml': `<Types xmlns="${schemas}/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Override PartName="/xl/workbook.xml" ContentType="${sheetType}.sheet.main+xml"/><Override PartName="/xl/worksheets/sheet1.xml" ContentType="${sheetType}.worksheet+xml"/></Types>`,
+  '_rels/.rels': relation('officeDocument', 'xl/workbook.xml'),
+  'xl/workbook.xml': `<workbook xmlns="${schemas}/spreadsheetml/2006/main" xmlns:r="${schemas}/officeDocument/2006/relationships"><sheets><sheet name="Cloister" sheetId="1" r:id="r1"/></sheets></workbook>`,
+  'xl/_rels/workbook.xml.rels': relation('worksheet', 'worksheets/sheet1.xml'),
+};
+
+/** Signs that XML cannot hold are written as `_x000B_`, and so is an underscore that would begin such a one (ST_Xstring). */
+const xmlText = (text: string): string =>
+  text
+    .replaceAll(
+      /_(?=x[\dA-F]{4}_)|[^\P{Cc}\t\n\u007F-\u009F]|[\uFFFE\uFFFF]/giu,
+      (sign) => `_x${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}_`,
+    )
+    .replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+async function* sheetOf(lines: string): AsyncGenerator<Buffer, void, void> {
+  yield* createReadStream(lines);
+  yield Buffer.from('</sheetData></worksheet>');
+}
+
+const workbook: TableWriter = {
+  linesFile: 'sheet.xml',
+  mostLines: 1_048_576,
+  start: `<worksheet xmlns="${schemas}/spreadsheetml/2006/main"><sheetData>`,
+  line: (cells) => {
+    const written = cells.map((cell) => {
+      if (typeof cell === 'number') return `<c><v>${cell}</v></c>`;
+      return cell === '' ? '<c/>' : `<c t="inlineStr"><is><t xml:space="preserve">${xmlText(cell)}</t></is></c>`;
+    });
+    return `<row>${written.join('')}</row>\n`;
+  },
+  pack: async (lines, table) => {
+    const zip = new (await import('yazl')).ZipFile();
+    // No time of its making: the same rows give the same file.
+    const entry = { mtime: new Date(2000, 0, 1), forceDosTimestamp: true };
+    for (const [name, xml] of Object.entries(workbookParts)) zip.addBuffer(Buffer.from(xml), name, entry);
+    const sheet = Readable.from(sheetOf(lines));
+    const file = createWriteStream(table, { mode: 0o600, flush: true });
+    sheet.once('error', (error) => file.destroy(error));
+    zip.addReadStream(sheet, 'xl/worksheets/sheet1.xml', entry);
+    zip.end();
+    await pipeline(zip.outputStream, file);
+  },
+};
+
+export const tableWriter = (format: TableFormat, language: ResultLanguage): TableWriter =>
+  format === 'xlsx' ? workbook : csv(language);

@@ -1,0 +1,81 @@
+// The file of new texts that a trained model answers: one at a time, in the enclave. Main keeps how far it is and where its table goes,
+// so that the page may be left or reloaded, and the work goes on after a stop or after the enclave was started again.
+
+import { rm } from 'node:fs/promises';
+import { Failure } from '../../src-enclave/base/failure.ts';
+import type { Client } from '../../src-enclave/protocol/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
+import type { PredictionProgress, PredictionRequest } from '../../src-enclave/protocol/predictions.ts';
+import type { FailureRecord } from '../../src-enclave/protocol/run-record.ts';
+import type { TriedModel } from '../../src-enclave/protocol/tried-models.ts';
+import type { PredictionState } from '../contract/predictions.ts';
+import type { Tickets } from './tickets.ts';
+
+type Order = TriedModel & { readonly ticket: string; readonly request: PredictionRequest; readonly folder: string };
+
+type PredictionsOptions = {
+  readonly predict: Client<EnclaveContract>['models']['predict'];
+  readonly tickets: Tickets;
+  readonly describe: (error: unknown) => FailureRecord;
+  readonly onChanged: (state: PredictionState) => void;
+};
+
+export class Predictions {
+  readonly #options: PredictionsOptions;
+  #order: Order | null = null;
+  #state: PredictionState | null = null;
+
+  constructor(options: PredictionsOptions) {
+    this.#options = options;
+  }
+
+  /** Of the last file; null before the first. */
+  get state(): PredictionState | null {
+    return this.#state;
+  }
+
+  /** @throws Failure run-busy; RemoteFailure ticket-unknown. */
+  start(order: Order): void {
+    if (this.#state?.state === 'working')
+      throw new Failure('run-busy', 'Another file is being answered. Wait until it is done, or stop it.');
+    const { id, from, ticket } = order;
+    const { fileName } = this.#options.tickets.peek(ticket);
+    const progress = order === this.#order ? (this.#state?.progress ?? null) : null;
+    this.#order = order;
+    this.#state = { tried: { id, from }, fileName, progress, state: 'working', failure: null, result: null };
+    this.#change({});
+    void this.#work(order);
+  }
+
+  /** With the file that was stopped or has failed. @throws as `start`. */
+  goOn(): void {
+    if (this.#order !== null) this.start(this.#order);
+  }
+
+  onProgress(progress: PredictionProgress): void {
+    this.#change({ progress });
+  }
+
+  async #work({ ticket, ...order }: Order): Promise<void> {
+    const { tickets, predict } = this.#options;
+    try {
+      const result = await tickets.use(ticket, async ({ path, isOwned }) => {
+        const answered = await predict({ ...order, path });
+        // A copy that was made for this.
+        if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
+        return answered;
+      });
+      this.#order = null;
+      this.#change({ state: 'done', result });
+    } catch (error) {
+      const failure = this.#options.describe(error);
+      this.#change(failure.code === 'cancelled' ? { state: 'stopped' } : { state: 'failed', failure });
+    }
+  }
+
+  #change(change: Partial<PredictionState>): void {
+    if (this.#state === null) return;
+    this.#state = { ...this.#state, ...change };
+    this.#options.onChanged(this.#state);
+  }
+}

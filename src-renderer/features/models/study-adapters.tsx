@@ -1,0 +1,81 @@
+// What the studies of this hospital have learned so far: an adapter on this computer, or a model that their server keeps.
+
+import type { ReactElement } from 'react';
+import type { StudyView } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
+import { DataTable } from '../../components/data-table.tsx';
+import { Link } from '../../components/link.tsx';
+import { SimulatedTag } from '../../components/tag.tsx';
+import { formatPlace, go } from '../../app/places.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { exportStudyAdapter } from '../studies/study-commands.ts';
+import { roundsDone } from '../studies/study-numbers.ts';
+import { hasOwnAdapter } from './tried-choice.ts';
+
+const studyKey = ({ id }: StudyView): string => id;
+
+export function StudyAdapters({ studies }: { readonly studies: readonly StudyView[] }): ReactElement {
+  const { t, format } = useTexts();
+  const actions = (study: StudyView): ReactElement => {
+    const { id, terms } = study;
+    if (!hasOwnAdapter(study)) return <span className="t2 sm">{t('models.adapters.atServer')}</span>;
+    return (
+      <span className="cell-actions">
+        <Button
+          size="sm"
+          label={t('models.adapters.tryLabel', { run: terms.title })}
+          onPress={() => go({ kind: 'try', runId: id, isStudy: true })}
+        >
+          {t('common.tryIt')}
+        </Button>
+        <Button
+          size="sm"
+          label={t('models.adapters.exportLabel', { run: terms.title })}
+          onPress={() => void exportStudyAdapter(id)}
+        >
+          {t('common.exportAdapter')}
+        </Button>
+      </span>
+    );
+  };
+  return (
+    <Card title={t('models.adapters.ofStudies')} padding="none">
+      <DataTable
+        label={t('models.adapters.ofStudies')}
+        rows={studies}
+        rowKey={studyKey}
+        columns={[
+          {
+            id: 'study',
+            header: t('models.adapters.study'),
+            isRowHeader: true,
+            cell: ({ id, terms }) => <Link href={formatPlace({ kind: 'study', id, tab: null })}>{terms.title}</Link>,
+          },
+          { id: 'base', header: t('common.baseModel'), priority: 3, cell: ({ terms }) => terms.model.name },
+          {
+            id: 'rounds',
+            header: t('common.rounds'),
+            align: 'end',
+            priority: 4,
+            cell: (study) => (
+              <span className="num">
+                {t('runs.roundsOf', {
+                  done: format.count(roundsDone(study)),
+                  rounds: format.count(study.terms.rounds),
+                })}
+              </span>
+            ),
+          },
+          {
+            id: 'attestation',
+            header: t('common.attestation'),
+            priority: 2,
+            cell: ({ terms }) => (terms.isSimulated ? <SimulatedTag /> : ''),
+          },
+          { id: 'actions', header: t('common.actions'), isHeaderHidden: true, align: 'end', cell: actions },
+        ]}
+      />
+    </Card>
+  );
+}

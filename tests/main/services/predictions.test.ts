@@ -1,0 +1,43 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { Failure } from '../../../src-enclave/base/failure.ts';
+import { describeFailure } from '../../../src-main/services/described-failures.ts';
+import { Predictions } from '../../../src-main/services/predictions.ts';
+import { Tickets } from '../../../src-main/services/tickets.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { predicted } from '../../support/tried-models.ts';
+
+it('keeps a file that was stopped or has failed until its table is whole, and takes one at a time', async () => {
+  const folder = temporaryFolder();
+  const path = join(folder, 'upload.csv');
+  writeFileSync(path, 'text\n');
+  const tickets = new Tickets();
+  const { ticket } = await tickets.issue(path, true);
+  const failures = [new Failure('cancelled', 'Stopped.'), new Failure('disk-full', 'The disk is full.')];
+  const asked: unknown[] = [];
+  const predictions = new Predictions({
+    tickets,
+    predict: async (order) => {
+      asked.push(order);
+      const failure = failures.shift();
+      return await (failure === undefined ? Promise.resolve(predicted) : Promise.reject(failure));
+    },
+    describe: (error) => describeFailure(error, []),
+    onChanged: () => {},
+  });
+  const columns = { text: 'text', pair: null, id: null, label: null };
+  const request = { reading: { encoding: null, sheet: null }, columns, format: 'csv', language: 'en' } as const;
+  const order = { id: 'pilot-ash', from: 'study', request, folder } as const;
+  predictions.start({ ...order, ticket });
+  expect(() => predictions.start({ ...order, ticket })).toThrow('Another file');
+  predictions.onProgress({ done: 1, of: 2, secondsLeft: null });
+  await expect.poll(() => predictions.state).toMatchObject({ state: 'stopped', progress: { done: 1 }, failure: null });
+  predictions.goOn();
+  await expect.poll(() => predictions.state).toMatchObject({ state: 'failed', failure: { code: 'disk-full' } });
+  expect(existsSync(path)).toBe(true);
+  predictions.goOn();
+  await expect.poll(() => predictions.state).toMatchObject({ state: 'done', failure: null, result: predicted });
+  expect(asked).toEqual([1, 2, 3].map(() => ({ ...order, path })));
+  expect(existsSync(path)).toBe(false);
+});
