@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
 import type { ServerAnswer } from '../protocol/hospital-events.ts';
 import { formatPercent, plural } from '../report/format.ts';
+import { cutQuestion } from '../runs/run-warnings.ts';
 import { printable, type Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';
@@ -27,11 +28,18 @@ export async function askStudy(file: string, question: string, asked: Asked): Pr
   const options = parseGenerateOptions({ adapter: '-', ...writing }, context);
   const { maxNewTokens, temperature, topP, seed, threads } = options;
   let written = '';
+  const warnings: string[] = [];
   let classes: Extract<ServerAnswer, { kind: 'classified' }>['classes'] | null = null;
   const take = (answer: ServerAnswer): void => {
     if (answer.kind === 'busy') {
       const who = plural(answer.others, 'other hospital is', 'other hospitals are');
       context.stderr.write(`${who} asking too: answers take turns.\n`);
+      return;
+    }
+    if (answer.kind === 'cut') {
+      const warning = cutQuestion(answer.tokens);
+      warnings.push(warning);
+      context.stderr.write(`warning: ${warning}\n`);
       return;
     }
     if (answer.kind === 'classified') {
@@ -68,5 +76,8 @@ export async function askStudy(file: string, question: string, asked: Asked): Pr
     },
     context,
   );
-  print({ simulated: terms.isSimulated, answer: written, classes }, written === '' ? null : '');
+  print(
+    { simulated: terms.isSimulated, answer: written, classes, ...(warnings.length === 0 ? {} : { warnings }) },
+    written === '' ? null : '',
+  );
 }

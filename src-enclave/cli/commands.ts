@@ -20,7 +20,12 @@ export type CommandTable = {
   readonly simulate: RunCommand<SimulateOptions>;
   readonly train: RunCommand<TrainOptions>;
   readonly evaluate: RunCommand<EvaluateOptions>;
-  generate(question: string, options: GenerateOptions, signal: AbortSignal): AsyncIterable<string>;
+  generate(
+    question: string,
+    options: GenerateOptions,
+    signal: AbortSignal,
+    warn: (message: string) => void,
+  ): AsyncIterable<string>;
   openModels(storeRoot: string): Promise<ModelCommands>;
   downloadModel(request: HubRequest, options: Omit<HubDownloadOptions, 'fetch'>): Promise<DownloadedModel>;
 };

@@ -50,9 +50,9 @@ export function connectedCommands(ledger: string): CommandTable {
       const { evaluate } = await import('../runs/evaluate.ts');
       yield* evaluate(options, signal, datasets, onReading);
     },
-    async *generate(question, options, signal) {
+    async *generate(...asked) {
       const { writeAnswer } = await import('../runs/write-answer.ts');
-      yield* writeAnswer(question, options, signal);
+      yield* writeAnswer(...asked);
     },
     async openModels(storeRoot) {
       const { assetPath } = await import('../base/assets.ts');

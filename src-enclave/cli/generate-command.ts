@@ -12,12 +12,17 @@ export async function runGenerate(question: string, { given, isJson, context, pr
   const options = parseGenerateOptions(given, context);
   const watch = watchInterrupts(context, () => undefined);
   let answer = '';
+  const warnings: string[] = [];
+  const warn = (message: string): void => {
+    warnings.push(message);
+    context.stderr.write(`warning: ${message}\n`);
+  };
   try {
-    for await (const piece of context.commands.generate(question, options, watch.signal)) {
+    for await (const piece of context.commands.generate(question, options, watch.signal, warn)) {
       answer += piece;
       if (!isJson) context.stdout.write(piece.split('\n').map(printable).join('\n'));
     }
-    print({ answer }, '');
+    print({ answer, ...(warnings.length === 0 ? {} : { warnings }) }, '');
     return exitCodes.ok;
   } catch (error) {
     if (!isJson && answer !== '') context.stdout.write('\n');

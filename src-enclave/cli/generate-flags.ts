@@ -4,7 +4,7 @@ import { type FlagGroup, joinedFlags, output, threadsFlag, trainedFlags, weights
 
 const howGroup: FlagGroup = [
   'How:',
-  ['--max-new-tokens <n>', 'longest answer', '256'],
+  ['--max-new-tokens <n>', 'longest answer; the question is read whole', '256'],
   ['--temperature <t>', '0 writes the likeliest answer, more varies it', '0'],
   ['--top-p <p>', 'draws from the likeliest tokens that make up this share', '1'],
   ['--seed <n>', 'the same seed draws the same answer', '1'],

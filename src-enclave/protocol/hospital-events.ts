@@ -153,6 +153,8 @@ export type ToEnclave = z.infer<typeof toEnclaveSchema>;
  */
 const serverAnswerSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('busy'), others: z.int().positive() }),
+  /** Only so many tokens of the question were read. */
+  z.object({ kind: z.literal('cut'), tokens: z.int() }),
   z.object({ kind: z.literal('wrote'), text: z.string() }),
   z.object({ kind: z.literal('classified'), classes: z.array(z.object({ label: z.string(), share: z.number() })) }),
 ]);

@@ -191,6 +191,8 @@ export type StudyView = z.infer<typeof studyViewSchema>;
 
 /** What the model that a study's server keeps has said to a question so far. It is kept nowhere. */
 export const studyAnswerSchema = z.object({
+  /** Tokens of the question that were read; absent where it was read whole. */
+  cutAt: z.int().optional(),
   text: z.string(),
   /** How likely each answer is; null until then, and where the model writes. */
   classes: z.array(z.object({ label: z.string(), share: z.number() })).nullable(),

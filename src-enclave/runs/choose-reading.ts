@@ -1,9 +1,11 @@
 // How a new run or study reads its texts, from what a person chose and what the model has room for.
 
+import { totalmem } from 'node:os';
 import { Failure } from '../base/failure.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { plainReading, type Reading } from '../protocol/reading.ts';
 import type { Task } from '../protocol/run-events.ts';
+import { mostStepBytes, tokensWithin } from '../training/answer-memory.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
 
@@ -13,11 +15,41 @@ type Chosen = {
   readonly maxTokens: number | null;
   /** False for runs of versions that cut every text to one sequence. */
   readonly readsWhole: boolean;
+  /** Memory for a step, where it is not this computer that trains. */
+  readonly stepBytes?: number;
 };
 
+/**
+ * Of a question with its answer: what the model's positions and the memory hold. It is only a limit, each batch is as long as its rows;
+ * so it tells nothing of anybody's text, and terms can fix it beforehand.
+ */
+function longestWritten(
+  { config, virtualTokens }: Model,
+  stepBytes = Math.min(mostStepBytes, memoryBytes() / 4),
+): number {
+  return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, stepBytes));
+}
+
+/** In a container, its own. */
+const memoryBytes = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity);
+
+/** @throws Failure data-invalid where most rows would be cut at a length that nobody chose: the model would learn to make answers up. */
+export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, cut: number, rows: number): void {
+  if (task !== 'generation' || maxTokens !== null || 2 * cut <= rows) return;
+  throw new Failure(
+    'data-invalid',
+    `Most rows have more than the ${reading.maxTokens.toLocaleString('en')} tokens that this model and this computer hold of a question with its answer. A model that learns from cut rows makes answers up. Shorten the texts, or choose a length with --max-tokens.`,
+  );
+}
+
 /** @throws Failure option-invalid for a limit that the model has no room for. */
-export function chooseReading({ maxTokens }: Chosen, model: Model): Reading {
-  const reading = maxTokens === null ? plainReading : { maxTokens };
+export function chooseReading({ task, maxTokens, readsWhole, stepBytes }: Chosen, model: Model): Reading {
+  const reading: Reading =
+    task === 'generation' && readsWhole
+      ? { maxTokens: maxTokens ?? longestWritten(model, stepBytes), whole: true }
+      : maxTokens === null
+        ? plainReading
+        : { maxTokens };
   expectRoom(model, reading);
   return reading;
 }

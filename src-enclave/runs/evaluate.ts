@@ -13,7 +13,7 @@ import { evaluateModel, evenlySpread } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { environment } from './environment.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
-import { expectRoom } from './choose-reading.ts';
+import { chooseReading, expectRoom } from './choose-reading.ts';
 import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
 import { MemoryWatch } from './memory-watch.ts';
 import { computingFor } from './model-computing.ts';
@@ -57,7 +57,10 @@ export async function* evaluate(
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
   const trained = readingOf(sidecar ?? plainReading);
-  const reading = { ...trained, maxTokens: options.maxTokens ?? trained.maxTokens };
+  const isOpen = dataset.task === 'generation' && (sidecar === null || options.maxTokens !== null);
+  const reading = isOpen
+    ? chooseReading({ ...options, readsWhole: true }, definition)
+    : { ...trained, maxTokens: options.maxTokens ?? trained.maxTokens };
   const { maxTokens } = reading;
   expectRoom(definition, reading);
   const { train, validation, test } = dataset.examples;
@@ -98,7 +101,7 @@ export async function* evaluate(
     );
     if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
     const asked = dataset.task === 'generation' ? evenlySpread(examples, options.answers) : [];
-    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, maxTokens };
+    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
     const written = asked.length === 0 ? {} : await scoreWriting(writer, asked, options.batch, signal);
     const metrics = { ...evaluation.metrics, ...written };
     const split = options.part === 'validation' ? 'validation' : 'test';

@@ -20,7 +20,7 @@ import { openSession } from '../training/kept-states.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
-import { chooseReading } from './choose-reading.ts';
+import { chooseReading, expectMostlyRead } from './choose-reading.ts';
 import { encodeRows } from './encode-rows.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './run-engine.ts';
@@ -176,6 +176,7 @@ async function prepareWith(
   const reading = chooseReading(options, definition);
   const tokenizer = checkpoint.tokenizer();
   const { train, validation, test } = await encodeRows(dataset, tokenizer, config, reading, controls);
+  expectMostlyRead({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
   const hospitals = parts ? planHospitals(parts, dataset) : null;
 

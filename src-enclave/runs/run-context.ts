@@ -210,7 +210,10 @@ export class RunContext {
     const dataset = registered === null ? {} : { dataset: registered.name };
     const isFound = options.engine === 'auto' && computing.engine !== 'onnx' && computing.engine !== 'tfjs';
     // A graphics processor may be gone by then.
-    const kept = { ...options, arithmetic: isFound ? options.arithmetic : computing.arithmetic, ...dataset };
+    // How long a written text may be followed from this computer's memory.
+    const { task, maxTokens } = prepared.plan.data;
+    const length = task === 'generation' ? { maxTokens } : {};
+    const kept = { ...options, ...length, arithmetic: isFound ? options.arithmetic : computing.arithmetic, ...dataset };
     const folder = await RunFolder.create(path, prepared.plan, kept);
     return new RunContext(prepared, options, folder, initialRunState(prepared.inputsSha256), false, handles);
   }

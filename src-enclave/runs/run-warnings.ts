@@ -20,6 +20,11 @@ export function cutTexts(truncated: number, all: number, maxTokens: number): str
   return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} cut.`;
 }
 
+/** Of one text that is asked about. */
+export function cutQuestion(maxTokens: number): string {
+  return `Only the first ${formatCount(maxTokens)} tokens of the text were read, as in this model's training. The answer knows nothing of the rest.`;
+}
+
 function stepsOfEach(plan: RunPlan): string {
   const { training, federation } = plan;
   const steps = (trainingHospitals(plan) ?? []).map(({ examples }) =>

@@ -4,7 +4,7 @@ import { Failure } from '../base/failure.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import { readingOf, type Reading } from '../protocol/reading.ts';
+import { readingOf } from '../protocol/reading.ts';
 import { formatPercent } from '../report/format.ts';
 import type { GenerateOptions } from '../protocol/run-options.ts';
 import { streamAnswer } from '../training/answers.ts';
@@ -13,32 +13,29 @@ import { encodeExamples } from '../training/encode.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { expectRoom } from './choose-reading.ts';
 import { openAnswerer, type Answerer } from './open-adapter.ts';
+import { cutQuestion } from './run-warnings.ts';
 
-/** @throws Failure option-invalid for a classifier of two texts; cancelled; those of opening model and adapter. */
+/** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
 export async function* writeAnswer(
   question: string,
   options: GenerateOptions,
   signal: AbortSignal,
+  warn: (message: string) => void,
 ): AsyncGenerator<string, void, void> {
   const answerer = await openAnswerer(options);
   const { checkpoint, definition, parameters } = answerer;
   try {
-    const isClassifier = definition.head.kind === 'classification';
-    const reading = isClassifier
-      ? readingOf(answerer.sidecar ?? { maxTokens: Math.min(128, checkpoint.config.maxPositions) })
-      : { maxTokens: 2 * options.maxNewTokens };
-    expectRoom(definition, reading);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: options.threads });
     try {
       const session = new ModelSession(definition, executor);
       const flat = flatParameters(definition.layout, parameters);
-      if (isClassifier) {
-        yield* classesOf(question, answerer, { session, parameters: flat, reading }, signal);
+      if (definition.head.kind === 'classification') {
+        yield* classesOf(question, answerer, { session, parameters: flat, warn }, signal);
         return;
       }
-      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
-      const { temperature, topP, seed } = options;
-      yield* streamAnswer(writer, question, { sampling: { temperature, topP }, seed }, signal);
+      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
+      const { maxNewTokens, temperature, topP, seed } = options;
+      yield* streamAnswer(writer, question, { maxNewTokens, sampling: { temperature, topP }, seed }, signal);
     } finally {
       await executor.dispose();
     }
@@ -50,13 +47,13 @@ export async function* writeAnswer(
 type Classifying = {
   readonly session: ModelSession;
   readonly parameters: Float32Array;
-  readonly reading: Reading;
+  readonly warn: (message: string) => void;
 };
 
 async function* classesOf(
   text: string,
   { checkpoint, sidecar, decision, published }: Answerer,
-  { session, parameters, reading }: Classifying,
+  { session, parameters, warn }: Classifying,
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
   const task = sidecar?.task ?? 'classification';
@@ -66,7 +63,13 @@ async function* classesOf(
       'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',
     );
   const example = { row: 0, first: text, second: null, label: 0, answer: null };
-  const { texts } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, { ...reading, task });
+  const reading = readingOf(sidecar ?? { maxTokens: Math.min(128, checkpoint.config.maxPositions) });
+  expectRoom(session.definition, reading);
+  const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, {
+    ...reading,
+    task,
+  });
+  if (truncated > 0) warn(cutQuestion(reading.maxTokens));
   const { logits } = await session.predict(texts, 1, parameters, signal);
   const labels = sidecar?.labels ?? published?.labels;
   const { probabilities, label: said } = decide(logits, decision);

@@ -14,6 +14,7 @@ import { weightSource } from '../model/weights/weight-source.ts';
 import { studyFiles, termsSchema, type Recipe, type StudyTerms } from '../protocol/study.ts';
 import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
+import { mostStepBytes } from '../training/answer-memory.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { proposeTogether, type Proposal } from '../training/choose-together.ts';
 import { leastRows, steppingPlan } from '../training/stepping-plan.ts';
@@ -134,7 +135,10 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
         '--labels is needed: the answers of the study, in order, separated by commas.',
       );
     const definition = defineModel(checkpoint, chosen, { ...chosen, classes });
-    const recipe = { ...chosen, ...chooseReading({ ...chosen, readsWhole: true }, definition) };
+    const recipe = {
+      ...chosen,
+      ...chooseReading({ ...chosen, readsWhole: true, stepBytes: mostStepBytes }, definition),
+    };
     const rest = { ...others, recipe };
     expectSendable(definition);
     if (recipe.privacy !== undefined) expectHideable(definition);

@@ -1,50 +1,75 @@
 // Questions to written answers: the model's chat format around the question, tokens to text as they come. Texts are record
 // data: they go to the caller and nowhere else.
 
+import { expectDefined } from '../base/expect.ts';
+import { Failure } from '../base/failure.ts';
 import type { Example } from '../data/task-data.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { Reading } from '../protocol/reading.ts';
 import type { Metrics } from '../protocol/run-events.ts';
-import { encodeQuestion } from './encode-answer.ts';
+import { fittingTexts, mostStepBytes, tokensWithin } from './answer-memory.ts';
+import { planEvaluation } from './batches.ts';
+import { encodeAnswer, questionIds, usualAnswerTokens } from './encode-answer.ts';
 import type { AnsweringModel } from './model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
 import { exactMatch, rougeL, rougeN } from './text-metrics.ts';
 
-export type Writer = {
+type WritingModel = {
   readonly session: AnsweringModel;
   readonly tokenizer: TextTokenizer;
   readonly parameters: Float32Array;
-  /** As in training: half of them are the answer's. */
-  readonly maxTokens: number;
 };
 
-function readQuestion({ tokenizer, maxTokens }: Writer, question: string): readonly number[] {
-  return encodeQuestion(question, tokenizer, maxTokens - Math.floor(maxTokens / 2)).ids;
+/** With the reading that it was trained with. */
+export type Writer = WritingModel & Reading;
+
+type Asked = Pick<Example, 'first' | 'answer'>;
+
+/** The most that the messages of a split study carry. */
+const mostQuestionTokens = 8192;
+
+function stopIdsOf({ session, tokenizer }: WritingModel): ReadonlySet<number> {
+  const { endId } = tokenizer.chat();
+  return new Set([...(endId === null ? [] : [endId]), ...session.definition.config.eosTokenIds]);
 }
 
-function generationOptions({ session, tokenizer, maxTokens }: Writer, sampling: Sampling, seed: number) {
-  const { endId } = tokenizer.chat();
-  return {
-    maxNewTokens: Math.floor(maxTokens / 2),
-    stopIds: new Set([...(endId === null ? [] : [endId]), ...session.definition.config.eosTokenIds]),
-    sampling,
-    seed,
-  };
+/** @throws Failure data-invalid where the model's positions or the memory do not hold it and some answer. */
+function wholeQuestion(
+  { session, tokenizer }: WritingModel,
+  question: string,
+  maxNewTokens: number,
+): readonly number[] {
+  const { config, virtualTokens } = session.definition;
+  const positions = config.maxPositions - virtualTokens;
+  const room = Math.min(
+    positions - Math.min(maxNewTokens, Math.floor(positions / 4)),
+    // Without gradients a text takes about a quarter.
+    tokensWithin(config, 4 * mostStepBytes),
+    mostQuestionTokens,
+  );
+  const ids = questionIds(question, tokenizer);
+  if (ids.length <= room) return ids;
+  throw new Failure(
+    'data-invalid',
+    `The question has ${ids.length.toLocaleString('en')} tokens; this model reads ${room.toLocaleString('en')} and leaves the rest to its answer. Shorten it, or ask about one part at a time.`,
+  );
 }
 
 /**
- * One answer as it is written; the pieces make the whole text.
- * @throws Failure cancelled; model-unsupported when the model's chat template cannot be used.
+ * One answer as it is written; the pieces make the whole text. The question is read whole.
+ * @throws Failure data-invalid for a question that is too long for that; cancelled; model-unsupported when the model's chat template
+ * cannot be used.
  */
 export async function* streamAnswer(
-  writer: Writer,
+  writer: WritingModel,
   question: string,
-  { sampling, seed }: { readonly sampling: Sampling; readonly seed: number },
+  how: { readonly maxNewTokens: number; readonly sampling: Sampling; readonly seed: number },
   signal?: AbortSignal,
 ): AsyncGenerator<string, void, void> {
-  const prompt = readQuestion(writer, question);
+  const prompt = wholeQuestion(writer, question, how.maxNewTokens);
   const written: number[] = [];
   let shown = '';
-  const options = generationOptions(writer, sampling, seed);
+  const options = { ...how, stopIds: stopIdsOf(writer) };
   for await (const [next] of writer.session.generator.generate([prompt], writer.parameters, options, signal)) {
     if (next === undefined || next === null) return;
     written.push(next);
@@ -56,43 +81,78 @@ export async function* streamAnswer(
   }
 }
 
-/** The likeliest answers, `batchSize` questions at a time. @throws Failure as streamAnswer. */
+/** Where the wanted answers are known, one of twice their length is wrong however it goes on. */
+function answerRoom({ maxTokens, whole, tokenizer }: Writer, asked: readonly Asked[]): number {
+  if (whole !== true) return Math.floor(maxTokens / 2);
+  return asked.reduce((most, { answer }) => {
+    if (answer === null) return Math.max(most, usualAnswerTokens);
+    return Math.max(most, 2 * tokenizer.encode(answer, { addSpecialTokens: false }).ids.length);
+  }, 32);
+}
+
+/** Questions are cut as `encodeExamples` cuts them, which says so. */
+async function answersTo(
+  writer: Writer,
+  asked: readonly Asked[],
+  batchSize: number,
+  signal?: AbortSignal,
+): Promise<readonly { readonly text: string; readonly hasEnded: boolean }[]> {
+  const { session, tokenizer, parameters } = writer;
+  const { config, virtualTokens } = session.definition;
+  const prompts = asked.map((one) => {
+    const { ids, answerStart } = encodeAnswer(one, tokenizer, config, writer).text;
+    return ids.slice(0, answerStart);
+  });
+  const wanted = answerRoom(writer, asked);
+  const lengths = prompts.map(({ length }) => length);
+  const longest = lengths.reduce((most, length) => Math.max(most, length), 1);
+  const batch = Math.min(batchSize, Math.max(1, prompts.length), fittingTexts(session.definition, longest));
+  const answers = prompts.map(() => ({ text: '', hasEnded: false }));
+  for (const places of planEvaluation(lengths, batch)) {
+    const some = places.map((place) => expectDefined(prompts[place], 'prompt'));
+    const left = config.maxPositions - virtualTokens - Math.max(...some.map(({ length }) => length));
+    const maxNewTokens = Math.min(wanted, left);
+    const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling: greedy, seed: 0, batch };
+    const written = some.map((): number[] => []);
+    for await (const next of session.generator.generate(some, parameters, options, signal))
+      for (const [row, id] of next.entries()) if (id !== null) written[row]?.push(id);
+    for (const [row, ids] of written.entries())
+      answers[expectDefined(places[row], 'place')] = {
+        text: tokenizer.decode(ids).trim(),
+        hasEnded: ids.length < maxNewTokens,
+      };
+  }
+  return answers;
+}
+
+/**
+ * The likeliest answers, `batchSize` questions at a time. One that was broken off at the limit ends in “…”.
+ * @throws Failure cancelled; model-unsupported when the model's chat template cannot be used.
+ */
 export async function writeAnswers(
   writer: Writer,
   questions: readonly string[],
   batchSize: number,
   signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  const prompts = questions.map((question) => readQuestion(writer, question));
-  const options = {
-    ...generationOptions(writer, greedy, 0),
-    batch: Math.min(batchSize, prompts.length),
-    promptTokens: Math.max(1, ...prompts.map(({ length }) => length)),
-  };
-  const answers: string[] = [];
-  for (let start = 0; start < prompts.length; start += batchSize) {
-    const some = prompts.slice(start, start + batchSize);
-    const written = some.map((): number[] => []);
-    for await (const next of writer.session.generator.generate(some, writer.parameters, options, signal))
-      for (const [row, id] of next.entries()) if (id !== null) written[row]?.push(id);
-    answers.push(...written.map((ids) => writer.tokenizer.decode(ids).trim()));
-  }
-  return answers;
+  const asked = questions.map((first) => ({ first, answer: null }));
+  return (await answersTo(writer, asked, batchSize, signal)).map(({ text, hasEnded }) =>
+    hasEnded ? text : `${text}…`,
+  );
 }
 
 /**
  * Answers the questions of examples and compares with their own answers: means of exact match and of the F1 of ROUGE-1, -2
- * and -L. @throws Failure as streamAnswer.
+ * and -L. @throws Failure as writeAnswers.
  */
 export async function scoreWriting(
   writer: Writer,
-  examples: readonly Pick<Example, 'first' | 'answer'>[],
+  examples: readonly Asked[],
   batchSize: number,
   signal?: AbortSignal,
 ): Promise<Pick<Metrics, 'answers' | 'exactMatch' | 'rouge1' | 'rouge2' | 'rougeL'>> {
-  const questions = examples.map(({ first }) => first);
-  const pairs = (await writeAnswers(writer, questions, batchSize, signal)).map(
-    (written, index) => [written, examples[index]?.answer ?? ''] as const,
+  const pairs = (await answersTo(writer, examples, batchSize, signal)).map(
+    ({ text }, index) => [text, examples[index]?.answer ?? ''] as const,
   );
   const mean = (score: (written: string, wanted: string) => number): number =>
     pairs.reduce((sum, [written, wanted]) => sum + score(written, wanted), 0) / pairs.length;

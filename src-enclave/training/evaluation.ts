@@ -3,6 +3,7 @@
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import type { Confusion, Metrics } from '../protocol/run-events.ts';
+import { fittingTexts, longestOf } from './answer-memory.ts';
 import { planEvaluation } from './batches.ts';
 import { macroF1OfOccurring } from './confusion.ts';
 import { decide, softmax, type Decision } from './decision.ts';
@@ -64,13 +65,14 @@ export async function judgeModel(
   const all = texts.map(() => new Float32Array(0));
   const classes = labels.length;
   let [totalLoss, counted] = [0, 0];
+  const atOnce = Math.min(batchSize, fittingTexts(session.definition, longestOf(texts)));
   for (const indices of planEvaluation(
     texts.map((text) => text.ids.length),
-    batchSize,
+    atOnce,
   )) {
     if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
     const batchTexts = indices.map((index) => expectDefined(texts[index], 'text'));
-    const { logits, rowLosses, batch } = await session.predict(batchTexts, batchSize, parameters, signal);
+    const { logits, rowLosses, batch } = await session.predict(batchTexts, atOnce, parameters, signal);
     for (let row = 0; row < batch.labelled; row++) totalLoss += expectDefined(rowLosses[row], 'loss');
     counted += batch.labelled;
     onBatch();

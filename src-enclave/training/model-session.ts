@@ -4,6 +4,7 @@
 import { expectDefined } from '../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine/executor.ts';
 import type { Bucket, ModelDefinition, ProgramMode } from '../model/model-definition.ts';
+import { fittingTexts, inParts, longestOf, type StepResult } from './answer-memory.ts';
 import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batch-inputs.ts';
 import { StateBatches, type BorrowedStates, type CutStates } from './cut-states.ts';
 import type { EncodedText } from './encode.ts';
@@ -11,7 +12,6 @@ import { leadProgram } from '../model/lead-program.ts';
 import { KeptPrograms } from './kept-programs.ts';
 import { TextGenerator } from './generation.ts';
 
-type StepResult = { readonly loss: number; readonly gradients: Float32Array; readonly tokens: number };
 type Prediction = {
   readonly logits: Float32Array;
   readonly rowLosses: Float32Array;
@@ -100,7 +100,13 @@ export class ModelSession {
     signal?: AbortSignal,
     labelOffsets: Float32Array | null = null,
   ): Promise<StepResult> {
-    const batch = batchInputs(texts, this.shape(batchSize), divisor);
+    const atOnce = fittingTexts(this.definition, longestOf(texts));
+    if (texts.length > atOnce)
+      return await inParts(texts, atOnce, async (some, part) => {
+        const drawn = { ...dropout, step: dropout.step + part };
+        return await this.step(some, atOnce, divisor, parameters, drawn, signal, labelOffsets);
+      });
+    const batch = batchInputs(texts, this.shape(Math.min(batchSize, atOnce)), divisor);
     const program = await this.#program(batch.bucket, labelOffsets === null ? 'train' : 'train-adjusted');
     const inputs = new Map(labelOffsets === null ? [] : [['labelOffsets', labelOffsets]]);
     const given = { inputs, parameters, dropout };

@@ -6,6 +6,7 @@ import { expectDefined } from '../base/expect.ts';
 import { sha256Hex } from '../base/digest.ts';
 import { bytesOf } from '../model/weights/float-buffer.ts';
 import { addNoise, secretDraws } from '../privacy/noise.ts';
+import { fittingTexts, longestOf } from './answer-memory.ts';
 import type { EncodedText } from './encode.ts';
 import type { ModelSession } from './model-session.ts';
 
@@ -39,18 +40,17 @@ export function textsByPerson(texts: readonly Pick<EncodedText, 'person'>[]): re
 /** Groups of people whose texts fit into one call of the engine, those with short texts together. */
 function groupsOf(
   people: readonly (readonly EncodedText[])[],
-  batchSize: number,
+  atOnce: (tokens: number) => number,
 ): readonly (readonly (readonly EncodedText[])[])[] {
-  const longest = (texts: readonly EncodedText[]): number => Math.max(...texts.map(({ ids }) => ids.length));
   const groups: (readonly EncodedText[])[][] = [];
-  let room = 0;
-  for (const texts of people.toSorted((a, b) => longest(a) - longest(b))) {
-    if (texts.length > room) {
+  let taken = Infinity;
+  for (const texts of people.toSorted((a, b) => longestOf(a) - longestOf(b))) {
+    if (taken + texts.length > atOnce(longestOf(texts))) {
       groups.push([]);
-      room = batchSize;
+      taken = 0;
     }
     groups.at(-1)?.push(texts);
-    room -= texts.length;
+    taken += texts.length;
   }
   return groups;
 }
@@ -83,11 +83,13 @@ export class PersonalGradients {
     const sum = this.#sum.fill(0);
     const chosen = this.#choose(name, Math.min(mostTexts, batchSize));
     let [loss, tokens] = [0, 0];
-    for (const [part, group] of groupsOf(chosen, batchSize).entries()) {
+    const atOnce = (length: number): number => Math.min(batchSize, fittingTexts(session.definition, length));
+    for (const [part, group] of groupsOf(chosen, atOnce).entries()) {
+      const texts = group.flat();
       const result = await session.stepByPerson(
-        group.flat(),
-        group.flatMap((texts, person) => texts.map(() => person)),
-        { batchSize, mostLength },
+        texts,
+        group.flatMap((own, person) => own.map(() => person)),
+        { batchSize: Math.max(texts.length, atOnce(longestOf(texts))), mostLength },
         parameters,
         { ...dropout, step: dropout.step + part },
         signal,

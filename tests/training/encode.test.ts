@@ -128,6 +128,33 @@ describe('encodeExamples for a decoder', () => {
     expect(truncated).toBe(1);
   });
 
+  describe('that reads whole', () => {
+    const whole = (question: string, answer: string | null, maxTokens: number) => {
+      const config = { ...llama, maxPositions: 2048 };
+      const reading = { ...generation, maxTokens, whole: true } as const;
+      const { texts, truncated } = encodeExamples([example(question, { answer })], chat, config, reading);
+      const { ids = [], answerStart = 0, unread = 0 } = texts[0] ?? {};
+      return { question: answerStart, answer: ids.length - answerStart, unread, truncated };
+    };
+    const [long, short] = [whole(words(101), words(19), 2048), whole(words(11), words(109), 2048)];
+
+    it('gives the question what the answer does not need, and the other way round', () => {
+      expect(long).toMatchObject({ question: 110, answer: 20, truncated: 0 });
+      expect(whole(words(101), words(19), 130)).toEqual(long);
+      expect(whole(words(11), words(109), 130)).toEqual(short);
+    });
+
+    it('cuts no more than it must, and counts it', () => {
+      expect(whole(words(101), words(19), 100)).toEqual({ question: 80, answer: 20, unread: 30, truncated: 1 });
+      expect(whole(words(101), words(109), 100)).toEqual({ question: 50, answer: 50, unread: 119, truncated: 1 });
+    });
+
+    it('leaves an answer that is still to be written room among the positions', () => {
+      expect(whole(words(101), null, 110)).toMatchObject({ question: 110, truncated: 0 });
+      expect(whole(words(2000), null, 2048)).toMatchObject({ question: 2048 - 256, truncated: 1 });
+    });
+  });
+
   it('asks in plain words, and ends as the model does, where there is no chat format', () => {
     const plain = goldenTokenizer('tiny_llama3_style');
     const options = { ...generation, maxTokens: 200 };

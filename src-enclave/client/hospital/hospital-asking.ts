@@ -100,9 +100,10 @@ async function* answersOf(
   // The server has the trained parameters.
   const parameters = new Float32Array();
   if (task === 'generation') {
-    const writer = { session: front, tokenizer, parameters, maxTokens: 2 * maxNewTokens };
+    const writer = { session: front, tokenizer, parameters };
     const sampling = { temperature, topP };
-    for await (const text of streamAnswer(writer, question, { sampling, seed }, signal)) yield { kind: 'wrote', text };
+    for await (const text of streamAnswer(writer, question, { maxNewTokens, sampling, seed }, signal))
+      yield { kind: 'wrote', text };
     return;
   }
   const isPair = task === 'pair' || task === 'context';
@@ -114,7 +115,8 @@ async function* answersOf(
         : 'This model takes one text. Leave --pair out.',
     );
   const example = { row: 0, first: question, second: pair, label: 0, answer: null };
-  const { texts } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
+  const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
+  if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };
   const { logits } = await front.predict([expectDefined(texts[0], 'text')], 1, parameters, signal);
   const shares = softmax(logits);
   yield { kind: 'classified', classes: labels.map((label, index) => ({ label, share: shares[index] ?? 0 })) };

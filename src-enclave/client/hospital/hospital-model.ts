@@ -16,6 +16,7 @@ import type { StudyTerms } from '../../protocol/study.ts';
 import { expectRoom } from '../../runs/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
+import { cutTexts } from '../../runs/run-warnings.ts';
 import { encodeExamples, textsSha256, type EncodedText } from '../../training/encode.ts';
 import { openSession } from '../../training/kept-states.ts';
 import type { ModelSession } from '../../training/model-session.ts';
@@ -172,7 +173,7 @@ async function rowsFor(
   // A virtual hospital has the rows that it was dealt, and leaves measuring to the run.
   const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;
   const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
-  const train = encode(own);
+  const { texts: train, truncated } = encodeExamples(own, checkpoint.tokenizer(), checkpoint.config, recipe);
   if (train.length === 0)
     throw new Failure('data-empty', 'There is nothing to train on. Check the data file and its split.');
   const inputsSha256 = await textsSha256(train);
@@ -185,7 +186,13 @@ async function rowsFor(
     labels: dataset.labels,
     inputsSha256,
     masking: dataset.masking,
-    notes: [...dataset.notes.map(({ message }) => message), ...(kept?.change == null ? [] : [kept.change])],
+    notes: [
+      ...dataset.notes.map(({ message }) => message),
+      ...(truncated === 0
+        ? []
+        : [`${cutTexts(truncated, train.length, recipe.maxTokens)} The terms of the study fix this length.`]),
+      ...(kept?.change == null ? [] : [kept.change]),
+    ],
   };
 }
 

@@ -90,6 +90,8 @@ export function withAnswer(answer: StudyAnswer, told: ServerAnswer): StudyAnswer
   switch (told.kind) {
     case 'busy':
       return { ...answer, others: told.others };
+    case 'cut':
+      return { ...answer, cutAt: told.tokens };
     case 'wrote':
       return { ...answer, text: answer.text + told.text };
     case 'classified':

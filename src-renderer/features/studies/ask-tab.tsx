@@ -68,6 +68,11 @@ export function AskTab({ study }: { readonly study: StudyView }): ReactElement {
       </Card>
       {isAsking ? <Asking study={study} answer={answer} /> : null}
       {failure === null ? null : <FailureNote failure={failure} />}
+      {answer?.cutAt === undefined ? null : (
+        <Note tone="caution" title={t('models.trying.truncatedTitle')}>
+          {t('models.trying.truncated', { tokens: format.count(answer.cutAt) })}
+        </Note>
+      )}
       {answer === null || (answer.text === '' && answer.classes === null && isAsking) ? null : (
         <Answer answer={answer} isWhole={!isAsking} />
       )}
