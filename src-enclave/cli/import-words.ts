@@ -33,6 +33,8 @@ export function describeProblem({ code, args }: ImportProblem): string {
       return 'A window of years needs a column with the date.';
     case 'nothing-left':
       return 'No row is left. Widen the window, or choose other columns.';
+    case 'no-whole-row':
+      return `No row has both a text and an answer: ${arg('withoutText')} have no text, ${arg('withoutAnswer')} a text and no answer. Choose other columns, or export both in one row.`;
     case 'answer-empty':
       return `The answer column is empty in ${arg('percent')} % of rows. Those rows cannot be used; choose another column.`;
     case 'answer-sparse':

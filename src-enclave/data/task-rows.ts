@@ -99,6 +99,16 @@ export async function readRows(
       `The split names rows beyond the last of ${path}, which is row ${last} counted from 0. Use the split of this file.`,
     );
   const { withoutText, withoutLabel } = dropped;
+  if (withoutText + withoutLabel > 0 && draw.seen === 0) {
+    const why =
+      withoutText > 0 && withoutLabel > 0
+        ? `text and label never stand in the same row: "${columns.first}" is empty in ${count(withoutText)} rows, and "${columns.outcome}" in the other ${count(withoutLabel)}`
+        : `${withoutLabel > 0 ? `"${columns.outcome}"` : `"${columns.first}"${hasAnswers ? ` or "${columns.outcome}"` : ''}`} is empty in all rows`;
+    throw new Failure(
+      'data-empty',
+      [`${path} has no usable row: ${why}.`, ...notes.map(({ message }) => message)].join(' '),
+    );
+  }
   if (withoutText + withoutLabel > 0)
     notes.push({
       code: 'rows-incomplete',

@@ -147,6 +147,7 @@ export const importProblemSchema = z.object({
     'years-order',
     'no-date-column',
     'nothing-left',
+    'no-whole-row',
     'answer-empty',
     'answer-sparse',
     'one-answer',
@@ -235,6 +236,11 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading === null) return found;
   const task = answers.task?.task ?? 'classification';
   const read = reading.rows + reading.withoutText + reading.withoutLabel;
+  const { withoutText, withoutLabel } = reading;
+  if (reading.rows === 0 && reading.outsideWindow === 0 && withoutText > 0) {
+    block('no-whole-row', { withoutText, withoutAnswer: withoutLabel });
+    return found;
+  }
   if (reading.withoutLabel > read / 2)
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
   if (reading.rows === 0) block('nothing-left');

@@ -2,6 +2,7 @@
 // different the values of a sample are; a person decides.
 
 import { identifierClasses } from '../identifiers/identifier-class.ts';
+import { isLineColumn } from '../readers/column-names.ts';
 import type { ColumnUse } from '../../protocol/dataset.ts';
 import type { SourceFacts } from '../../protocol/import-facts.ts';
 import type { ImportAnswers } from '../../protocol/import-steps.ts';
@@ -24,7 +25,7 @@ const names = {
     /^(race|ethnicity|ward|site|department|clinic|language|age_?group|station|abteilung|service|servicio|unidad|oddzia[łl]|科室)$/i,
   /** Of somebody, and of a year: few values, and nothing to learn. */
   noAnswer:
-    /^((pat|patient|person|doctor|physician|provider|user)[_ .-]*)?(sur|nach|vor|first|last|family|given|full|middle|user)?[_ -]?name$|^(nom|pr[ée]nom|nombre|apellidos?|nazwisko|imi[ęe]|姓名|arzt|physician|doctor|m[ée]decin|m[ée]dico|lekarz|year|jahr|ann[ée]e|a[ñn]o|rok|yob)$/i,
+    /^((pat|patient|person|doctor|physician|provider|user)[_ .-]*)?(sur|nach|vor|first|last|family|given|full|middle|user)?[_ -]?name$|^(nom|pr[ée]nom|nombre|apellidos?|nazwisko|imi[ęe]|姓名|arzt|physician|doctor|m[ée]decin|m[ée]dico|lekarz|year|jahr|ann[ée]e|a[ñn]o|rok|yob)$|^redcap_|^(repeat inst(rument|ance)|event name)$|_complete$|^complete\?/i,
   firstOfTwo: /^(first|text_?a|text_?1|sentence_?1|question_?1|premise|left)$/i,
   secondOfTwo: /^(second|text_?b|text_?2|sentence_?2|question_?2|hypothesis|right)$/i,
   question: /^(question|prompt|query|chq|frage|pregunta|pytanie|instruction|input)$/i,
@@ -66,7 +67,8 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
     (column.filled < 5 || column.distinct <= column.filled * 0.7) &&
     column.averageCharacters <= 80 &&
     column.type !== 'date' &&
-    !isNamed(names.noAnswer, column);
+    !isNamed(names.noAnswer, column) &&
+    !(column.type === 'number' && isLineColumn(column.name));
   const named = (pattern: RegExp, fits: (column: Column) => boolean): Column | undefined =>
     filled.find((column) => free(column) && isNamed(pattern, column) && fits(column));
 

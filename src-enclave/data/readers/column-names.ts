@@ -58,3 +58,9 @@ const plain = (name: string): string =>
     .normalize('NFKC')
     .toLowerCase()
     .replaceAll(/[\s_.-]+/g, '');
+
+/** By its name: it may number the pieces of a text. */
+export const isLineColumn = (name: string): boolean =>
+  /^(?:note|text|doc|report|result|blob|comment)?(?:line|seq|sequence|part|segment|chunk|zeilen?|lfd|ligne|l[ií]nea)(?:no|nr|num|nbr|number|nummer|index|seq)?$/.test(
+    plain(name),
+  );

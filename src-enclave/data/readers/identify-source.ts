@@ -4,12 +4,10 @@ import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
 import { Failure } from '../../base/failure.ts';
-import { columnsKey } from './column-names.ts';
 import { readFhir, isFhirFile } from './fhir.ts';
 import type { FhirSource } from './fhir.ts';
 import { isJoined, readOmop, tableOf, withoutNotes } from './omop.ts';
 import type { OmopSource } from './omop.ts';
-import { openParquet } from './parquet.ts';
 import { probeFile } from './probe-file.ts';
 import type { ProbedFile } from './probe-file.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -23,6 +21,8 @@ import type { SourceFile } from './source-file.ts';
 import { listFolder } from './source-folder.ts';
 import type { FolderListing } from './source-folder.ts';
 import type { ReadOptions, SourceKind, SourceNote } from './source-types.ts';
+import { exportedRecords } from './table-exports.ts';
+import { isTable, openParts, readParts } from './table-folder.ts';
 import { mails } from './foreign-formats.ts';
 import { isLetter, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
 import { FileTable } from './file-table.ts';
@@ -52,7 +52,10 @@ export async function identifySource(path: string, options: ReadOptions): Promis
     throw asSourceFailure(error, basename(path));
   });
   const source = await (found.isDirectory() ? identifyFolder(real, options) : identifyFile(real, options));
-  return { ...source, read: (context) => shownRecords(source.read(context), context) };
+  const isOfDocuments = source.kind === 'text-folder' || source.kind === 'fhir-ndjson';
+  const read = (context: ReadContext): Records =>
+    isOfDocuments ? source.read(context) : exportedRecords(source.read, context);
+  return { ...source, read: (context) => shownRecords(read(context), context) };
 }
 
 async function identifyFile(path: string, options: ReadOptions): Promise<IdentifiedSource> {
@@ -103,11 +106,11 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
     case 'omop':
       return { ...common, ...(await openOmop(listing, options)) };
     case 'fhir-ndjson':
-      return { ...common, ...(await openFhir(listing, options)) };
+      return { ...common, ...(await openFhir(listing, options, notes)) };
     case 'text-folder':
       return { ...common, ...(await openLetters(listing, options, notes)) };
     case 'table-folder':
-      return { ...common, ...(await openTables(listing, options)) };
+      return { ...common, ...(await openTables(listing, options, notes)) };
     case undefined:
       throw listing.files.length === 0
         ? new Failure('data-empty', `The folder ${name} is empty. Choose the folder that holds the export.`)
@@ -136,9 +139,6 @@ function kindsOf({ files }: FolderListing): SourceKind[] {
   ];
   return kinds.flatMap(([kind, isThere]) => (isThere ? [kind] : []));
 }
-
-const isTable = (path: string): boolean =>
-  /\.(?:csv|tsv|tab|psv|xlsx|xlsm|ods|parquet|json|jsonl|ndjson)(?:\.gz)?$/i.test(path);
 
 type Opened = Pick<IdentifiedSource, 'kind' | 'leading' | 'recordBytes' | 'totalBytes' | 'read'>;
 
@@ -171,7 +171,7 @@ async function openOmop({ root, files }: FolderListing, options: ReadOptions): P
   };
 }
 
-async function openFhir({ root, files }: FolderListing, options: ReadOptions): Promise<Opened> {
+async function openFhir({ root, files }: FolderListing, options: ReadOptions, notes: SourceNote[]): Promise<Opened> {
   const opened: FhirSource['files'][number][] = [];
   let isOther = false;
   for (const path of files.filter(isFhirFile)) {
@@ -186,7 +186,7 @@ async function openFhir({ root, files }: FolderListing, options: ReadOptions): P
         `${file.name} is not FHIR NDJSON: its first line has no resourceType. Choose the file itself if it is another kind of data.`,
       );
   }
-  if (opened.length === 0 && isOther) return await openTables({ root, files, linksLeftOut: 0 }, options);
+  if (opened.length === 0 && isOther) return await openTables({ root, files, linksLeftOut: 0 }, options, notes);
   if (opened.length === 0)
     throw new Failure(
       'data-empty',
@@ -231,40 +231,18 @@ async function openLetters({ root, files }: FolderListing, options: ReadOptions,
   };
 }
 
-/** Tables with the same columns belong together: exports are made by the month, or in parts. */
-async function openTables({ root, files }: FolderListing, options: ReadOptions): Promise<Opened> {
-  const probed: ProbedFile[] = [];
-  let columns: string | null = null;
-  for (const path of files.filter(isTable)) {
-    const one = await probeFile(join(root, path), { ...options, kind: undefined });
-    const names = await columnsOf(one);
-    if (columns !== null && names !== columns)
-      throw invalid(
-        `The tables of the folder have different columns: ${one.file.name} has others than ${probed[0]?.file.name ?? ''}. Choose one file, or put tables of one kind into a folder of their own.`,
-      );
-    columns = names;
-    probed.push(one);
-  }
+async function openTables(listing: FolderListing, options: ReadOptions, notes: SourceNote[]): Promise<Opened> {
+  const { parts, notes: found } = await openParts(listing, options);
+  notes.push(...found);
   // A Bundle for each patient.
-  const fhir = probed.flatMap(({ file, form }) => (form.kind === 'fhir-ndjson' ? [{ file, form }] : []));
-  if (fhir.length > 0 && fhir.length === probed.length) return ofFhir({ files: fhir, root });
-  const bytes = sizeOf(probed.map(({ file }) => file));
+  const fhir = parts.flatMap(({ file, form }) => (form.kind === 'fhir-ndjson' ? [{ file, form }] : []));
+  if (fhir.length === parts.length) return ofFhir({ files: fhir, root: listing.root });
+  const bytes = sizeOf(parts.map(({ file }) => file));
   return {
     kind: 'table-folder',
-    leading: probed[0] ?? null,
+    leading: parts[0] ?? null,
     recordBytes: bytes,
     totalBytes: bytes,
-    read: async function* (context) {
-      for (const one of probed) yield* readProbed(one, context);
-    },
+    read: (context) => readParts(parts, context),
   };
-}
-
-/** By the names of its columns. */
-async function columnsOf(probed: ProbedFile): Promise<string> {
-  const { form } = probed;
-  if (form.kind === 'csv' || form.kind === 'workbook') return columnsKey(form.columns);
-  if (form.kind === 'parquet') return columnsKey((await openParquet(probed.file)).columns);
-  // Objects have what they have.
-  return '';
 }

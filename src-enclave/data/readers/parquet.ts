@@ -8,9 +8,11 @@ import type { AsyncBuffer, ColumnMetaData, Compressors, FileMetaData, PageHeader
 import { parquetHeader } from 'hyparquet/src/column.js';
 
 import { Failure } from '../../base/failure.ts';
+import { isLineColumn } from './column-names.ts';
 import { fieldsOfObject, noteNested } from './json-objects.ts';
 import { maximumColumns, maximumParquetFooterBytes, maximumRowGroupBytes, maximumRowGroups } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
+import { isOfRedcap } from './redcap-rows.ts';
 import { formatBytes, formatCount, invalid } from './source-failure.ts';
 import { decimalText, takeLongDecimals } from './parquet-decimals.ts';
 import { flatColumns, readByPages } from './parquet-pages.ts';
@@ -85,7 +87,9 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
 /** Throws Failure `data-invalid` with the row where decoding fails. `line` is the number of the row, from 1. */
 export async function* readParquet(table: ParquetTable, context: ReadContext): Records {
   const { file, metadata } = table;
-  const wanted = context.options.columns;
+  // Rows are joined by columns that nobody chose.
+  const isJoined = table.columns.some(isLineColumn) || isOfRedcap(table.columns);
+  const wanted = isJoined ? undefined : context.options.columns;
   const isWanted = (column: string): boolean =>
     wanted === undefined || wanted.some((name) => name === column || name.startsWith(`${column}.`));
   const columns = table.columns.filter(isWanted);

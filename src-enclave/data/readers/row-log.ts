@@ -15,6 +15,7 @@ export class RowLog {
   readonly #onRowError: 'stop' | 'skip';
   readonly #kept: RowError[] = [];
   readonly #counts = new Map<SourceNoteCode, { count: number; describe: (count: number) => string }>();
+  readonly #told: SourceNote[] = [];
   #bad = 0;
   #joined = 0;
   #formulaCells = 0;
@@ -61,6 +62,11 @@ export class RowLog {
     else known.count += count;
   }
 
+  /** What is said once, of all rows. */
+  tell(note: SourceNote): void {
+    this.#told.push(note);
+  }
+
   /** At the end of the source. Throws Failure `data-invalid` over 1 %, `data-empty` is the caller's. */
   finish(): void {
     this.#checkShare();
@@ -68,6 +74,7 @@ export class RowLog {
 
   summary(isComplete: boolean, sourceNotes: readonly SourceNote[] = []): ReadSummary {
     const notes = [...this.#counts].map(([code, { count, describe }]) => countedNote(code, count, describe));
+    notes.push(...this.#told);
     if (this.#formulaCells > 0)
       notes.push(
         countedNote(

@@ -32,6 +32,8 @@ export const importProblems: Texts<typeof english> = {
     'pair-not-used': 'Diese Aufgabe hat keinen zweiten Text. Lassen Sie die Spalte weg.',
     'years-order': 'Das letzte Jahr liegt vor dem ersten.',
     'no-date-column': 'Eine Auswahl von Jahren braucht eine Spalte mit dem Datum.',
+    'no-whole-row':
+      'Keine Zeile hat Text und Antwort: {{withoutText}} haben keinen Text, {{withoutAnswer}} einen Text ohne Antwort. Wählen Sie andere Spalten, oder exportieren Sie beides in einer Zeile.',
     'nothing-left': 'Keine Zeile bleibt übrig. Weiten Sie die Auswahl, oder wählen Sie andere Spalten.',
     'answer-empty':
       'Die Spalte der Antwort ist in {{percent}} % der Zeilen leer. Diese Zeilen sind nicht nutzbar; wählen Sie eine andere Spalte.',

@@ -32,6 +32,8 @@ export const importProblems = defineTexts({
     'pair-not-used': 'This task has no second text. Leave that column out.',
     'years-order': 'The last year is before the first.',
     'no-date-column': 'A window of years needs a column with the date.',
+    'no-whole-row':
+      'No row has both a text and an answer: {{withoutText}} have no text, {{withoutAnswer}} a text and no answer. Choose other columns, or export both in one row.',
     'nothing-left': 'No row is left. Widen the window, or choose other columns.',
     'answer-empty':
       'The answer column is empty in {{percent}}% of rows. Those rows cannot be used; choose another column.',

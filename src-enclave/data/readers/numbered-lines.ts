@@ -1,0 +1,229 @@
+// Texts that a database keeps in pieces, a numbered row each: Epic's Clarity and EHI exports have NOTE_CSN_ID and LINE, Cerner EVENT_ID
+// and BLOB_SEQ_NUM. A query without ORDER BY gives the pieces in any order. Rows that differ in more than their text, such as
+// sentences with a label each, are no pieces.
+
+import { Failure } from '../../base/failure.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { findColumn, isLineColumn } from './column-names.ts';
+import { maximumLineBytes } from './limits.ts';
+import type { ReadContext, Records } from './read-context.ts';
+import { formatCount } from './source-failure.ts';
+import type { SourceRecord } from './source-types.ts';
+import { TextStore } from './text-store.ts';
+
+type Lines = {
+  readonly line: string;
+  readonly text: string;
+  /** The columns that name a text together. */
+  readonly key: readonly string[];
+  /** Those that are the same in all pieces, where they are filled. */
+  readonly others: readonly string[];
+  readonly firstLine: number;
+  /** Of the longest piece; `isFixed`: texts are cut there, also within a word. */
+  readonly width: number;
+  readonly isFixed: boolean;
+};
+
+const textId =
+  /(?:note|csn|doc|dok|report|order|proc|text|letter|result|event|befund|brief|message|comment|accession).*(?:id|key|nr|no|num|nbr|number|nummer)$|^contact_date_real$|^accession$/i;
+const rowId = /^(?:id|index|column 1|unnamed: 0|.*(?:row|line)[_ ]?(?:id|key))$/i;
+const isEmpty = (value: string): boolean => /^\s*(?:NULL|\\N)?$/.test(value);
+const valueIn = ({ fields }: SourceRecord, column: string): string => fields.get(column) ?? '';
+
+/** A text that has no pieces has no number. */
+function numberOf(record: SourceRecord, { line, firstLine }: Pick<Lines, 'line' | 'firstLine'>): number {
+  const value = valueIn(record, line);
+  return isEmpty(value) ? firstLine : Number(value);
+}
+
+/** Null for a row that names no text. */
+function keyOf(record: SourceRecord, { key }: Pick<Lines, 'key'>): string | null {
+  const values = key.map((column) => valueIn(record, column));
+  return values.every(isEmpty) ? null : JSON.stringify(values);
+}
+
+const differsIn = (pieces: readonly SourceRecord[], column: string): boolean =>
+  new Set(pieces.map((piece) => valueIn(piece, column)).filter((value) => !isEmpty(value))).size > 1;
+
+/** How the table's texts are in pieces; null where they are not. @throws Failure option-invalid where the numbers are asked for. */
+export async function linesIn(
+  columns: readonly string[],
+  sample: () => Promise<readonly SourceRecord[]>,
+  { log, options }: ReadContext,
+): Promise<Lines | null> {
+  for (const line of columns.filter(isLineColumn)) {
+    const found = judge(line, columns, await sample());
+    if (found === null) continue;
+    if (typeof found === 'string') {
+      log.tell({
+        code: 'lines-apart',
+        message: `The rows look like pieces of texts, numbered in ${line}, but differ in ${found}. They are not joined; to have them joined, export them without ${found}.`,
+        args: { column: found },
+      });
+      return null;
+    }
+    if ([...(options.named ?? []), ...(options.columns ?? [])].some((name) => findColumn(columns, name) === line))
+      throw new Failure(
+        'option-invalid',
+        `The column ${line} numbers the pieces of each text, which are joined: there is nothing to learn from it. Choose another.`,
+      );
+    return found;
+  }
+  return null;
+}
+
+/** @returns The name of a column where that is all that speaks against pieces. */
+function judge(line: string, columns: readonly string[], sample: readonly SourceRecord[]): Lines | string | null {
+  const lengthOf = (column: string): number => sample.reduce((sum, row) => sum + valueIn(row, column).length, 0);
+  const rest = columns.filter((column) => column !== line);
+  const [text] = rest.map((name) => ({ name, length: lengthOf(name) })).toSorted((a, b) => b.length - a.length);
+  const numbers = sample.map((row) => numberOf(row, { line, firstLine: 1 }));
+  if (text === undefined || text.length < 10 * sample.length || !numbers.every(Number.isSafeInteger)) return null;
+  const besides = rest.filter((column) => column !== text.name);
+  const ids = besides.filter((column) => textId.test(column) && !rowId.test(column));
+  const isPerRow = (column: string): boolean =>
+    rowId.test(column) && new Set(sample.map((row) => valueIn(row, column))).size === sample.length;
+  const others = besides.filter((column) => !isPerRow(column));
+  const found = {
+    line,
+    text: text.name,
+    key: ids.length > 0 ? ids : others,
+    others,
+    firstLine: numbers.includes(0) ? 0 : 1,
+  };
+  const texts = [...groupBy(sample, (row) => keyOf(row, found) ?? row).values()]
+    .map((pieces) => pieces.toSorted((a, b) => numberOf(a, found) - numberOf(b, found)))
+    .filter((pieces) => differsIn(pieces, line));
+  const seams = texts.flatMap((pieces) => {
+    const all = pieces.map((piece) => valueIn(piece, text.name));
+    return all.slice(1).map((after, at) => ({ before: all[at] ?? '', after }));
+  });
+  const width = Math.max(...sample.map((row) => valueIn(row, text.name).length));
+  const isFixed = seams.filter(({ before }) => before.length === width).length > Math.max(1, seams.length / 2);
+  const lines = { ...found, width, isFixed };
+  // Of a large table in no order, the beginning holds hardly two pieces of one text.
+  if (texts.length === 0)
+    return ids.length > 0 && /LINE|line./.test(line) && sample.length >= 400 && numbers.includes(2) ? lines : null;
+  // Without an id of texts, the numbers may be those of diagnoses or therapies: the texts must show that they were cut.
+  const cut = seams.filter(({ before, after }) => /\s$/.test(before) || /^[\s\p{Ll}]/u.test(after));
+  if (ids.length === 0) return isFixed || (width >= 60 && cut.length >= seams.length * 0.3) ? lines : null;
+  const varying = others.find(
+    (column) => texts.filter((pieces) => differsIn(pieces, column)).length > texts.length / 20,
+  );
+  return varying ?? lines;
+}
+
+type Run = { readonly key: string | null; readonly pieces: readonly SourceRecord[] };
+
+/** Rows of one text that stand together; of one that is too long, no more than it takes to see that. */
+async function* runsOf(records: Records, lines: Lines): AsyncGenerator<Run, void, undefined> {
+  let run: { readonly key: string | null; readonly pieces: SourceRecord[]; length: number } | null = null;
+  for await (const record of records) {
+    const key = keyOf(record, lines);
+    if (run !== null && (key === null || key !== run.key)) {
+      yield run;
+      run = null;
+    }
+    run ??= { key, pieces: [], length: 0 };
+    if (run.length <= maximumLineBytes) run.pieces.push(record);
+    run.length += weightOf(record, lines);
+  }
+  if (run !== null) yield run;
+}
+
+/** A piece without text takes memory too. */
+const weightOf = (piece: SourceRecord, { text }: Lines): number => valueIn(piece, text).length + 100;
+
+/**
+ * A row for each text, where its first piece stands.
+ * @param again The same rows: gone through first, for pieces that stand apart from their first. These wait in an encrypted file.
+ */
+export async function* joinLines(records: Records, again: Records, lines: Lines, context: ReadContext): Records {
+  const isStray = ({ key, pieces }: Run): boolean =>
+    key !== null && !pieces.some((piece) => numberOf(piece, lines) === lines.firstLine);
+  const store = new TextStore();
+  const strays = new Map<string | null, number[]>();
+  const takeStrays = async (key: string | null): Promise<readonly SourceRecord[]> => {
+    const taken: SourceRecord[] = [];
+    let length = 0;
+    for (const number of strays.get(key) ?? []) {
+      const [file, line, fields]: Stored = JSON.parse((await store.get(number)) ?? '');
+      const piece = { file, line, fields: new Map(fields) };
+      taken.push(piece);
+      length += weightOf(piece, lines);
+      if (length > maximumLineBytes) break;
+    }
+    strays.delete(key);
+    return taken;
+  };
+  try {
+    for await (const run of runsOf(again, lines))
+      for (const { file, line, fields } of isStray(run) ? run.pieces : []) {
+        const numbers = strays.get(run.key) ?? [];
+        numbers.push(await store.add(JSON.stringify([file, line, [...fields]] satisfies Stored)));
+        strays.set(run.key, numbers);
+      }
+    for await (const run of runsOf(records, lines))
+      if (!isStray(run)) yield* joined([...run.pieces, ...(await takeStrays(run.key))], lines, context);
+    for (const key of strays.keys()) yield* joined(await takeStrays(key), lines, context);
+  } finally {
+    await store.close();
+  }
+}
+
+type Stored = readonly [file: string, line: number, fields: readonly (readonly [string, string])[]];
+
+/** None where the pieces contradict each other: that goes to the log. */
+function joined(
+  given: readonly SourceRecord[],
+  lines: Lines,
+  { log, sampleBytes }: ReadContext,
+): readonly SourceRecord[] {
+  const byNumber = [...groupBy(given, (piece) => numberOf(piece, lines))].toSorted(([a], [b]) => a - b);
+  const pieces = byNumber.flatMap(([, same]) => same.slice(0, 1));
+  const [first] = pieces;
+  if (first === undefined) return [];
+  const isTooLong = given.reduce((sum, piece) => sum + weightOf(piece, lines), 0) > maximumLineBytes;
+  const isTwice = byNumber.some(
+    ([number, same]) => Number.isNaN(number) || (same.length > 1 && differsIn(same, lines.text)),
+  );
+  const differing = isTwice ? lines.text : lines.others.find((column) => given.length > 1 && differsIn(given, column));
+  if (isTooLong)
+    log.reject(first.file, first.line, 'too-long', 'its numbered pieces are longer together than a row may be.');
+  else if (differing !== undefined)
+    log.reject(
+      first.file,
+      first.line,
+      'repeated-id',
+      `its numbered pieces contradict each other in ${differing}. Export each piece once.`,
+    );
+  if (isTooLong || differing !== undefined) return [];
+  const fields = new Map(first.fields);
+  fields.delete(lines.line);
+  for (const piece of pieces.slice(1))
+    for (const column of lines.others)
+      if (isEmpty(fields.get(column) ?? '')) fields.set(column, valueIn(piece, column));
+  if (pieces.length > 1) {
+    const texts = pieces.map((piece) => valueIn(piece, lines.text).replace(/^(?:NULL|\\N)$/, ''));
+    fields.set(
+      lines.text,
+      texts.map((text, at) => (at === 0 ? text : seam(texts[at - 1] ?? '', text, lines) + text)).join(''),
+    );
+    log.note(
+      'lines-joined',
+      (count) => `${formatCount(count)} texts stand in several rows, numbered in ${lines.line}. Each is joined to one.`,
+    );
+  }
+  if (byNumber.some(([number], at) => number !== lines.firstLine + at) && !Number.isFinite(sampleBytes))
+    log.note(
+      'lines-missing',
+      (count) => `${formatCount(count)} joined texts lack some of their numbered rows. Was the export complete?`,
+    );
+  return [{ ...first, fields }];
+}
+
+/** What stood between two pieces: an export trims the blank or the line break at which it cuts. */
+function seam(before: string, after: string, { width, isFixed }: Lines): string {
+  if (/\s$/.test(before.slice(-1)) || /^\s/.test(after) || (isFixed && before.length >= width)) return '';
+  return before !== '' && (/^\p{Ll}/u.test(after) || (width > 200 && before.length > width * 0.9)) ? ' ' : '\n';
+}

@@ -1,0 +1,108 @@
+// REDCap exports a record as several rows, one after the other: one for each event with the forms that are filled once, and one for
+// each instance of a repeating form or event, in which all other forms' columns are empty. So a text and its answer may never stand
+// in one row. The first column is the record's id; an export with labels has "Repeat Instrument" for redcap_repeat_instrument.
+
+import { findColumn } from './column-names.ts';
+import type { ReadContext, Records } from './read-context.ts';
+import { formatCount } from './source-failure.ts';
+import type { SourceRecord } from './source-types.ts';
+
+const names = {
+  event: /^(?:redcap_event_name|Event Name)$/,
+  form: /^(?:redcap_repeat_instrument|Repeat Instrument)$/,
+  instance: /^(?:redcap_repeat_instance|Repeat Instance)$/,
+} as const;
+/** Of one record: more are taken as the next. */
+const mostRows = 10_000;
+
+export const isOfRedcap = (columns: readonly string[]): boolean =>
+  columns.some((name) => name === 'redcap_event_name' || names.instance.test(name));
+
+/** R writes NA for what is empty. */
+const isFilled = (value = ''): boolean => !/^\s*(?:NA|NaN|NULL)?$/.test(value);
+
+/** Each row that holds something wanted, with what was asked once of its record. */
+export async function* filledForms(records: Records, sample: readonly SourceRecord[], context: ReadContext): Records {
+  const forms = new Forms(sample, context);
+  let rows: SourceRecord[] = [];
+  for await (const record of records) {
+    const [first] = rows;
+    if (first !== undefined && (!forms.areOfOne(first, record) || rows.length === mostRows)) {
+      yield* forms.fill(rows);
+      rows = [];
+    }
+    rows.push(record);
+  }
+  yield* forms.fill(rows);
+}
+
+class Forms {
+  readonly #log: ReadContext['log'];
+  readonly #id: string;
+  readonly #columns: Readonly<Record<keyof typeof names, string>>;
+  /** Those of forms; and of these, those that are read. */
+  readonly #asked: readonly string[];
+  readonly #wanted: readonly string[];
+  /** Filled in one event only: they hold for the others too. */
+  readonly #once: ReadonlySet<string>;
+
+  constructor(sample: readonly SourceRecord[], { log, options }: ReadContext) {
+    const all = [...(sample[0]?.fields.keys() ?? [])];
+    const named = (pattern: RegExp): string => all.find((name) => pattern.test(name)) ?? '';
+    this.#log = log;
+    this.#columns = { event: named(names.event), form: named(names.form), instance: named(names.instance) };
+    const isOwn = (name: string): boolean => name.startsWith('redcap_') || Object.values(this.#columns).includes(name);
+    // It stands before REDCap's own columns, whatever a script put in front of it.
+    this.#id = all[Math.max(0, all.findIndex(isOwn) - 1)] ?? '';
+    this.#asked = all.filter((name) => name !== this.#id && !isOwn(name));
+    const wanted = (options.columns ?? options.named ?? []).flatMap((name) => findColumn(this.#asked, name) ?? []);
+    this.#wanted = wanted.length > 0 ? wanted : this.#asked;
+    const eventsOf = (name: string): ReadonlySet<string> =>
+      new Set(
+        sample
+          .filter(({ fields }) => isFilled(fields.get(name)))
+          .map((row) => this.#of(row, 'event').replace(/_arm_\d+$| \(Arm \d+.*$/, '')),
+      );
+    this.#once = new Set(this.#asked.filter((name) => eventsOf(name).size <= 1));
+  }
+
+  areOfOne(one: SourceRecord, other: SourceRecord): boolean {
+    return isFilled(one.fields.get(this.#id)) && one.fields.get(this.#id) === other.fields.get(this.#id);
+  }
+
+  *fill(rows: readonly SourceRecord[]): Generator<SourceRecord, void, undefined> {
+    const single = rows.filter((row) => this.#of(row, 'instance') === '');
+    const used = new Set(rows.filter(({ fields }) => this.#wanted.some((name) => isFilled(fields.get(name)))));
+    const withForms = new Set(
+      [...used].filter((row) => this.#of(row, 'form') !== '').map((row) => this.#of(row, 'event')),
+    );
+    for (const row of rows) {
+      const isInForms = this.#of(row, 'instance') === '' && withForms.has(this.#of(row, 'event'));
+      if (isInForms || (used.size > 0 && !used.has(row))) this.#log.passOver();
+      else yield this.#filled(row, single);
+    }
+  }
+
+  #filled(row: SourceRecord, single: readonly SourceRecord[]): SourceRecord {
+    const fields = new Map(row.fields);
+    let isChanged = false;
+    for (const name of this.#wanted.filter((one) => !isFilled(fields.get(one)))) {
+      const holding = single.filter((other) => isFilled(other.fields.get(name)));
+      const ofEvent = holding.find((other) => this.#of(other, 'event') === this.#of(row, 'event'));
+      const from = ofEvent ?? (this.#once.has(name) && holding.length === 1 ? holding[0] : undefined);
+      if (from !== undefined) fields.set(name, from.fields.get(name) ?? '');
+      isChanged ||= from !== undefined;
+    }
+    if (isChanged)
+      this.#log.note(
+        'repeating-forms',
+        (count) => `${formatCount(count)} rows of REDCap forms or events got what was asked once of their record.`,
+      );
+    return { ...row, fields };
+  }
+
+  #of({ fields }: SourceRecord, what: keyof typeof names): string {
+    const value = fields.get(this.#columns[what]) ?? '';
+    return isFilled(value) ? value : '';
+  }
+}

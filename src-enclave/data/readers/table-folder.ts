@@ -1,0 +1,113 @@
+// A folder of tables that belong together: exports are made by the month, or in parts. Spark, Hive, DuckDB and pyarrow leave the
+// column that they divide by out of the files and name folders after it (ward=lung, escaped as in URLs), and write parts that are
+// empty beside files of their own, which begin with _.
+
+import { basename, join } from 'node:path';
+
+import { Failure } from '../../base/failure.ts';
+import { columnsKey } from './column-names.ts';
+import { countedNote } from './counted-note.ts';
+import { openParquet } from './parquet.ts';
+import { probeFile } from './probe-file.ts';
+import type { ProbedFile } from './probe-file.ts';
+import type { ReadContext, Records } from './read-context.ts';
+import { readProbed } from './read-probed.ts';
+import { formatCount, invalid } from './source-failure.ts';
+import type { FolderListing } from './source-folder.ts';
+import type { ReadOptions, SourceNote } from './source-types.ts';
+
+type Part = ProbedFile & { readonly divided: readonly (readonly [string, string])[] };
+
+/** Hadoop and Hive give their parts no ending. */
+export const isTable = (path: string): boolean =>
+  /(?:\.(?:csv|tsv|tab|psv|xlsx|xlsm|ods|parquet|json|jsonl|ndjson)|(?:^|\/)(?:part-(?:[mr]-)?\d{5}|\d{6}_\d+))(?:\.gz)?$/i.test(
+    path,
+  );
+
+/** Throws Failure `data-invalid` for tables with different columns, `data-empty` where all are empty. */
+export async function openParts(
+  { root, files }: FolderListing,
+  options: ReadOptions,
+): Promise<{ readonly parts: readonly Part[]; readonly notes: readonly SourceNote[] }> {
+  if (files.some((path) => path.startsWith('_delta_log/')))
+    throw invalid(
+      `${basename(root)} is a Delta Lake table, whose files also hold rows that were changed or deleted. Export it as Parquet or CSV.`,
+    );
+  const parts: Part[] = [];
+  let [empty, unnamed, columns] = [0, 0, ''];
+  const paths = files.filter((path) => isTable(path) && !/(?:^|\/)_temporary\//.test(path));
+  for (const path of paths) {
+    const probe = async (given: ReadOptions): Promise<ProbedFile> =>
+      await probeFile(join(root, path), { ...options, ...given, kind: undefined });
+    let one = await probe({}).catch((error: unknown) => {
+      if (error instanceof Failure && error.code === 'data-empty') return null;
+      throw error;
+    });
+    if (one === null) {
+      empty++;
+      continue;
+    }
+    const [first] = parts;
+    if (first === undefined) columns = await columnsOf(one);
+    else if ((await columnsOf(one)) !== columns) {
+      one = continuing(first, one, await probe({ hasHeader: false }));
+      unnamed++;
+    }
+    parts.push({ ...one, divided: dividedBy(path) });
+  }
+  if (parts.length === 0)
+    throw new Failure('data-empty', `All tables of the folder ${basename(root)} are empty. Was the export finished?`);
+  const counted = [
+    countedNote('empty-parts', empty, (count) => `${formatCount(count)} files of the folder are empty.`),
+    countedNote(
+      'parts-without-names',
+      unnamed,
+      (count) =>
+        `${formatCount(count)} files of the folder have no names above their columns and get those of the first.`,
+    ),
+  ].filter(({ args }) => args['count'] !== 0);
+  const ofSheets = parts
+    .flatMap(({ notes }) => notes)
+    .filter(({ code }) => code === 'sheet' || code === 'hidden-sheets');
+  return { parts, notes: [...counted, ...new Map(ofSheets.map((note) => [note.code, note])).values()] };
+}
+
+/** A file that was cut has the names of its columns in the first part only. @param asRows The part, read without names. */
+function continuing(first: ProbedFile, found: ProbedFile, asRows: ProbedFile): ProbedFile {
+  const stem = ({ file }: ProbedFile): string => file.name.replaceAll(/\d+/g, '');
+  const { form } = first;
+  if (form.kind === 'csv' && found.form.kind === 'csv' && asRows.form.kind === 'csv' && stem(first) === stem(found)) {
+    if (!found.form.hasHeader && asRows.form.columns.length === form.columns.length)
+      return { ...asRows, form: { ...asRows.form, columns: form.columns } };
+  }
+  throw invalid(
+    `The tables of the folder have different columns: ${found.file.name} has others than ${first.file.name}. Choose one file, or put tables of one kind into a folder of their own.`,
+  );
+}
+
+function dividedBy(path: string): Part['divided'] {
+  const unescaped = (text: string): string =>
+    text.replaceAll(/(?:%[0-9A-F]{2})+/gi, (bytes) => Buffer.from(bytes.replaceAll('%', ''), 'hex').toString('utf8'));
+  return [...path.matchAll(/([^/=]+)=([^/]*)\//g)].map(([, name = '', value = '']) => [
+    unescaped(name),
+    value === '__HIVE_DEFAULT_PARTITION__' ? '' : unescaped(value),
+  ]);
+}
+
+/** By the names of its columns. */
+async function columnsOf({ form, file }: ProbedFile): Promise<string> {
+  if (form.kind === 'csv' || form.kind === 'workbook') return columnsKey(form.columns);
+  if (form.kind === 'parquet') return columnsKey((await openParquet(file)).columns);
+  // Objects have what they have.
+  return '';
+}
+
+export async function* readParts(parts: readonly Part[], context: ReadContext): Records {
+  for (const part of parts)
+    if (part.divided.length === 0) yield* readProbed(part, context);
+    else
+      for await (const record of readProbed(part, context)) {
+        const added = part.divided.filter(([name]) => !record.fields.has(name));
+        yield { ...record, fields: new Map([...record.fields, ...added]) };
+      }
+}

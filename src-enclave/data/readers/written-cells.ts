@@ -1,0 +1,145 @@
+// Cells that a database wrote for machines: line breaks and tabs written out (PostgreSQL's COPY in text format, mysql --batch, HL7's
+// \.br\), and blobs in base64 or hexadecimal. The identifiers check would find nothing in them. Where a cell alone does not show
+// what it is ("pos\neg", a short code), its column decides.
+
+import { isUtf8 } from 'node:buffer';
+import { gunzipSync } from 'node:zlib';
+
+import { maximumLineBytes } from './limits.ts';
+import type { RowLog } from './row-log.ts';
+import { formatCount } from './source-failure.ts';
+import type { SourceRecord } from './source-types.ts';
+import { typedText } from './typed-text.ts';
+
+/** `isSure`: it shows by itself that it is written so. */
+type Reading = { readonly text: string; readonly isSure: boolean; readonly code: keyof typeof notes };
+
+const notes = {
+  escapes: (count: number) =>
+    `${formatCount(count)} texts have line breaks or tabs written out, as \\n. They are read as such.`,
+  decoded: (count: number) => `${formatCount(count)} texts are written in base64 or hexadecimal, and are decoded.`,
+  'blobs-left-out': (count: number) =>
+    `${formatCount(count)} cells hold files in base64 or hexadecimal that are no text (PDF, Word, images). They are taken as empty: save them into a folder, and import that.`,
+} as const;
+
+const mayBeEscaped = (value: string): boolean => value.includes('\\') || value.includes('_x000D_');
+const mayBeEncoded = (value: string): boolean =>
+  /^(?:data:|\\+x|[\w+/-]{11}[\w+/=-][^ ]{0,48}(?:$|[^ ]{8}))/.test(value);
+
+export class WrittenCells {
+  readonly #sample: () => Promise<readonly SourceRecord[]>;
+  readonly #log: RowLog;
+  /** By way of writing and column: whether cells of it were seen to be written so. */
+  readonly #known = { escaped: new Map<string, boolean>(), encoded: new Map<string, boolean>() };
+
+  constructor(sample: () => Promise<readonly SourceRecord[]>, log: RowLog) {
+    this.#sample = sample;
+    this.#log = log;
+  }
+
+  /** Quick, for all rows. */
+  mayChange({ fields }: SourceRecord): boolean {
+    for (const value of fields.values()) if (mayBeEncoded(value) || mayBeEscaped(value)) return true;
+    return false;
+  }
+
+  async read(record: SourceRecord): Promise<SourceRecord> {
+    const fields = new Map<string, string>();
+    for (const [name, value] of record.fields) {
+      const blob = mayBeEncoded(value) ? await this.#as('encoded', name, value) : null;
+      fields.set(name, blob ?? (mayBeEscaped(value) ? await this.#as('escaped', name, value) : null) ?? value);
+    }
+    return { ...record, fields };
+  }
+
+  async #as(way: keyof typeof readers, column: string, value: string): Promise<string | null> {
+    const [read, known] = [readers[way], this.#known[way]];
+    const reading = read(value);
+    if (reading?.isSure === true) known.set(column, true);
+    else if (!known.has(column)) {
+      const readings = (await this.#sample()).flatMap(({ fields }) => read(fields.get(column) ?? '') ?? []);
+      known.set(
+        column,
+        readings.some(({ isSure }) => isSure),
+      );
+    }
+    if (reading === null || known.get(column) !== true) return null;
+    this.#log.note(reading.code, notes[reading.code]);
+    return reading.text;
+  }
+}
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', f: '\n', v: '\n' };
+const ofOthers = /\\\.br\\|(?:\\X0D\\)?\\X0A\\|\\X0D(?:0A)?\\|_x000D_\r?\n/g;
+/** A place on a drive or a server. */
+const path = /((?<!\S)(?:[C-Z]:\\(?![nrt][^a-z])(?=[^\s\\]+\\[^\s\\]|[^\s\\]+\.[a-z]{2,4}\b)|\\\\\w+\\(?!\\))\S+)/;
+
+function unescaped(value: string): Reading | null {
+  if (/^\s*\{\\rtf/.test(value)) return null;
+  const broken = value.replaceAll(ofOthers, '\n');
+  if (broken !== value) return { text: broken, isSure: true, code: 'escapes' };
+  // What writes line breaks out leaves none in.
+  if (value.includes('\n')) return null;
+  const pieces = value.split(path);
+  const written = pieces.filter((_, at) => at % 2 === 0).join(' ');
+  // Other letters behind a backslash show that backslashes are meant as they stand: formulas, "and\or". Then only line breaks count.
+  const isStrict = !/\\[^nrtfv"',;|]/.test(written.replaceAll('\\\\', ''));
+  const pattern = isStrict ? /\\r\\n|\\(.)/g : /\\r\\n|\\([nt])(?!\p{Ll})|(?<=[.:;,!?])\\(n)/gu;
+  const read = (_: string, sign?: string, other?: unknown): string => {
+    const letter = sign ?? (typeof other === 'string' ? other : 'n');
+    return escapes[letter] ?? letter;
+  };
+  const text = pieces.map((piece, at) => (at % 2 === 0 ? piece.replaceAll(pattern, read) : piece)).join('');
+  if (text === value) return null;
+  const plain = written.replaceAll('\\\\', '/');
+  const isShown = /\\[nt](?!\p{Ll})|[.:;,!?]\\n|^\{\/rtf/u.test(plain) || (isStrict && plain.split('\\n').length > 2);
+  return { text, isSure: isShown && value.includes(' '), code: 'escapes' };
+}
+
+/** Hashes of 512 bits have 128 hexadecimal digits. */
+const longestKey = 200;
+
+function bytesOf(value: string): Buffer | null {
+  const bare = value
+    .replace(/^data:[\w/+.;=-]{0,100};base64,/, '')
+    .replaceAll(/\\[rn]|[\r\n]/g, '')
+    .trimEnd();
+  const digits = bare.replace(/^(?:0x|\\{1,2}x)/i, '');
+  if (!/[^0-9a-f]/i.test(digits)) return digits.length % 2 === 0 ? Buffer.from(digits, 'hex') : null;
+  return /[^\w+/-]/.test(bare.replace(/={1,2}$/, '')) ? null : Buffer.from(bare, 'base64');
+}
+
+function decoded(value: string): Reading | null {
+  const bytes = mayBeEncoded(value) ? bytesOf(value) : null;
+  if (bytes === null || bytes.length === 0) return null;
+  const text = textOf(unpacked(bytes));
+  if (text !== null)
+    return { text, isSure: /^\{\\rtf|\S\s+\S+\s+\S+\s+\S|\p{Script=Han}{6}/u.test(text), code: 'decoded' };
+  // A sequence of bases or amino acids has capitals only.
+  const isBlob = value.length >= longestKey && /\d/.test(value) && /[a-z]|^[\dA-F]+$/.test(value);
+  return isBlob ? { text: '', isSure: true, code: 'blobs-left-out' } : null;
+}
+
+function unpacked(bytes: Buffer): Buffer {
+  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes;
+  try {
+    return gunzipSync(bytes, { maxOutputLength: Math.min(maximumLineBytes, bytes.length * 200) });
+  } catch {
+    return bytes;
+  }
+}
+
+/** Null for bytes that are no text. */
+function textOf(bytes: Buffer): string | null {
+  const head = bytes.subarray(0, 200).toString('latin1');
+  if (head.startsWith('%PDF')) return null;
+  // RTF names its own code page, and many programs end it with a NUL.
+  if (head.startsWith('{\\rtf')) return bytes.toString('latin1').replaceAll('\0', '');
+  const isWide = /^(?:\u00FF\u00FE|\u00FE\u00FF|(?:[ -~]\0){4}|(?:\0[ -~]){4})/.test(head);
+  // Of random bytes a third are plain signs; of a text in a code page, nearly all.
+  if (!isWide && !isUtf8(bytes) && head.replaceAll(/[^\s -~]/g, '').length < head.length * 0.85) return null;
+  const text = typedText(bytes).replace(/\0{1,2}$/, '');
+  return /[^\P{Cc}\t\n\r\f]/u.test(text) ? null : text;
+}
+
+const readers = { escaped: unescaped, encoded: decoded } as const;
