@@ -7,17 +7,22 @@ type PdfParts = {
   readonly catalogue?: string;
   /** The pages' children; the page by default. */
   readonly kids?: string;
+  /** What the dictionary of the one font holds. */
+  readonly font?: string;
+  readonly annotations?: string;
   /** Numbered from 6 on. */
   readonly more?: readonly string[];
 };
 
-export function pdfOf({ stream, filter = '', catalogue = '', kids = '3 0 R', more = [] }: PdfParts): Buffer {
+export function pdfOf(parts: PdfParts): Buffer {
+  const { stream, filter = '', catalogue = '', kids = '3 0 R', annotations = '', more = [] } = parts;
+  const { font = '/Subtype /Type1 /BaseFont /Helvetica' } = parts;
   const objects = [
     `<< /Type /Catalog /Pages 2 0 R ${catalogue} >>`,
     `<< /Type /Pages /Kids [${kids}] /Count 1 >>`,
-    '<< /Type /Page /Parent 2 0 R /MediaBox [0 0 612 792] /Contents 4 0 R /Resources << /Font << /F1 5 0 R >> >> >>',
+    `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 612 792] /Contents 4 0 R /Annots [${annotations}] /Resources << /Font << /F1 5 0 R >> >> >>`,
     `<< /Length ${stream.length} ${filter} >>\nstream\n${stream}\nendstream`,
-    '<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica >>',
+    `<< /Type /Font ${font} >>`,
     ...more,
   ];
   let file = '%PDF-1.4\n';

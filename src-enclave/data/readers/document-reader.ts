@@ -4,11 +4,12 @@
 import { Worker } from 'node:worker_threads';
 
 import { ownModule, sourceOptions } from '../../base/source-program.ts';
+import type { Shown } from './documents/page.ts';
 import { formatBytes } from './source-failure.ts';
 
 type DocumentKind = 'office' | 'rtf' | 'pdf';
 export type DocumentRequest = { readonly kind: DocumentKind; readonly name: string; readonly bytes: Uint8Array };
-export type DocumentAnswer = { readonly text: string } | { readonly wrong: string };
+export type DocumentAnswer = Shown | { readonly wrong: string };
 
 export const maximumDocumentBytes = 64_000_000;
 const maximumMemoryMb = 512;
@@ -25,7 +26,7 @@ export function documentKind(head: Uint8Array): DocumentKind | null {
   const start = Buffer.from(head.subarray(0, 1024)).toString('latin1');
   // Some programs write a few bytes of their own in front.
   if (start.includes('%PDF-')) return 'pdf';
-  if (start.startsWith('{\\rtf')) return 'rtf';
+  if (/^(?:\xEF\xBB\xBF)?\s{0,20}\{\\rtf/.test(start)) return 'rtf';
   return start.startsWith('PK\u0003\u0004') ? 'office' : null;
 }
 

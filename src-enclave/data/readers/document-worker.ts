@@ -1,43 +1,46 @@
 // The thread that opens letters written with office programs, and PDFs. It has its own bound on memory and may be stopped at any
 // time: what it is given comes from anywhere. It holds no file open and no connection.
 
+import { extname } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 
 import { Failure } from '../../base/failure.ts';
+import { maximumDocumentBytes } from './document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from './document-reader.ts';
-import { textOfOffice } from './office-text.ts';
-import { textOfRtf } from './rtf-text.ts';
+import { textOfOffice } from './documents/office-text.ts';
+import type { Shown } from './documents/page.ts';
+import { textOfRtf } from './documents/rtf-text.ts';
 import { damagedDocument } from './xml.ts';
 
-async function textOf({ kind, name, bytes }: DocumentRequest): Promise<string> {
-  if (kind === 'pdf') return await textOfPdf(name, bytes);
-  if (kind === 'office') return await textOfOffice(name, Buffer.from(bytes));
-  const text = textOfRtf(Buffer.from(bytes));
-  if (text === null) throw damagedDocument(name);
-  return text;
-}
+/** Of letters within letters. */
+const deepestLetter = 3;
 
-async function textOfPdf(name: string, bytes: Uint8Array): Promise<string> {
-  // Loaded for the first PDF: it is large.
-  const { extractText, getDocumentProxy } = await import('unpdf');
-  try {
-    const document = await getDocumentProxy(bytes, { verbosity: 0 });
-    const { text } = await extractText(document);
-    await document.cleanup();
-    return text.map((page) => page.trim()).join('\n\n');
-  } catch (error) {
-    if (error instanceof Error && error.name === 'PasswordException')
-      throw new Failure(
-        'data-invalid',
-        `${name} is protected by a password. Save it without one, and choose it again.`,
-      );
-    throw damagedDocument(name);
+/** Readers that most letters do not need are loaded for the first that does. */
+async function textOf(
+  request: DocumentRequest,
+  allowance = { bytes: maximumDocumentBytes },
+  depth = 0,
+): Promise<Shown> {
+  const { kind, name } = request;
+  const bytes = Buffer.from(request.bytes.buffer, request.bytes.byteOffset, request.bytes.length);
+  if (kind === 'pdf') return await (await import('./documents/pdf-text.ts')).textOfPdf(name, bytes);
+  if (kind === 'rtf') {
+    const shown = textOfRtf(bytes);
+    if (shown.remarks.has('text-cut')) throw damagedDocument(name);
+    return shown;
   }
+  return await textOfOffice(name, bytes, allowance, async (part, inserted) => {
+    if (depth === deepestLetter) return null;
+    const { textOfDocument } = await import('./documents/document-text.ts');
+    const document = { name, bytes: inserted, type: extname(part).toLowerCase() };
+    const found = await textOfDocument(document, (inner) => textOf(inner, allowance, depth + 1)).catch(() => null);
+    return found === null || 'wrong' in found ? null : found;
+  });
 }
 
 parentPort?.on('message', (request: DocumentRequest) => {
   textOf(request).then(
-    (text) => parentPort?.postMessage({ text } satisfies DocumentAnswer),
+    (shown) => parentPort?.postMessage(shown satisfies DocumentAnswer),
     // Other errors may quote what the document holds.
     (error: unknown) =>
       parentPort?.postMessage({

@@ -6,21 +6,18 @@ import { join } from 'node:path';
 
 import { hasCode } from '../../base/failure.ts';
 import type { BinaryStore } from './binary-store.ts';
-import { documentKind } from './document-reader.ts';
 import type { DocumentReader } from './document-reader.ts';
-import { decodeWhole } from './encoding.ts';
+import { textOfDocument } from './documents/document-text.ts';
+import type { Shown } from './documents/page.ts';
 import { idInReference } from './fhir-resource.ts';
 import type { Attachment } from './fhir-resource.ts';
-import { guessEncoding } from './guess-encoding.ts';
 import { maximumLineBytes } from './limits.ts';
 import { asSourceFailure, formatBytes, outsideFolder } from './source-failure.ts';
 import { isInside, openSourceFile, readRange } from './source-file.ts';
-import type { Encoding } from './source-types.ts';
-import { textOfXhtml } from './xhtml-text.ts';
 
 type AttachmentText =
-  | { readonly kind: 'text'; readonly text: string }
-  /** Not text (PDF, image), or empty. */
+  | ({ readonly kind: 'text' } & Shown)
+  /** Not text (an image, a scan), or empty. */
   | { readonly kind: 'other' }
   /** Kept on another computer. */
   | { readonly kind: 'outside' }
@@ -38,10 +35,12 @@ const formats = [
   /^text\/plain/,
   /^$/,
   /^(?:text\/html|application\/xhtml)/,
-  /^(?:text|application)\/(?:[a-z0-9-]+\+)?xml/,
-  /^(?:text|application)\/(?:rtf|richtext)/,
+  /^(?:text|application)\/(?:[a-z0-9.-]+\+)?xml/,
+  /^(?:text|application)\/(?:x-)?(?:rtf|richtext)/,
   /officedocument|opendocument/,
   /^application\/pdf/,
+  // Servers say so of RTF and CDA too.
+  /^application\/(?:msword|octet-stream)|^text\//,
 ];
 
 /** Smaller is plainer. */
@@ -120,35 +119,8 @@ async function decodeAttachment(
   return await toText(Buffer.from(data, 'base64'), contentType, documents);
 }
 
-async function toText(bytes: Buffer, contentType: string, documents: DocumentReader): Promise<AttachmentText> {
-  const kind = documentKind(bytes);
-  if (kind !== null) {
-    const found = await documents.read({ kind, name: 'the attachment', bytes });
-    if ('wrong' in found) return { kind: 'wrong', message: found.wrong };
-    return found.text.trim() === '' ? { kind: 'other' } : { kind: 'text', text: found.text };
-  }
-  const encoding = charsetOf(contentType) ?? guessEncoding(bytes).encoding;
-  const text = decodeWhole(bytes, encoding);
-  if (text === null) return { kind: 'wrong', message: 'the attachment is not in the encoding that it says.' };
-  if (text.includes('\0')) return { kind: 'wrong', message: 'the attachment holds NUL bytes, which no text has.' };
-  return { kind: 'text', text: /html|xml/.test(contentType) ? textOfXhtml(text) : text.replace(/^\uFEFF/, '') };
-}
-
-function charsetOf(contentType: string): Encoding | null {
-  switch (/charset="?([\w-]+)/.exec(contentType)?.[1]) {
-    case 'utf-8':
-    case 'us-ascii':
-      return 'utf-8';
-    case 'iso-8859-1':
-      return 'latin-1';
-    case 'windows-1252':
-      return 'windows-1252';
-    case 'utf-16':
-    case 'utf-16le':
-      return 'utf-16le';
-    case 'utf-16be':
-      return 'utf-16be';
-    default:
-      return null;
-  }
+async function toText(bytes: Buffer, type: string, documents: DocumentReader): Promise<AttachmentText> {
+  const found = await textOfDocument({ name: 'the attachment', bytes, type }, (request) => documents.read(request));
+  if ('wrong' in found) return { kind: 'wrong', message: found.wrong.replace(/^it /, 'the attachment ') };
+  return found.text.trim() === '' ? { kind: 'other' } : { kind: 'text', ...found };
 }

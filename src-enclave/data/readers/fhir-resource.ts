@@ -1,11 +1,14 @@
 // What is taken from a FHIR resource, R4 or R5: its own words, whom it is about, when, and what kind it is.
 // Shapes are not trusted: what is not as FHIR has it counts as not being there.
 
+import { textOfHtml } from './documents/html-text.ts';
+import type { Shown } from './documents/page.ts';
 import { listOf, member, textAt } from './json-value.ts';
-import { textOfXhtml } from './xhtml-text.ts';
 
 export type Attachment = { readonly contentType: string; readonly data: string | null; readonly url: string };
-type ResourceText = { readonly texts: readonly string[]; readonly attachments: readonly Attachment[] };
+/** A text is as it was written, or a narrative that has been read. */
+type Text = string | Shown;
+type ResourceText = { readonly texts: readonly Text[]; readonly attachments: readonly Attachment[] };
 
 // Named in messages; another name could be anything, and is counted as "other".
 const knownTypes = new Set(
@@ -24,7 +27,6 @@ export const shownType = (resource: unknown): string => (knownTypes.has(typeOf(r
 export function textOfResource(resource: object): ResourceText {
   const type = typeOf(resource);
   const notes = listOf(member(resource, 'note')).map((note) => textAt(note, 'text'));
-  const narrative = textOfXhtml(textAt(resource, 'text', 'div'));
   switch (type) {
     case 'DocumentReference':
       return withNarrative(
@@ -34,7 +36,7 @@ export function textOfResource(resource: object): ResourceText {
             attachmentOf(member(content, 'attachment')),
           ),
         },
-        [textAt(resource, 'description'), narrative],
+        resource,
       );
     case 'DiagnosticReport':
       return withNarrative(
@@ -42,16 +44,18 @@ export function textOfResource(resource: object): ResourceText {
           texts: [textAt(resource, 'conclusion'), ...notes],
           attachments: listOf(member(resource, 'presentedForm')).map(attachmentOf),
         },
-        [narrative],
+        resource,
       );
     case 'Composition':
-      return withNarrative({ texts: sectionTexts(resource, 0), attachments: [] }, [narrative]);
+      return withNarrative({ texts: sectionTexts(resource, 0), attachments: [] }, resource);
     case 'Observation':
       return { texts: [textAt(resource, 'valueString'), ...componentTexts(resource), ...notes], attachments: [] };
     case 'Communication':
       return {
         texts: [...listOf(member(resource, 'payload')).map((payload) => textAt(payload, 'contentString')), ...notes],
-        attachments: [],
+        attachments: listOf(member(resource, 'payload'))
+          .flatMap((payload) => listOf(member(payload, 'contentAttachment')))
+          .map(attachmentOf),
       };
     case 'ClinicalImpression':
       return { texts: [textAt(resource, 'description'), textAt(resource, 'summary'), ...notes], attachments: [] };
@@ -122,9 +126,12 @@ export function conceptOf(concept: unknown): string {
   return '';
 }
 
-function withNarrative(found: ResourceText, otherwise: readonly string[]): ResourceText {
-  const hasWords = found.texts.some((text) => text.trim() !== '') || found.attachments.length > 0;
-  return hasWords ? found : { ...found, texts: [...found.texts, ...otherwise] };
+const narrativeOf = (holder: unknown): Shown => textOfHtml(textAt(holder, 'text', 'div'));
+
+function withNarrative(found: ResourceText, resource: object): ResourceText {
+  const hasWords = found.texts.some((text) => (typeof text === 'string' ? text : text.text).trim() !== '');
+  if (hasWords || found.attachments.length > 0) return found;
+  return { ...found, texts: [...found.texts, textAt(resource, 'description'), narrativeOf(resource)] };
 }
 
 function attachmentOf(attachment: unknown): Attachment {
@@ -136,11 +143,11 @@ function attachmentOf(attachment: unknown): Attachment {
   };
 }
 
-function sectionTexts(holder: unknown, depth: number): string[] {
+function sectionTexts(holder: unknown, depth: number): Text[] {
   if (depth > 10) return [];
   return listOf(member(holder, 'section')).flatMap((section) => [
     textAt(section, 'title'),
-    textOfXhtml(textAt(section, 'text', 'div')),
+    narrativeOf(section),
     ...sectionTexts(section, depth + 1),
   ]);
 }

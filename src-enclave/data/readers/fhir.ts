@@ -4,6 +4,9 @@
 import { Failure } from '../../base/failure.ts';
 import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from './document-reader.ts';
+import { shownOfMarkup } from './documents/marked-up-text.ts';
+import type { Shown } from './documents/page.ts';
+import { noteRemarks } from './documents/remark-notes.ts';
 import { plainness, textOfAttachment } from './fhir-attachments.ts';
 import type { AttachmentPlaces } from './fhir-attachments.ts';
 import { conceptOf, dateOf, encounterOf, personOf, shownType, textOfResource, typeOf } from './fhir-resource.ts';
@@ -159,20 +162,23 @@ async function wordsOf(
   log: RowLog,
 ): Promise<string | null> {
   const { texts, attachments } = textOfResource(resource);
-  let form = '';
-  // The attachments are one document in several formats: the plainest that can be read is enough.
+  const forms: Shown[] = [];
+  // The attachments are one document in several formats: the plainest that can be read is enough. Several of that format are its parts.
+  let format: number | null = null;
   let wrong: string | null = null;
   let [others, outside] = [0, 0];
   for (const attachment of attachments.toSorted((left, right) => plainness(left) - plainness(right))) {
+    if (format !== null && plainness(attachment) !== format) break;
     const found = await textOfAttachment(attachment, places, line);
-    if (found.kind === 'text' && found.text.trim() !== '') {
-      form = found.text;
-      break;
-    }
-    if (found.kind === 'outside') outside++;
+    if (found.kind === 'text') {
+      format = plainness(attachment);
+      forms.push(found);
+    } else if (format !== null) forms.push({ text: '', remarks: new Set(['parts-left-out']) });
+    else if (found.kind === 'outside') outside++;
     else if (found.kind === 'wrong') wrong ??= found.message;
     else others++;
   }
+  const form = [...new Set(forms.map(({ text }) => text))].filter((text) => text !== '').join('\n\n');
   if (form === '' && wrong !== null) {
     log.reject(file, line, 'attachment', wrong);
     return null;
@@ -190,8 +196,10 @@ async function wordsOf(
         `${formatCount(count)} attachments are kept elsewhere and were not fetched. Export them into the folder to use them.`,
       outside,
     );
+  const own = texts.map((text) => (typeof text === 'string' ? (shownOfMarkup(text) ?? { text, remarks: [] }) : text));
+  noteRemarks(log, new Set([...own, ...forms].flatMap(({ remarks }) => [...remarks])));
   // A report's conclusion stands in its printed form too.
-  const words = [...texts.filter((text) => !form.includes(text.trim())), form];
+  const words = [...own.map(({ text }) => text).filter((text) => !form.includes(text.trim())), form];
   return words.filter((text) => text.trim() !== '').join('\n\n');
 }
 

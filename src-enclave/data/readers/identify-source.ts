@@ -24,7 +24,7 @@ import type { ReadOptions, SourceKind, SourceNote } from './source-types.ts';
 import { exportedRecords } from './table-exports.ts';
 import { isTable, openParts, readParts } from './table-folder.ts';
 import { mails } from './foreign-formats.ts';
-import { isLetter, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
+import { isLetter, onlyOtherXml, otherFilesNote, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
 import { FileTable } from './file-table.ts';
 
 type IdentifiedSource = {
@@ -108,10 +108,18 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
     case 'fhir-ndjson':
       return { ...common, ...(await openFhir(listing, options, notes)) };
     case 'text-folder':
+      notes.push(
+        ...otherFilesNote(
+          listed.files.filter((path) => !isTable(path)),
+          listing.files,
+        ),
+      );
       return { ...common, ...(await openLetters(listing, options, notes)) };
     case 'table-folder':
       return { ...common, ...(await openTables(listing, options, notes)) };
     case undefined:
+      if (listed.files.length > listing.files.length)
+        throw onlyOtherXml(name, listed.files.length - listing.files.length);
       throw listing.files.length === 0
         ? new Failure('data-empty', `The folder ${name} is empty. Choose the folder that holds the export.`)
         : listing.files.some((path) => /\.(?:eml|emlx|mbox|msg|pst)$/i.test(path))

@@ -1,25 +1,23 @@
 // A folder of letters, each a record of its own: `file` (its place in the folder), `folder` where there are any below, `text`, and
 // what a table in the folder says of the file. Letters are texts, web pages, HL7 CDA, Word, OpenDocument and RTF documents, and PDFs.
 
-import { basename, join } from 'node:path';
+import { basename, extname, join } from 'node:path';
 
-import { encodingNames } from '../../protocol/source-kinds.ts';
-import { isCda, textOfCda } from './cda-text.ts';
+import type { Failure } from '../../base/failure.ts';
+import { noteInWords } from '../../protocol/note-words.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
-import { decodeWhole } from './encoding.ts';
+import { isCda } from './documents/cda-text.ts';
+import { textOfDocument } from './documents/document-text.ts';
+import { noteRemarks } from './documents/remark-notes.ts';
 import type { FileTable } from './file-table.ts';
-import { guessEncoding } from './guess-encoding.ts';
-import { maximumLineBytes } from './limits.ts';
-import { nulRow } from './read-context.ts';
 import type { ReadContext, Records } from './read-context.ts';
-import { formatBytes, formatCount } from './source-failure.ts';
+import { formatBytes, formatCount, invalid } from './source-failure.ts';
 import { checkUnchanged, openSourceFile, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
-import type { Encoding, RowErrorKind } from './source-types.ts';
-import { textOfXhtml } from './xhtml-text.ts';
+import type { Encoding, SourceNote } from './source-types.ts';
 import { damagedDocument } from './xml.ts';
 
-const letterNames = /\.(?:txt|text|html?|xml|docx|odt|rtf|pdf)$/i;
+const letterNames = /\.(?:txt|text|x?html?|xml|docx|odt|rtf|pdf)$/i;
 export const isLetter = (path: string): boolean => letterNames.test(path);
 
 /** Of the XML files of a folder only letters in HL7 CDA: programs keep their settings in others. */
@@ -29,11 +27,32 @@ export async function withoutOtherXml(root: string, files: readonly string[]): P
     if (/\.xml$/i.test(path)) {
       const file = await openSourceFile(join(root, path));
       const head = await readRange(file, 0, Math.min(file.sizeBytes, 20_000));
-      if (!isCda(head.toString('latin1'))) continue;
+      // Of UTF-16 too.
+      if (!isCda(head.toString('latin1').replaceAll('\0', ''))) continue;
     }
     kept.push(path);
   }
   return kept;
+}
+
+export const onlyOtherXml = (folder: string, count: number): Failure =>
+  invalid(
+    `The folder ${folder} holds ${count === 1 ? '1 XML file that is' : `${formatCount(count)} XML files that are`} no HL7 CDA, and no other letters. ` +
+      'Which part of such XML is the text is not known. Export the texts as a table, or each as a text file.',
+  );
+
+/** On those of `files` that are no letters. An ending is named where it is a usual one: people put names after dots too. */
+export function otherFilesNote(files: readonly string[], withoutXml: readonly string[]): readonly SourceNote[] {
+  const letters = new Set(withoutXml.filter(isLetter));
+  const others = files.filter((path) => !letters.has(path));
+  if (others.length === 0) return [];
+  const usual = /\.(?:do[ct]m?|dotx|xml|wp[ds]|pages|eml|msg|hl7|dcm|jpe?g|png|tiff?|gif|bmp|zip|gz|md|mht|xls|pptx?)$/;
+  const endings = new Set(others.map((path) => usual.exec(path.toLowerCase())?.[0] ?? '…'));
+  const note = {
+    code: 'other-files',
+    args: { count: others.length, endings: [...endings].sort().join(', ') },
+  } as const;
+  return [{ ...note, message: noteInWords(note, 'en') ?? '' }];
 }
 
 type LetterFolder = {
@@ -42,8 +61,6 @@ type LetterFolder = {
   readonly letters: readonly string[];
   readonly table: FileTable | null;
 };
-
-type Letter = { readonly text: string } | { readonly kind: RowErrorKind; readonly wrong: string };
 
 /** Texts say no encoding: it is found by itself unless one is given. What holds no text is counted and left out. */
 export async function* readLetterFolder({ root, letters, table }: LetterFolder, context: ReadContext): Records {
@@ -64,6 +81,7 @@ export async function* readLetterFolder({ root, letters, table }: LetterFolder, 
       context.progress.advance(file.sizeBytes);
       context.progress.sample(file.sizeBytes);
       sampled += file.sizeBytes;
+      if ('remarks' in letter) noteRemarks(context.log, letter.remarks);
       if ('wrong' in letter) context.log.reject(name, 1, letter.kind, letter.wrong);
       else if (letter.text.trim() === '') noteEmpty(context, file);
       else
@@ -83,25 +101,24 @@ export async function* readLetterFolder({ root, letters, table }: LetterFolder, 
   }
 }
 
-async function readLetter(file: SourceFile, given: Encoding | undefined, reader: DocumentReader): Promise<Letter> {
-  const tooLong = (limit: number): Letter => ({
-    kind: 'too-long',
-    wrong: `the letter is ${formatBytes(file.sizeBytes)} long; the limit is ${formatBytes(limit)}. Cut it.`,
-  });
-  if (file.sizeBytes > maximumDocumentBytes) return tooLong(maximumDocumentBytes);
-  const bytes = await readRange(file, 0, file.sizeBytes);
+async function readLetter(
+  file: SourceFile,
+  encoding: Encoding | undefined,
+  reader: DocumentReader,
+): ReturnType<typeof textOfDocument> {
+  const { name, path, sizeBytes } = file;
+  if (sizeBytes > maximumDocumentBytes)
+    return {
+      kind: 'too-long',
+      wrong: `the letter is ${formatBytes(sizeBytes)} long; the limit is ${formatBytes(maximumDocumentBytes)}. Cut it.`,
+    };
+  const bytes = await readRange(file, 0, sizeBytes);
   await checkUnchanged(file);
-  const kind = documentKind(bytes);
-  if (kind !== null) return { kind: 'letter', ...(await reader.read({ kind, name: file.name, bytes })) };
-  if (/\.(?:docx|odt|rtf|pdf)$/i.test(file.path)) return { kind: 'letter', wrong: damagedDocument(file.name).message };
-  if (file.sizeBytes > maximumLineBytes) return tooLong(maximumLineBytes);
-  const encoding = given ?? guessEncoding(bytes).encoding;
-  const text = decodeWhole(bytes, encoding)?.replace(/^\uFEFF/, '') ?? null;
-  if (text === null)
-    return { kind: 'encoding', wrong: `it is not valid ${encodingNames[encoding]}. Save it as UTF-8.` };
-  if (text.includes('\0')) return { kind: 'nul', wrong: nulRow };
-  if (/\.xml$/i.test(file.path)) return { text: textOfCda(text) };
-  return { text: /\.html?$/i.test(file.path) ? textOfXhtml(text) : text };
+  if (/\.(?:docx|odt|rtf|pdf)$/i.test(path) && documentKind(bytes) === null)
+    return { kind: 'letter', wrong: damagedDocument(name).message };
+  return await textOfDocument({ name, bytes, type: extname(path).toLowerCase(), encoding }, (request) =>
+    reader.read(request),
+  );
 }
 
 function noteEmpty({ log }: ReadContext, { path }: SourceFile): void {
@@ -111,5 +128,5 @@ function noteEmpty({ log }: ReadContext, { path }: SourceFile): void {
       (count) =>
         `${formatCount(count)} PDFs are scans without text and are left out. Have their text recognised first.`,
     );
-  else log.note('without-text', (count) => `${formatCount(count)} files are empty and left out.`);
+  else log.note('without-text', (count) => `${formatCount(count)} files hold no text and are left out.`);
 }

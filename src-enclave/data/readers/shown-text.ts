@@ -5,19 +5,19 @@ import { isUtf8 } from 'node:buffer';
 
 import { encode } from 'iconv-lite';
 
+import { shownOfMarkup } from './documents/marked-up-text.ts';
+import { noteRemarks } from './documents/remark-notes.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { RowLog } from './row-log.ts';
-import { textOfRtf } from './rtf-text.ts';
 import { formatCount } from './source-failure.ts';
-import { textOfXhtml } from './xhtml-text.ts';
 
 /** "None" and "null" may be words: "null" is zero in German. */
 const nothing =
   /^(?:NULL|\(null\)|\\N|NaN|nan|#(?:N\/A|N\/D|NV|NAME\?|NOM\?|NULL!|NUM!|ZAHL!|DIV\/0!|VALUE!|WERT!|VALEUR!|REF!|BEZUG!))$/;
-const markup =
-  /<br ?\/?>|<\/(?:p|b|i|u|em|li|td|div|span|font|strong|table|body|html|h[1-6])>|&(?:nbsp|szlig|[aou]uml|[a-z](?:acute|grave|circ|cedil));/i;
 /** Letters of Windows-1252 that come about where the two to four bytes of one letter are taken for letters. */
 const twice = /[ÂÃÄÅâ][\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]/;
+/** Signs of Symbol or Wingdings that were pasted from Word: without their font, µ and a circle are the same. */
+const fontlessSigns = /[\uF020-\uF0FF]/;
 const accentMarks = /[\u0300-\u036F]/;
 
 const notes = {
@@ -52,20 +52,18 @@ function shownText(value: string, log: RowLog): string {
   }
   let text = savedOnce(value);
   if (text !== value) log.note('saved-twice', notes['saved-twice']);
-  const plain = withoutMarkup(text);
-  if (plain !== text) log.note('marked-up', notes['marked-up']);
-  text = plain;
+  const shown = shownOfMarkup(text);
+  if (shown !== null) {
+    log.note('marked-up', notes['marked-up']);
+    noteRemarks(log, shown.remarks);
+    text = shown.text;
+  }
+  if (fontlessSigns.test(text)) {
+    noteRemarks(log, new Set(['unknown-signs']));
+    text = text.split(fontlessSigns).join('\uFFFD');
+  }
   // Macs store an accent as a letter of its own: the same word would be another.
   return accentMarks.test(text) ? text.normalize('NFC') : text;
-}
-
-function withoutMarkup(text: string): string {
-  if (/^\s{0,20}\{\\rtf/.test(text)) {
-    // Letters that RTF has no byte for are written by their number.
-    const bytes = text.trim().replaceAll(/[^\0-\u00FF]/g, (letter) => `{\\uc0\\u${letter.charCodeAt(0)} }`);
-    return textOfRtf(Buffer.from(bytes, 'latin1')) ?? text;
-  }
-  return (text.includes('<') || text.includes('&')) && markup.test(text) ? textOfXhtml(text) : text;
 }
 
 function savedOnce(text: string): string {

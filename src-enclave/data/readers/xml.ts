@@ -1,12 +1,12 @@
 // XML of office documents, a piece at a time. No document type, so no entity that is fetched or expands; bounded depth; and no
 // piece of markup or text that is longer than a row may be.
 
+import { decodeXML } from 'entities/decode';
 import { Parser } from 'saxen';
 
 import { Failure } from '../../base/failure.ts';
 import { maximumLineBytes } from './limits.ts';
 import { invalid } from './source-failure.ts';
-import { decodeEntities } from './xhtml-text.ts';
 
 const maximumDepth = 200;
 
@@ -76,6 +76,11 @@ export const damagedDocument = (file: string): Failure =>
 
 const local = (name: string): string => name.slice(name.indexOf(':') + 1);
 
+const decodeEntities = (text: string): string => (text.includes('&') ? decodeXML(text) : text);
+
 function decoded(attributes: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(attributes).map(([name, value]) => [name, decodeEntities(value)]));
+  for (const name in attributes)
+    if (attributes[name]?.includes('&') === true)
+      return Object.fromEntries(Object.entries(attributes).map(([key, value]) => [key, decodeEntities(value)]));
+  return attributes;
 }

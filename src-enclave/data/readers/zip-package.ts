@@ -2,6 +2,7 @@
 // that grows as no document does is refused at once.
 
 import type { Readable } from 'node:stream';
+import { inflateRawSync } from 'node:zlib';
 import * as yauzl from 'yauzl';
 
 import { Failure } from '../../base/failure.ts';
@@ -10,16 +11,25 @@ import { invalid } from './source-failure.ts';
 import { damagedDocument } from './xml.ts';
 
 const maximumParts = 20_000;
+/** A part up to this size is unpacked in one call, which takes a fraction of the time that a stream does. */
+const smallPartBytes = 1_000_000;
 
 export class ZipPackage {
   readonly name: string;
   readonly #zip: yauzl.ZipFile;
+  readonly #source: string | Buffer;
   readonly #entries: ReadonlyMap<string, yauzl.Entry>;
   /** The archive stays open as long as one of them. */
   readonly #streams = new Set<Readable>();
 
-  private constructor(name: string, zip: yauzl.ZipFile, entries: ReadonlyMap<string, yauzl.Entry>) {
+  private constructor(
+    name: string,
+    source: string | Buffer,
+    zip: yauzl.ZipFile,
+    entries: ReadonlyMap<string, yauzl.Entry>,
+  ) {
     this.name = name;
+    this.#source = source;
     this.#zip = zip;
     this.#entries = entries;
   }
@@ -43,7 +53,7 @@ export class ZipPackage {
           throw invalid(`${name} is protected by a password. Save it without one, and choose it again.`);
         entries.set(fileName, entry);
       }
-      return new ZipPackage(name, zip, entries);
+      return new ZipPackage(name, source, zip, entries);
     } catch (error) {
       zip.close();
       throw error instanceof Failure ? error : damagedDocument(name);
@@ -67,6 +77,8 @@ export class ZipPackage {
   async *text(part: string): AsyncGenerator<string, void, undefined> {
     const entry = this.#entries.get(part);
     if (entry === undefined) throw damagedDocument(this.name);
+    if (typeof this.#source !== 'string' && entry.uncompressedSize <= smallPartBytes)
+      return yield this.bytes(part).toString();
     try {
       const stream = await this.#zip.openReadStreamPromise(entry);
       this.#streams.add(stream);
@@ -76,6 +88,25 @@ export class ZipPackage {
     } catch (error) {
       throw error instanceof Failure ? error : damagedDocument(this.name);
     }
+  }
+
+  /** Of a part of an archive that was given as bytes; the caller has looked at its size. Throws Failure `data-invalid`. */
+  bytes(part: string): Buffer {
+    const entry = this.#entries.get(part);
+    if (entry === undefined || typeof this.#source === 'string') throw damagedDocument(this.name);
+    try {
+      // The data follows the part's own header: 30 bytes, its name and its extra field (APPNOTE.TXT, 4.3.7).
+      const header = this.#source.subarray(entry.relativeOffsetOfLocalHeader);
+      const start = 30 + header.readUInt16LE(26) + header.readUInt16LE(28);
+      const packed = header.subarray(start, start + entry.compressedSize);
+      const size = entry.uncompressedSize;
+      const options = { maxOutputLength: size + 1, chunkSize: Math.max(64, size + 1) };
+      const bytes = entry.compressionMethod === 0 ? packed : inflateRawSync(packed, options);
+      if (bytes.length === size) return bytes;
+    } catch {
+      // Refused below, without the library's words.
+    }
+    throw damagedDocument(this.name);
   }
 
   /** Of a small part; empty when it is not there. */

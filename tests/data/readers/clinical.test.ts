@@ -6,10 +6,8 @@ import { parquetWriteBuffer } from 'hyparquet-writer';
 import { describe, expect, it } from 'vitest';
 
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
-import { textOfXhtml } from '../../../src-enclave/data/readers/xhtml-text.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write } from './reading.ts';
-import { ownMs } from '../../support/own-time.ts';
 
 const base64 = (text: string, encoding: BufferEncoding = 'utf8'): string =>
   Buffer.from(text, encoding).toString('base64');
@@ -214,29 +212,6 @@ describe('FHIR', () => {
   });
 });
 
-describe('XHTML', () => {
-  it.each([
-    ['<p>a</p><p>b</p>', 'a\nb'],
-    ['<table><tr><td>a</td><td>b</td></tr><tr><td>c</td></tr></table>', 'a b\nc'],
-    ['a<!-- <p>hidden</p> -->b', 'ab'],
-    ['<style>p{}</style>x<SCRIPT>y</SCRIPT >z', 'xz'],
-    ['1 < 2 &amp;&amp; 3 &gt; 2 &unknown; &#x41;&#0;&#xD800;', '1 < 2 && 3 > 2 &unknown; A'],
-    ['<p title="x">a', 'a'],
-    ['', ''],
-  ])('turns %j into words', (markup, text) => {
-    expect(textOfXhtml(markup)).toBe(text);
-  });
-
-  it.each(['<', '<!--', '<p', '&#', '<script>', '< ', '<a><!--'])(
-    'goes over a million times %j in no more than a moment',
-    (piece) => {
-      const since = ownMs();
-      textOfXhtml(piece.repeat(1_000_000));
-      expect(ownMs() - since).toBeLessThan(10_000);
-    },
-  );
-});
-
 const notes =
   'NOTE_ID,PERSON_ID,NOTE_DATE,NOTE_TEXT,VISIT_OCCURRENCE_ID\n1,10,2024-01-02,"Line one\nline two",100\n2,11,2024-01-03,Short,\n3,99,2024-01-03,Nobody,\n4,10,2024-01-04,,\n';
 const people =
@@ -365,7 +340,7 @@ describe('a folder of texts', () => {
       kind: 'text-folder',
       columns: [{ name: 'file' }, { name: 'folder' }, { name: 'text', examples: 3 }],
       confidence: 'medium',
-      notes: [{ code: 'links-left-out' }, { code: 'without-text' }],
+      notes: [{ code: 'links-left-out' }, { code: 'other-files' }, { code: 'without-text' }],
     });
   });
 

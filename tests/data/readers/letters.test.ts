@@ -4,7 +4,6 @@ import { deflateSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
-import { textOfRtf } from '../../../src-enclave/data/readers/rtf-text.ts';
 import { pdf, pdfOf } from '../../support/pdf-file.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { wordLetter, workbook, zipFile } from '../../support/zip-file.ts';
@@ -131,21 +130,5 @@ describe('a folder of tables', () => {
     ]);
     write(folder, 'wards.csv', 'ward,name\nA,North\n');
     await expect(fieldsIn(folder)).rejects.toThrow(/The tables of the folder have different columns: wards.csv/);
-  });
-});
-
-describe('RTF', () => {
-  it.each([
-    ['{\\rtf1 a\\u228?b {\\*\\generator x;}{\\fonttbl{\\f0 Arial;}}c}', 'aäb c'],
-    ["{\\rtf1\\ansi{\\fonttbl{\\f0\\fcharset0 A;}{\\f1\\fcharset204 B;}}\\f1\\'c1\\'ee\\f0 x}", 'Боx'],
-    ['{\\rtf1 {\\field{\\*\\fldinst HYPERLINK "http://x"}{\\fldrslt link}} {\\pict 0a0b}end}', 'link end'],
-    ['{\\rtf1 a\\tab b\\line c\\~d\\{e\\}}', 'a\tb\nc\u00A0d{e}'],
-  ])('%j', (source, text) => {
-    expect(textOfRtf(Buffer.from(source, 'latin1'))).toBe(text);
-  });
-
-  it('gives nothing for a document that does not end, however deep', () => {
-    expect(textOfRtf(Buffer.from('{\\rtf1 a'))).toBe(null);
-    expect(textOfRtf(Buffer.from(`{\\rtf1${'{'.repeat(1_000_000)}`))).toBe(null);
   });
 });

@@ -1,0 +1,150 @@
+// What CSS does to the meaning of a text: it hides, strikes out, raises, and chooses a font of signs. Selectors of elements, classes
+// and ids are understood, also within one another; a rule that hides by another selector, or that adds words, is remarked.
+
+import type { Remark } from './page.ts';
+import type { Shift } from './raised-text.ts';
+import { symbolFontOf } from './symbol-fonts.ts';
+import type { SymbolFont } from './symbol-fonts.ts';
+
+/** What is not said is inherited, or as the element has it. */
+export type CssFormat = {
+  font?: SymbolFont | null;
+  shift?: Shift | null;
+  isGone?: boolean;
+  isInvisible?: boolean;
+  isTiny?: boolean;
+  isStruck?: boolean;
+  isBlock?: boolean;
+  keepsLines?: boolean;
+};
+
+export function formatOfCss(declarations: string): CssFormat {
+  const format: CssFormat = {};
+  for (const declaration of declarations.toLowerCase().split(';')) {
+    const colon = declaration.indexOf(':');
+    const value = declaration
+      .slice(colon + 1)
+      .replace('!important', '')
+      .trim();
+    const length = Number.parseFloat(value);
+    const property = declaration.slice(0, colon).trim();
+    switch (property) {
+      case 'display':
+        format.isGone = value === 'none';
+        format.isBlock = /^(?:block|flex|grid|list-item|table|table-row|table-cell)$/.test(value);
+        break;
+      case 'mso-hide':
+      case 'opacity':
+        if (value === 'all' || length === 0) format.isGone = true;
+        break;
+      case 'font-size':
+        format.isTiny = length === 0;
+        break;
+      case 'visibility':
+        format.isInvisible = value === 'hidden' || value === 'collapse';
+        break;
+      case 'text-decoration':
+      case 'text-decoration-line':
+        format.isStruck = value.includes('line-through');
+        break;
+      case 'vertical-align':
+        format.shift = value === 'super' ? 'up' : value === 'sub' ? 'down' : shiftOf(value);
+        break;
+      // Word says so what it has raised by hand.
+      case 'mso-text-raise':
+        format.shift = shiftOf(value);
+        break;
+      case 'font-family':
+        format.font = symbolFontOf(value);
+        break;
+      case 'font':
+        format.font = symbolFontOf(/\d[a-z%]{0,4} ([^\d].{0,80})$/.exec(value)?.[1] ?? '');
+        break;
+      case 'white-space':
+        format.keepsLines = value.startsWith('pre') || value === 'break-spaces';
+    }
+  }
+  return format;
+}
+
+function shiftOf(distance: string): Shift | null {
+  const points = Number.parseFloat(distance) * (/e[mx]$/.test(distance) ? 10 : distance.endsWith('%') ? 0.1 : 1);
+  return points >= 2 ? 'up' : points <= -2 ? 'down' : null;
+}
+
+/** An element as selectors name it: `p`, `.note`, `#hint`. */
+export type Names = readonly string[];
+type Rule = { readonly path: readonly Names[]; readonly format: CssFormat; readonly weight: number };
+
+/** Of the rules that end in one name: more would let a file choose how long each of its elements takes. */
+const mostRules = 32;
+
+export class StyleSheet {
+  readonly #rules = new Map<string, Rule[]>();
+  #count = 0;
+
+  get isEmpty(): boolean {
+    return this.#rules.size === 0;
+  }
+
+  add(css: string, remarks: Set<Remark>): void {
+    const heads: string[] = [];
+    /** Of the blocks around, those that are not for every screen: print, fonts, pages. */
+    let others = 0;
+    const isOther = (head: string): boolean => head.startsWith('@') && !/^@media (?:only )?(?:screen|all)$/.test(head);
+    const pieces = css.replaceAll(/\/\*[^]*?(?:\*\/|$)|<!--|-->/g, '').split(/([{}])/);
+    for (let at = 0; at + 1 < pieces.length; at += 2) {
+      const text = pieces[at] ?? '';
+      if (pieces[at + 1] === '{') {
+        const head = text
+          .slice(text.lastIndexOf(';') + 1)
+          .trim()
+          .toLowerCase();
+        others += Number(isOther(head));
+        heads.push(head);
+        continue;
+      }
+      const head = heads.pop() ?? '@';
+      if (others === 0 && !head.startsWith('@')) this.#addRule(head, text, remarks);
+      others = Math.max(0, others - Number(isOther(head)));
+    }
+  }
+
+  /** @param outer The elements around it, from the outermost. */
+  formatOf(names: Names, outer: readonly { readonly names: Names }[]): CssFormat {
+    const isOf = (wanted: Names = [], has: Names): boolean => wanted.every((name) => has.includes(name));
+    const fits = ({ path }: Rule): boolean => {
+      if (!isOf(path.at(-1), names)) return false;
+      let step = 0;
+      for (const element of outer) if (step < path.length - 1 && isOf(path[step], element.names)) step++;
+      return step === path.length - 1;
+    };
+    const rules = names.flatMap((name) => this.#rules.get(name) ?? []).filter(fits);
+    const format: CssFormat = {};
+    for (const rule of rules.sort((left, right) => left.weight - right.weight)) Object.assign(format, rule.format);
+    return format;
+  }
+
+  #addRule(selectors: string, declarations: string, remarks: Set<Remark>): void {
+    if (/(?:^|[\s;])content\s*:\s*["'][^"'\s]/.test(declarations)) remarks.add('parts-left-out');
+    const format = formatOfCss(declarations);
+    if (Object.keys(format).length === 0) return;
+    const doesHide = format.isGone === true || format.isInvisible === true || format.isStruck === true;
+    for (const selector of selectors.split(',')) {
+      const path = selector
+        .trim()
+        .split(/[\s>]+/, 8)
+        .map((step) => step.split(/(?=[.#])/, 8));
+      const key = path.at(-1)?.at(-1) ?? '';
+      const rules = this.#rules.get(key) ?? [];
+      if (!/^[\w\s>.#-]+$/.test(selector) || rules.length >= mostRules) {
+        if (doesHide && !/::?(?:before|after|-)/.test(selector)) remarks.add('parts-left-out');
+        continue;
+      }
+      const specificity = path
+        .flat()
+        .reduce((sum, name) => sum + (name[0] === '#' ? 1e4 : name[0] === '.' ? 100 : 1), 0);
+      this.#rules.set(key, [...rules, { path, format, weight: specificity * 1e7 + this.#count++ }]);
+    }
+  }
+}

@@ -1,0 +1,122 @@
+// The text of a document by what its bytes are, wherever it lies: in a folder, attached to a FHIR resource, within CDA or within Word.
+
+import { isUtf8 } from 'node:buffer';
+
+import { encodingNames } from '../../../protocol/source-kinds.ts';
+import { documentKind } from '../document-reader.ts';
+import type { DocumentAnswer, DocumentRequest } from '../document-reader.ts';
+import { decodeWhole } from '../encoding.ts';
+import { guessEncoding } from '../guess-encoding.ts';
+import { maximumLineBytes } from '../limits.ts';
+import { formatBytes } from '../source-failure.ts';
+import type { Encoding, RowErrorKind } from '../source-types.ts';
+import { isCda, textOfCda } from './cda-text.ts';
+import { textOfHtml } from './html-text.ts';
+import type { Shown } from './page.ts';
+import { isRtf, textOfRtf } from './rtf-text.ts';
+
+type Document = {
+  /** For messages. */
+  readonly name: string;
+  readonly bytes: Buffer;
+  /** A media type, with its charset if any, or the ending of the file's name. */
+  readonly type: string;
+  /** Of a text that does not say its own; else it is found out. */
+  readonly encoding?: Encoding | undefined;
+};
+type Unread = { readonly kind: RowErrorKind; readonly wrong: string };
+
+/** Reads Word, OpenDocument, RTF and PDF. */
+type Open = (request: DocumentRequest) => Promise<DocumentAnswer>;
+
+const notRead = (type: string): Shown => ({
+  text: '',
+  remarks: new Set([type.startsWith('image/') ? 'pictures' : 'parts-left-out']),
+});
+
+export async function textOfDocument(document: Document, open: Open, isWithinCda = false): Promise<Shown | Unread> {
+  const { name, bytes, type } = document;
+  const kind = documentKind(bytes);
+  if (kind !== null) {
+    const answer = await open({ kind, name, bytes });
+    return 'wrong' in answer ? { kind: 'letter', ...answer } : answer;
+  }
+  if (
+    /^(?:image|audio|video)\/|msword|octet-stream/.test(type) &&
+    !/^\W{0,8}<[?!a-z]/i.test(bytes.toString('latin1', 0, 12))
+  )
+    return notRead(type);
+  if (bytes.length > maximumLineBytes)
+    return {
+      kind: 'too-long',
+      wrong: `the letter is ${formatBytes(bytes.length)} long; the limit is ${formatBytes(maximumLineBytes)}. Cut it.`,
+    };
+  const text = decoded(document);
+  if (typeof text !== 'string') return text;
+  if (text.includes('\0'))
+    return { kind: 'nul', wrong: 'it holds NUL bytes, which no text has. Save it as text again.' };
+  if (isCda(text) && text.trimStart().startsWith('<')) {
+    const found = textOfCda(text);
+    if ('text' in found) return found;
+    return found.bytes === null || isWithinCda
+      ? notRead(found.type)
+      : await textOfDocument({ name, type: found.type, bytes: found.bytes }, open, true);
+  }
+  if (/^MIME-Version:/im.test(text.slice(0, 1000)) && /mht|rfc822|multipart/.test(type)) {
+    const page = pageOfArchive(bytes.toString('latin1'));
+    return page === null ? notRead(type) : await textOfDocument({ name, ...page }, open, true);
+  }
+  if (/htm/.test(type) || /^\s*<(?:!doctype )?html/i.test(text.slice(0, 200))) return textOfHtml(text);
+  if (/xml/.test(type)) return textOfHtml(text, 'xml');
+  return isRtf(text) ? textOfRtf(text) : { text, remarks: new Set() };
+}
+
+/** What is said of an encoding is often wrong, and UTF-8 is hardly ever chance. */
+function decoded({ bytes, type, encoding }: Document): string | Unread {
+  const head = /htm|xml/.test(type) ? bytes.toString('latin1', 0, 2048) : '';
+  const told = /charset="?([\w-]+)/.exec(type)?.[1];
+  const own = /<(?:\?xml|meta)\s[^<>]*?(?:encoding|charset)\s*=\s*["']?([\w-]+)/i.exec(head)?.[1];
+  const hasMark = bytes[0] === 0xff || bytes[0] === 0xfe;
+  const label = told ?? own ?? '';
+  const isSaid =
+    label !== '' && !hasMark && (!isUtf8(bytes) || /^iso-2022/i.test(label) || told?.startsWith('utf-16') === true);
+  const said = isSaid ? decodedAs(bytes, label) : undefined;
+  if (said === null && told !== undefined)
+    return { kind: 'encoding', wrong: 'it is not in the encoding that it says.' };
+  if (typeof said === 'string') return said;
+  const guessed = encoding ?? guessEncoding(bytes).encoding;
+  return (
+    decodeWhole(bytes, guessed)?.replace(/^\uFEFF/, '') ?? {
+      kind: 'encoding',
+      wrong: `it is not valid ${encodingNames[guessed]}. Save it as UTF-8.`,
+    }
+  );
+}
+
+/** Null where the bytes are not in that encoding, undefined where the label is none (WHATWG Encoding). */
+function decodedAs(bytes: Buffer, label: string): string | null | undefined {
+  try {
+    const decoder = new TextDecoder(label, { fatal: true });
+    // Some versions of Node take it for Latin-1.
+    return decoder.encoding === 'windows-1252' ? decodeWhole(bytes, 'windows-1252') : decoder.decode(bytes);
+  } catch (error) {
+    return error instanceof RangeError ? undefined : null;
+  }
+}
+
+/** The page in a web archive (MHTML, RFC 2557), as programs insert it into Word. */
+function pageOfArchive(archive: string): Pick<Document, 'type' | 'bytes'> | null {
+  const boundary = /boundary="?([^"\r\n;]+)/i.exec(archive.slice(0, 2000))?.[1];
+  for (const part of boundary === undefined ? [archive] : archive.split(`--${boundary}`)) {
+    const start = part.search(/\n\r?\n/);
+    const [head, body] = [part.slice(0, Math.min(2000, start)).toLowerCase(), part.slice(start).trim()];
+    if (start === -1 || !/content-type:\s*text\/html/.test(head)) continue;
+    const type = `text/html;${/charset="?[\w-]+/.exec(head)?.[0] ?? ''}`;
+    if (head.includes('base64')) return { type, bytes: Buffer.from(body, 'base64') };
+    const unquoted = (_: string, hex?: string): string =>
+      hex === undefined ? '' : String.fromCharCode(Number.parseInt(hex, 16));
+    const plain = head.includes('quoted-printable') ? body.replaceAll(/=(?:\r?\n|([\dA-F]{2}))/g, unquoted) : body;
+    return { type, bytes: Buffer.from(plain, 'latin1') };
+  }
+  return null;
+}

@@ -1,0 +1,276 @@
+// The words of HTML as a browser shows them (WHATWG HTML, "Rendering"), for letters, cells and narratives; also of the narrative
+// block of HL7 CDA, which is HTML by other names. Goes over the markup once; no script runs and nothing is fetched.
+
+import { decodeHTML, decodeHTMLAttribute } from 'entities/decode';
+
+import { StyleSheet, formatOfCss } from './css-format.ts';
+import type { CssFormat, Names } from './css-format.ts';
+import { blockTags, isHtmlTag, tagReader, voidTags } from './html-tags.ts';
+import type { Tag } from './html-tags.ts';
+import { numberAs } from './list-labels.ts';
+import { Page, checkBox, plainLook } from './page.ts';
+import type { Look, Shown } from './page.ts';
+import { symbolFontOf } from './symbol-fonts.ts';
+
+/** `xml`: of a kind that is not known, in which each element stands on a line of its own. */
+type Dialect = 'html' | 'cda' | 'xml';
+
+type Element = {
+  readonly name: string;
+  readonly names: Names;
+  readonly attributes: Tag['attributes'];
+  readonly format: CssFormat;
+  readonly look: Look;
+  page: Page;
+  /** Of a list, the number of its last item; else how many elements it has held. */
+  count: number;
+  end: (() => void) | null;
+};
+
+const all = <Value>(names: string, value: Value): (readonly [string, Value])[] =>
+  names.split(' ').map((name) => [name, value]);
+
+const cdaNames: ReadonlyMap<string, string> = new Map(
+  Object.entries({ paragraph: 'p', list: 'ul', item: 'li', content: 'span', linkhtml: 'a', rendermultimedia: 'svg' }),
+);
+const presets: ReadonlyMap<string, CssFormat> = new Map([
+  ...all<CssFormat>('del s strike', { isStruck: true }),
+  // Outside these a line break is kept: texts with a few tags in them have their own.
+  ...all<CssFormat>('body p li td th h1 h2 h3 h4 h5 h6', { keepsLines: false }),
+  ...all<CssFormat>('pre textarea', { keepsLines: true }),
+  ['sup', { shift: 'up' }],
+  ['sub', { shift: 'down' }],
+]);
+/** An element ends those of these names that are open, unless one of the second names is nearer. */
+const implied: ReadonlyMap<string, readonly [ended: RegExp, bound: RegExp]> = new Map([
+  ...[...blockTags]
+    .filter((name) => name !== 'br' && name !== 'textarea')
+    .map((name) => [name, [/^p$/, /^t[dh]$|^footnote$/]] as const),
+  ...all('td th', [/^t[dh]$/, /^table$/] as const),
+  ...all('dd dt', [/^d[dt]$/, /^dl$/] as const),
+  ['tr', [/^tr$/, /^table$/]],
+  ['li', [/^li$/, /^[ou]l$/]],
+  ['option', [/^option$/, /^select$/]],
+]);
+const maximumDepth = 256;
+
+/** As a browser decodes them, also without a semicolon, but for words that merely begin like one: "signs&parameters". */
+export const decodeEntities = (text: string): string =>
+  text.includes('&')
+    ? decodeHTML(text.replaceAll(/&(?=(?:para|not|sect|reg|cent|macr|eth)[a-z]+\b(?!;))/g, '&amp;'))
+    : text;
+
+export function textOfHtml(markup: string, dialect: Dialect = 'html'): Shown {
+  return new HtmlReader(dialect).read(markup);
+}
+
+class HtmlReader {
+  readonly #dialect: Dialect;
+  readonly #sheet = new StyleSheet();
+  readonly #root: Element;
+  readonly #open: Element[] = [];
+  #options: { readonly text: string; readonly isSelected: boolean }[] = [];
+
+  constructor(dialect: Dialect) {
+    this.#dialect = dialect;
+    const format = { keepsLines: true };
+    this.#root = {
+      name: '',
+      names: [],
+      attributes: new Map(),
+      format,
+      look: plainLook,
+      page: new Page(),
+      count: 0,
+      end: null,
+    };
+  }
+
+  get #inner(): Element {
+    return this.#open.at(-1) ?? this.#root;
+  }
+
+  read(markup: string): Shown {
+    const { page } = this.#root;
+    const tagAt = tagReader(markup);
+    const declaration = /<(?:!\[?[a-z]|\?[a-z])[^<>]*>/iy;
+    /** Where `mark` stands, and the place after it. */
+    const until = (mark: RegExp, from: number): readonly [number, number] => {
+      mark.lastIndex = from;
+      const found = mark.exec(markup);
+      if (found === null) page.remarks.add('text-cut');
+      return found === null ? [markup.length, markup.length] : [found.index, mark.lastIndex];
+    };
+    let written = 0;
+    for (let at = markup.indexOf('<'); at !== -1; at = markup.indexOf('<', Math.max(at + 1, written))) {
+      const tag = tagAt(at);
+      const isComment = markup.startsWith('<!--', at);
+      const isData = markup.startsWith('<![CDATA[', at);
+      declaration.lastIndex = at;
+      if (tag === null && !isComment && !isData && !declaration.test(markup)) continue;
+      this.#write(decodeEntities(markup.slice(written, at)));
+      if (isComment) written = until(/-->/g, at + 2)[1];
+      else if (isData) {
+        const [end, after] = until(/\]\]>/g, at);
+        this.#write(markup.slice(at + '<![CDATA['.length, end));
+        written = after;
+      } else if (tag === null) written = declaration.lastIndex;
+      else if (tag.kind === 'open' && this.#isUnshown(tag.name)) {
+        const [end, after] = until(new RegExp(`</${tag.name}\\s*>`, 'gi'), tag.end);
+        if (tag.name === 'style' && !/print/.test(tag.attributes.get('media') ?? ''))
+          this.#sheet.add(markup.slice(tag.end, end), page.remarks);
+        written = after;
+      } else {
+        this.#takeTag(tag);
+        written = tag.end;
+      }
+    }
+    this.#write(decodeEntities(markup.slice(written)));
+    this.#closeFrom(0);
+    return page.shown();
+  }
+
+  #isUnshown(name: string): boolean {
+    return /^(?:script|style|template|datalist|xml)$/.test(name) || (name === 'title' && this.#dialect === 'html');
+  }
+
+  #write(text: string): void {
+    const { page, look, format } = this.#inner;
+    const spaced = text.replaceAll('\u00A0', ' ');
+    if (format.keepsLines !== true || look.isHidden) return page.flow(spaced, look);
+    for (const [index, line] of spaced.split(/\r\n?|\n/).entries()) {
+      if (index > 0) page.block();
+      page.flow(line, look);
+    }
+  }
+
+  #takeTag(tag: Tag): void {
+    const local = this.#dialect === 'cda' ? tag.name.slice(tag.name.indexOf(':') + 1) : tag.name;
+    const name = (this.#dialect === 'cda' ? cdaNames.get(local) : undefined) ?? local;
+    if (tag.kind === 'close') {
+      const depth = this.#open.findLastIndex((element) => element.name === name);
+      if (depth !== -1) this.#closeFrom(depth);
+      else if (blockTags.has(name)) this.#inner.page.block();
+      return;
+    }
+    const rule = implied.get(name);
+    if (rule !== undefined) {
+      const depth = this.#open.findLastIndex((element) => rule[0].test(element.name) || rule[1].test(element.name));
+      if (rule[0].test(this.#open[depth]?.name ?? '')) this.#closeFrom(depth);
+    }
+    // Tags that nobody closed, such as a <font> in every line.
+    if (this.#open.length === maximumDepth) this.#closeFrom(maximumDepth - 1);
+    const outer = this.#inner;
+    const element = this.#elementOf(name, tag.attributes, outer);
+    this.#open.push(element);
+    if (element.format.isGone !== true) this.#begin(element, outer);
+    if (tag.kind === 'empty' || voidTags.has(name)) this.#closeFrom(this.#open.length - 1);
+  }
+
+  #closeFrom(depth: number): void {
+    while (this.#open.length > depth) this.#open.pop()?.end?.();
+  }
+
+  #elementOf(name: string, attributes: Tag['attributes'], outer: Element): Element {
+    const names = [name];
+    const own: CssFormat = { ...presets.get(name) };
+    if (attributes.size > 0) {
+      for (const one of attributes.get('class')?.toLowerCase().split(/\s+/, 16) ?? []) names.push(`.${one}`);
+      if (attributes.has('id')) names.push(`#${attributes.get('id')?.toLowerCase()}`);
+      if (attributes.has('face')) own.font = symbolFontOf(attributes.get('face') ?? '');
+      if (attributes.has('hidden') || attributes.get('revised') === 'delete') own.isGone = true;
+      if (/strike/i.test(attributes.get('stylecode') ?? '')) own.isStruck = true;
+    }
+    if (!this.#sheet.isEmpty) Object.assign(own, this.#sheet.formatOf(names, this.#open));
+    const style = attributes.get('style');
+    if (style !== undefined) Object.assign(own, formatOfCss(decodeHTMLAttribute(style)));
+    // MathML says by their order which part is raised.
+    if (/^msu[bp]$/.test(outer.name) && outer.count++ > 0) own.shift = outer.name === 'msup' ? 'up' : 'down';
+    const isCell = name === 'td' || name === 'th' || name === 'tr';
+    const format = {
+      ...outer.format,
+      isBlock: false,
+      ...own,
+      // Style sheets set <sup> on the baseline, and raise it in another way.
+      shift: (isCell || blockTags.has(name) ? null : own.shift) ?? presets.get(name)?.shift ?? outer.look.shift,
+      isGone: outer.format.isGone === true || own.isGone === true,
+      isStruck: outer.format.isStruck === true || own.isStruck === true,
+    };
+    const isHidden = format.isGone || format.isStruck || format.isInvisible === true || format.isTiny === true;
+    const look = { font: format.font ?? null, shift: format.shift, isHidden };
+    return { name, names, attributes, format, look, page: outer.page, count: 0, end: null };
+  }
+
+  #begin(element: Element, outer: Element): void {
+    const { name, attributes, page, format } = element;
+    const divert = (end: (text: string) => void): void => {
+      const part = (element.page = new Page(page.remarks));
+      element.end = () => end(part.text());
+    };
+    const answer = (text: string): void => page.flow(` ${text} `, { ...element.look, font: null });
+    if (outer.name === 'mfrac') page.flow(outer.count++ === 0 ? ' ' : '/');
+    switch (name) {
+      case 'tr':
+        page.row();
+        element.end = () => page.row();
+        return;
+      case 'td':
+      case 'th':
+        element.end = () => page.endCell();
+        return;
+      case 'footnote':
+        return divert((text) => page.aside(text));
+      // Phonetic guides, and the source of a formula.
+      case 'rt':
+      case 'rp':
+      case 'annotation':
+        return divert(() => {});
+      case 'input':
+        return answer(inputShown(attributes));
+      case 'option':
+        return divert((text) => this.#options.push({ text, isSelected: attributes.has('selected') }));
+      case 'select':
+        this.#options = [];
+        return divert(() => {
+          const selected = this.#options.filter(({ isSelected }) => isSelected);
+          const shown = selected.length > 0 || attributes.has('multiple') ? selected : this.#options.slice(0, 1);
+          answer(shown.map(({ text }) => text).join(', '));
+        });
+      case 'img':
+      case 'svg':
+      case 'canvas':
+        page.remarks.add('pictures');
+        return page.flow(' ');
+      case 'iframe':
+      case 'frame':
+      case 'object':
+      case 'embed':
+      case 'msqrt':
+      case 'mroot':
+      case 'msubsup':
+        page.remarks.add('parts-left-out');
+        return;
+      case 'ol':
+        element.count = (Number.parseInt(attributes.get('start') ?? '1', 10) || 0) - 1;
+    }
+    const isBlock = blockTags.has(name) || format.isBlock === true || name === 'text';
+    if (!isBlock && (this.#dialect !== 'xml' || isHtmlTag(name))) return;
+    page.block();
+    if (name === 'li' && (outer.name === 'ol' || outer.attributes.get('listtype') === 'ordered')) {
+      outer.count = Number.parseInt(attributes.get('value') ?? '', 10) || outer.count + 1;
+      page.label(`${numberAs(outer.attributes.get('type') ?? '1', outer.count)}.`);
+    }
+    element.end = () => {
+      page.block();
+      if (name === 'li') page.label('');
+    };
+  }
+}
+
+function inputShown(attributes: Tag['attributes']): string {
+  const type = attributes.get('type')?.toLowerCase() ?? 'text';
+  if (type === 'checkbox' || type === 'radio') return checkBox(attributes.has('checked'));
+  return /^(?:hidden|password|submit|reset|button|image|file)$/.test(type)
+    ? ''
+    : decodeHTMLAttribute(attributes.get('value') ?? '');
+}

@@ -1,0 +1,23 @@
+// Texts that a database or a program keeps as RTF or HTML, in a cell or in a field, without saying so.
+
+import { decodeHTMLStrict } from 'entities/decode';
+
+import { textOfHtml } from './html-text.ts';
+import type { Shown } from './page.ts';
+import { isRtf, textOfRtf } from './rtf-text.ts';
+
+/** What nobody writes by chance. */
+const tags =
+  /<(?:[bh]r ?\/?|p|li|su[bp])>|<(?:br|p|div|span|font|img|input|table)\s+[\w-]+=|<\/(?:[abipsu]|em|li|t[dhr]|div|span|font|strong|strike|del|ins|su[bp]|pre|[ou]l|small|label|select|table|body|html|h[1-6])>/i;
+const entity = /&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z][a-z\d]{1,31});/i;
+
+/** Null for a text that is neither. */
+export function shownOfMarkup(text: string): Shown | null {
+  if (isRtf(text)) return textOfRtf(text);
+  if (text.includes('<') && tags.test(text)) return textOfHtml(text);
+  if (!text.includes('&') || !entity.test(text)) return null;
+  const decoded = decodeHTMLStrict(text).replaceAll('\u00A0', ' ');
+  if (decoded === text) return null;
+  // Some exports escape the markup once more.
+  return tags.test(decoded) ? textOfHtml(decoded) : { text: decoded, remarks: new Set() };
+}

@@ -1,0 +1,141 @@
+// The letters of a PDF's page as lines of words, in the order in which they were drawn. Spaces, raised figures and the label that an
+// answer belongs to are told by where things stand.
+
+import type { Letter } from './pdf-drawing.ts';
+import type { Answer } from './pdf-visible.ts';
+import { raisedText } from './raised-text.ts';
+import type { Shift } from './raised-text.ts';
+
+/** Letters of one size, side by side on one baseline. */
+type Run = {
+  text: string;
+  readonly left: number;
+  right: number;
+  readonly y: number;
+  readonly size: number;
+  readonly isApart: boolean;
+};
+/** `y` and `size` are those of its largest letters. */
+type Line = { readonly runs: Run[]; readonly angle: number; y: number; size: number };
+
+/** In ems. Kerning and tracking stay below it, the narrowest spaces of justified text above. */
+const leastSpace = 0.13;
+const rightToLeft = /[\u0590-\u06FF\u0750-\u077F\uFB1D-\uFDFF\uFE70-\uFEFC]/;
+
+export function linesOf(letters: readonly Letter[], answers: readonly Answer[]): readonly string[] {
+  const lines: Line[] = [];
+  let drawn: Letter[] = [];
+  let hasSpace = false;
+  for (const letter of letters) {
+    const { text, x, y, width, size, angle } = letter;
+    if (text.trim() === '') {
+      hasSpace ||= text !== '';
+      continue;
+    }
+    let line = lines.at(-1);
+    let run = line?.runs.at(-1);
+    const gap = run === undefined ? 0 : (x - run.right) / Math.max(size, run.size);
+    if (
+      line === undefined ||
+      line.angle !== angle ||
+      Math.abs(y - line.y) > Math.max(size, line.size) * (gap < -1 ? 0.5 : 0.7)
+    ) {
+      lines.push((line = { runs: [], angle, y, size }));
+      [run, drawn] = [undefined, []];
+    } else if (gap < 0 && isDrawnAgain(letter, drawn)) continue;
+    if (size > line.size) Object.assign(line, { y, size });
+    drawn.push(letter);
+    const isApart = gap > (hasSpace ? 0.03 : leastSpace) || gap < -1;
+    hasSpace = false;
+    if (run === undefined || Math.abs(run.y - y) > size * 0.04 || Math.abs(run.size - size) > size * 0.04 || isApart)
+      line.runs.push({ text, left: x, right: x + width, y, size, isApart });
+    else {
+      run.text += text;
+      run.right = Math.max(run.right, x + width);
+    }
+  }
+  for (const answer of answers) place(answer, lines);
+  return lines.map(({ runs }) =>
+    runs.some(({ text }) => rightToLeft.test(text)) ? inReadingOrder(runs) : textOf(runs),
+  );
+}
+
+/** Printer drivers make bold letters by drawing them twice. */
+const isDrawnAgain = ({ text, x, y, width, size }: Letter, drawn: readonly Letter[]): boolean =>
+  drawn.some((one) => one.text === text && Math.abs(one.x - x) < width / 4 && Math.abs(one.y - y) < size / 10);
+
+function textOf(runs: readonly Run[]): string {
+  let text = '';
+  let last: Shift | null = null;
+  for (const [index, run] of runs.entries()) {
+    const [before, after] = [runs[index - 1], runs[index + 1]];
+    const follows: boolean = before !== undefined && !run.isApart;
+    const shift: Shift | null =
+      (follows && last === null ? shiftBeside(run, before) : null) ??
+      (after?.isApart === false && after.size > run.size ? shiftBeside(run, after) : null) ??
+      // A lowered figure and then a raised one, as in SO₄²⁻.
+      (follows && last !== null && run.size === before?.size ? shiftBeside(run, runs[index - 2]) : null);
+    if (index > 0 && run.isApart) text += ' ';
+    text += shift === null ? run.text : raisedText(run.text, shift, text);
+    last = shift;
+  }
+  return text;
+}
+
+/** Of a run that touches `base`. One that is no smaller must be well above it. */
+function shiftBeside(run: Run, base: Run | undefined): Shift | null {
+  if (base === undefined || run.size > base.size * 1.04 || run.size < base.size * 0.4) return null;
+  const rise = (run.y - base.y) / base.size;
+  const isSmaller = run.size < base.size * 0.92;
+  if (rise > (isSmaller ? 0.12 : 0.2)) return 'up';
+  return rise < (isSmaller ? -0.05 : -0.2) && (isSmaller || /^\d{1,2}$/.test(run.text)) ? 'down' : null;
+}
+
+/** Into the nearest line beside it, else as a line of its own below the nearest one above it. */
+function place({ text, left, right, top, bottom }: Answer, lines: Line[]): void {
+  const upright = lines.filter(({ angle }) => angle === 0);
+  const distance = ({ runs, y }: Line): number =>
+    Math.max(0, (runs[0]?.left ?? 0) - right, left - (runs.at(-1)?.right ?? 0)) + (top - y);
+  const [beside] = upright
+    .filter(({ y, size }) => y + size * 0.3 > bottom && y + size * 0.3 < top)
+    .sort((one, other) => distance(one) - distance(other));
+  const run = {
+    text,
+    left,
+    right,
+    y: beside?.y ?? Math.max(bottom, top - 10),
+    size: beside?.size ?? 10,
+    isApart: true,
+  };
+  if (beside === undefined) {
+    const [above] = upright.filter(({ y }) => y > run.y).sort((one, other) => one.y - other.y);
+    lines.splice(above === undefined ? 0 : lines.indexOf(above) + 1, 0, {
+      runs: [run],
+      angle: 0,
+      y: run.y,
+      size: run.size,
+    });
+    return;
+  }
+  const { runs } = beside;
+  const at = runs.findLastIndex((one) => one.left < left + 1) + 1;
+  const next = runs[at];
+  if (next !== undefined) runs[at] = { ...next, isApart: true };
+  runs.splice(at, 0, run);
+}
+
+const reversed = (text: string): string => (text.match(/\P{M}\p{M}*/gu) ?? []).reverse().join('');
+
+/** Hebrew and Arabic are drawn from the left like all else. Figures and Latin words among them keep their order. */
+function inReadingOrder(runs: readonly Run[]): string {
+  const sorted = runs.toSorted((one, other) => one.left - other.left);
+  const seen = sorted
+    .map(({ text, left, size }, index) =>
+      left - (sorted[index - 1]?.right ?? left) > size * leastSpace ? ` ${text}` : text,
+    )
+    .join('');
+  const own = '\\p{sc=Hebrew}\\p{sc=Arabic}';
+  if ((seen.match(/[a-z]/gi)?.length ?? 0) > seen.length / 2)
+    return seen.replaceAll(new RegExp(`[${own}]+(?: [${own}]+)*`, 'gu'), reversed);
+  return reversed(seen).replaceAll(/[\p{sc=Latin}\p{Nd}µ]+(?:[ .,:/%-][\p{sc=Latin}\p{Nd}µ]+)*/gu, reversed);
+}

@@ -1,0 +1,102 @@
+// Which letters of a PDF's page a reader sees and takes for valid, and the check boxes that are drawn as lines. A PDF does not say
+// "struck out": it has letters, and a line.
+
+import { checkBox } from './page.ts';
+import type { Box, Letter, Shape } from './pdf-drawing.ts';
+
+/** Something that stands on the page beside what is drawn as text: the answer in a form, a check box. */
+export type Answer = Box & { readonly text: string };
+
+const paper = '#ffffff';
+const holds = (box: Box, x: number, y: number): boolean =>
+  x > box.left && x < box.right && y > box.bottom && y < box.top;
+export const covers = (box: Box, { x, y, width, size, angle }: Letter): boolean =>
+  angle === 0 && holds(box, x + width / 2, y + size * 0.3);
+
+type Surface = {
+  readonly shapes: readonly Shape[];
+  /** Pictures are not decoded, and where they lie is not known. */
+  readonly hasPictures: boolean;
+};
+
+export function visibleLetters(letters: readonly Letter[], { shapes, hasPictures }: Surface): readonly Letter[] {
+  const invisible = letters.filter(({ isInvisible }) => isInvisible).length;
+  // The text that was recognised in a scan lies unseen over its picture.
+  const isRecognised = invisible === letters.length || (hasPictures && invisible > letters.length / 2);
+  const fills = shapes.flatMap((shape, order) =>
+    shape.colour === null || shape.top - shape.bottom < 3 ? [] : [{ shape, order }],
+  );
+  const struck = struckLetters(letters, shapes);
+  let [near, nearY] = [fills, Number.NaN];
+  return letters.filter((letter) => {
+    if (letter.isOff || struck.has(letter)) return false;
+    if (letter.isInvisible) return isRecognised;
+    if (letter.angle !== 0) return true;
+    const middle = letter.y + letter.size * 0.3;
+    if (middle !== nearY)
+      [near, nearY] = [fills.filter(({ shape }) => shape.bottom < middle && shape.top > middle), middle];
+    const top = near.findLast(({ shape }) => covers(shape, letter));
+    if (top !== undefined && top.order >= letter.shapes)
+      return !(top.shape.isOpaque && top.shape.top - top.shape.bottom > letter.size * 0.6);
+    if (top !== undefined && top.shape.colour !== paper)
+      return !(top.shape.isOpaque && top.shape.colour === letter.colour);
+    return letter.colour !== paper || hasPictures;
+  });
+}
+
+/** A thin line through the middle of letters that ends where they end: a rule of a table goes on. */
+function struckLetters(letters: readonly Letter[], shapes: readonly Shape[]): ReadonlySet<Letter> {
+  const struck = new Set<Letter>();
+  const lines = shapes.filter(
+    ({ left, right, top, bottom, colour }) => top - bottom < 2.5 && right - left > 2 && colour !== paper,
+  );
+  if (lines.length === 0) return struck;
+  const byHeight = new Map<number, Letter[]>();
+  for (const letter of letters) {
+    const band = letter.angle === 0 ? Math.round(letter.y / 8) : Number.NaN;
+    if (byHeight.get(band)?.push(letter) === undefined) byHeight.set(band, [letter]);
+  }
+  for (const line of lines) {
+    const height = (line.top + line.bottom) / 2;
+    const band = Math.round(height / 8);
+    const crossed = [band, band - 1, band - 2]
+      .flatMap((key) => byHeight.get(key) ?? [])
+      .filter(({ x, y, width, size }) => {
+        const middle = x + width / 2;
+        return height > y + size * 0.15 && height < y + size * 0.5 && middle > line.left && middle < line.right;
+      });
+    const covered = crossed.reduce((sum, { width }) => sum + width, 0);
+    const endsWith = (end: (letter: Letter) => number): boolean =>
+      crossed.some((letter) => Math.abs(end(letter)) < letter.size * 0.4);
+    if (
+      covered > (line.right - line.left) * 0.6 &&
+      endsWith(({ x }) => x - line.left) &&
+      endsWith(({ x, width }) => x + width - line.right)
+    )
+      for (const letter of crossed) struck.add(letter);
+  }
+  return struck;
+}
+
+/** Small squares, as Word prints its check boxes. One with a mark in it is checked; one with a letter says that letter. */
+export function drawnBoxes(letters: readonly Letter[], shapes: readonly Shape[]): readonly Answer[] {
+  const boxes: Answer[] = [];
+  const small = shapes.filter(({ left, right, top, bottom }) => right - left < 16 && top - bottom < 16);
+  for (const shape of small.length > 2000 ? [] : small) {
+    const side = shape.right - shape.left;
+    const [x, y] = [(shape.left + shape.right) / 2, (shape.bottom + shape.top) / 2];
+    if (!shape.isStroked || !shape.isRectangle || side < 5 || Math.abs(shape.top - shape.bottom - side) > side * 0.12)
+      continue;
+    if (
+      boxes.some((box) => holds(box, x, y)) ||
+      letters.some((letter) => covers(shape, letter) && letter.text.trim() !== '')
+    )
+      continue;
+    const isMark = (other: Shape): boolean =>
+      (other.isStroked ? !other.isRectangle : other.colour !== paper && other.right - other.left < side * 0.9) &&
+      Math.min(other.right - other.left, other.top - other.bottom) > side * 0.25 &&
+      holds(shape, (other.left + other.right) / 2, (other.bottom + other.top) / 2);
+    boxes.push({ ...shape, text: checkBox(small.some(isMark)) });
+  }
+  return boxes;
+}

@@ -1,0 +1,302 @@
+// The words of a Rich Text Format letter (Microsoft, RTF 1.9.1). Goes over the source once: groups are counted, not followed, and
+// what is embedded is passed over and remarked.
+
+import { tellingLabel } from './list-labels.ts';
+import { Page } from './page.ts';
+import type { Look, Remark, Shown } from './page.ts';
+import type { Shift } from './raised-text.ts';
+import { RtfFonts } from './rtf-fonts.ts';
+import { endField, formulaPart, newField } from './word-fields.ts';
+import type { Field } from './word-fields.ts';
+import { shiftBy } from './word-styles.ts';
+
+/** Where the text of a group goes. `wrapper`: nowhere, but groups within it may hold words; `nothing`: nor do they. */
+type Destination = 'page' | 'fonts' | 'instruction' | 'entry' | 'head' | 'wrapper' | 'nothing';
+
+const all = <Value>(words: string, value: Value): (readonly [string, Value])[] =>
+  words.split(' ').map((word) => [word, value]);
+
+/** Any other group that begins with \* is passed over. */
+const destinations: ReadonlyMap<string, Destination> = new Map([
+  ...all<Destination>(
+    'colortbl stylesheet listtable listoverridetable revtbl rsidtbl info generator pict objdata datastore themedata ' +
+      'colorschememapping latentstyles xmlnstbl annotation atnid atnauthor nonshppict bkmkstart bkmkend template filetbl ' +
+      'private nonesttables shprslt sp xe tc tcn txe rxe pn pntxta pntxtb ftnsep ftnsepc ftncn aftnsep aftnsepc aftncn mmathPict',
+    'nothing',
+  ),
+  ...all<Destination>('shp shpgrp shpinst shppict do object nesttableprops formfield upr', 'wrapper'),
+  ...all<Destination>('header headerl headerr headerf footer footerl footerr footerf', 'head'),
+  ...all<Destination>('ud result moMath moMathPara footnote shptxt dptxbxtext listtext pntext', 'page'),
+  ['fonttbl', 'fonts'],
+  ['fldinst', 'instruction'],
+  ['ffl', 'entry'],
+]);
+const remarks: ReadonlyMap<string, Remark> = new Map([
+  ['pict', 'pictures'],
+  ['annotation', 'hidden-text'],
+  ...all<Remark>('object subdocument mnary mm meqArr', 'parts-left-out'),
+]);
+const signs: ReadonlyMap<string, string> = new Map([
+  ...Object.entries({
+    tab: '\t',
+    emdash: '—',
+    endash: '–',
+    bullet: '•',
+    lquote: '‘',
+    rquote: '’',
+    ldblquote: '“',
+    rdblquote: '”',
+  }),
+  ...Object.entries({ '~': '\u00A0', _: '-' }),
+  ...all('emspace enspace qmspace', ' '),
+  ...all('pmartabql pmartabqc pmartabqr pindtabql pindtabqc pindtabqr', '\t'),
+]);
+
+type Group = {
+  destination: Destination;
+  page: Page;
+  field: Field | null;
+  font: number | null;
+  shift: Shift | null;
+  v: boolean;
+  deleted: boolean;
+  strike: boolean;
+  /** Letters that stand for a \u in older readers. */
+  uc: number;
+  end: (() => void) | null;
+};
+
+const maximumDepth = 10_000;
+const plain = { font: null, shift: null, v: false, deleted: false, strike: false };
+/** In \ffres: the field has its default. */
+const unchanged = 25;
+
+export const isRtf = (text: string): boolean => /^\s{0,20}\{\\rtf/.test(text);
+
+/**
+ * Remarks `text-cut` where the document does not end.
+ * @param source The bytes of a file, or a text whose letters beyond ASCII were decoded with the table around it.
+ */
+export function textOfRtf(source: Buffer | string): Shown {
+  return new RtfReader(typeof source === 'string').read(
+    typeof source === 'string' ? source : source.toString('latin1'),
+  );
+}
+
+class RtfReader {
+  readonly #page = new Page();
+  readonly #isDecoded: boolean;
+  readonly #groups: Group[] = [];
+  #fonts = new RtfFonts();
+  #group: Group = { ...plain, destination: 'page', page: this.#page, field: null, uc: 1, end: null };
+  /** A letter may take two bytes, and the second may be written as plain text. */
+  #bytes = '';
+  #toSkip = 0;
+  #isStar = false;
+
+  constructor(isDecoded: boolean) {
+    this.#isDecoded = isDecoded;
+  }
+
+  read(source: string): Shown {
+    const tokens = /\\([a-z]{1,32})(-?\d{1,10})? ?|\\'([0-9a-f]{2})|\\([^a-z'])|([{}])|([^\\{}\r\n]+)/gi;
+    for (let token = tokens.exec(source); token !== null; token = tokens.exec(source)) {
+      const [, word, digits, hex, sign, brace, text] = token;
+      if (text !== undefined) this.#takeText(text, this.#isDecoded);
+      else if (hex !== undefined) this.#takeText(String.fromCharCode(Number.parseInt(hex, 16)), false);
+      else if (sign === '\\' || sign === '{' || sign === '}') this.#takeText(sign, false);
+      else {
+        this.#flush();
+        if (word === 'bin') tokens.lastIndex += Math.max(0, Number(digits ?? 0));
+        if (brace === '{') {
+          if (this.#groups.push(this.#group) > maximumDepth) break;
+          this.#group = { ...this.#group, end: null };
+        } else if (brace === '}') this.#endGroup();
+        else if (this.#toSkip > 0) this.#toSkip--;
+        else if (this.#group.destination !== 'nothing')
+          this.#takeWord(word ?? sign ?? '', digits === undefined ? null : Number(digits));
+        if (brace !== undefined) this.#toSkip = 0;
+        if (brace === '}' && this.#groups.length === 0 && !this.#goesOn(source, tokens)) break;
+      }
+    }
+    this.#flush();
+    if (this.#groups.length > 0) this.#page.remarks.add('text-cut');
+    while (this.#groups.length > 0) this.#endGroup();
+    return this.#page.shown();
+  }
+
+  /** After the end of a document: databases append an addendum as one of its own. */
+  #goesOn(source: string, tokens: RegExp): boolean {
+    const next = /\{\\rtf|[\p{L}\p{N}]/gu;
+    next.lastIndex = tokens.lastIndex;
+    const found = next.exec(source);
+    if (found === null) return false;
+    if (!isRtf(found[0])) {
+      this.#page.remarks.add('parts-left-out');
+      return false;
+    }
+    tokens.lastIndex = found.index;
+    this.#fonts = new RtfFonts();
+    this.#page.block();
+    return true;
+  }
+
+  #endGroup(): void {
+    const { end } = this.#group;
+    this.#group = this.#groups.pop() ?? this.#group;
+    this.#isStar = false;
+    end?.();
+  }
+
+  #takeText(text: string, isDecoded: boolean): void {
+    const skipped = Math.min(this.#toSkip, text.length);
+    this.#toSkip -= skipped;
+    if (this.#group.destination === 'nothing' || this.#groups.length === 0) return;
+    if (!isDecoded || !/[^\0-~]/.test(text)) this.#bytes += text.slice(skipped);
+    else {
+      this.#flush();
+      this.#write(text.slice(skipped));
+    }
+  }
+
+  #flush(): void {
+    if (this.#bytes === '') return;
+    this.#write(this.#fonts.decode(this.#bytes, this.#group.font).replaceAll('\0', ''));
+    this.#bytes = '';
+  }
+
+  #look(): Look {
+    const { font, shift, v, deleted, strike } = this.#group;
+    return { font: this.#fonts.symbolsOf(font), shift, isHidden: v || deleted || strike };
+  }
+
+  #write(text: string, look = this.#look()): void {
+    const { destination, page, field } = this.#group;
+    if (destination === 'page') page.write(text, look);
+    else if (destination === 'fonts') this.#fonts.takeName(text);
+    else if (destination === 'head' && text.trim() !== '') page.remarks.add('page-heads');
+    else if (destination === 'instruction' && field !== null) field.instruction += text;
+    else if (destination === 'entry') field?.entries.push((field.entries.pop() ?? '') + text);
+  }
+
+  #takeWord(word: string, number: number | null): void {
+    const group = this.#group;
+    const wasStar = this.#isStar;
+    this.#isStar = word === '*';
+    const remark = remarks.get(word);
+    if (remark !== undefined && group.destination !== 'head') group.page.remarks.add(remark);
+    const destination = destinations.get(word);
+    if (destination !== undefined) this.#begin(word, destination);
+    // The properties of the parts of a formula are text.
+    else if (wasStar || (word.endsWith('Pr') && word.startsWith('m'))) group.destination = 'nothing';
+    else if (group.destination === 'fonts') this.#fonts.takeWord(word, number ?? 0);
+    else if (!this.#takeFormat(word, number) && !this.#takeField(word, number ?? 1)) this.#takeSign(word, number);
+  }
+
+  #begin(word: string, destination: Destination): void {
+    const group = this.#group;
+    if (group.destination === 'head' && destination !== 'nothing') return;
+    group.destination = destination;
+    const { page } = group;
+    if (word === 'ffl') group.field?.entries.push('');
+    else if (word === 'footnote' || word === 'shptxt' || word === 'dptxbxtext') {
+      const { isHidden } = this.#look();
+      Object.assign(group, plain);
+      this.#divert((text) => (isHidden ? page.remarks.add('hidden-text') : page.aside(text)));
+    } else if (word === 'listtext' || word === 'pntext')
+      // A bullet that is not known is no loss, and not remarked.
+      this.#divert((text) => page.label(tellingLabel(text)), new Set());
+  }
+
+  /** The rest of the group goes on a page of its own. */
+  #divert(end: (text: string) => void, remarked = this.#page.remarks): void {
+    const part = new Page(remarked);
+    this.#group.page = part;
+    this.#group.end = () => end(part.text());
+  }
+
+  #takeFormat(word: string, number: number | null): boolean {
+    const group = this.#group;
+    switch (word) {
+      case 'f':
+        group.font = number;
+        break;
+      case 'plain':
+        Object.assign(group, plain);
+        break;
+      case 'v':
+      case 'deleted':
+      case 'strike':
+        group[word] = number !== 0;
+        break;
+      case 'striked':
+        group.strike = number !== 0;
+        break;
+      // Moved away.
+      case 'mvf':
+        group.deleted = true;
+        break;
+      case 'super':
+      case 'msup':
+      case 'sub':
+      case 'msub':
+        group.shift = number === 0 ? null : word.includes('sup') ? 'up' : 'down';
+        break;
+      case 'nosupersub':
+        group.shift = null;
+        break;
+      case 'up':
+      case 'dn':
+        group.shift = shiftBy((number ?? 6) * (word === 'up' ? 1 : -1));
+        break;
+      case 'uc':
+        group.uc = Math.max(0, number ?? 1);
+        break;
+      case 'deff':
+      case 'ansicpg':
+      case 'mac':
+      case 'pc':
+      case 'pca':
+        this.#fonts.takeSetting(word, number ?? 0);
+        break;
+      default:
+        return false;
+    }
+    return true;
+  }
+
+  #takeField(word: string, number: number): boolean {
+    const group = this.#group;
+    const { field, page, destination } = group;
+    if (word === 'field') {
+      const begun = (group.field = newField(page));
+      if (destination === 'page') group.end = () => endField(begun, page, this.#look());
+    } else if (field === null) return false;
+    else if (word === 'fftype') field.form = number === 1 ? 'box' : number === 2 ? 'list' : null;
+    else if (word === 'ffres') field.chosen = number === unchanged ? null : number;
+    else if (word === 'ffdefres') field.preset = number;
+    else return false;
+    return true;
+  }
+
+  #takeSign(word: string, number: number | null): void {
+    const { page, destination, uc, v, deleted } = this.#group;
+    const sign = signs.get(word);
+    if (word === 'u' && number !== null) {
+      this.#write(number > 0xffff && number <= 0x10ffff ? String.fromCodePoint(number) : String.fromCharCode(number));
+      this.#toSkip = uc;
+    } else if (sign !== undefined) this.#write(sign, { ...this.#look(), font: null });
+    else if (word === 'nestrow' && destination === 'wrapper') page.row();
+    else if (destination !== 'page') return;
+    else if (word === 'cell' || word === 'nestcell') page.endCell();
+    else if (word === 'row' || word === 'nestrow' || word === 'trowd') page.row();
+    else if (/^(?:par|line|sect|page|column|\r|\n)$/.test(word)) {
+      page.label('');
+      if (v || deleted) page.flow(' ');
+      else page.endLine();
+    } else if (word.startsWith('m')) {
+      const formula = formulaPart(word.slice(1));
+      if (formula !== null) this.#divert((text) => page.flow(formula(text), { ...this.#look(), font: null }));
+    }
+  }
+}

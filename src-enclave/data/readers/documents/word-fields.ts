@@ -1,0 +1,74 @@
+// Fields of Word, in .docx and in RTF alike (ECMA-376 part 1, 17.16). Most keep what they last showed; these show something
+// that is kept elsewhere.
+
+import { checkBox } from './page.ts';
+import type { Look, Page } from './page.ts';
+import { symbolFontOf } from './symbol-fonts.ts';
+
+export type Field = {
+  instruction: string;
+  form: 'box' | 'list' | null;
+  /** 1 for a checked box; the place of a list's entry. */
+  chosen: number | null;
+  preset: number;
+  readonly entries: string[];
+  /** The size of the page when the field began. */
+  readonly begun: number;
+};
+
+export const newField = (page: Page): Field => ({
+  instruction: '',
+  form: null,
+  chosen: null,
+  preset: 0,
+  entries: [],
+  begun: page.size,
+});
+
+/** Writes what the field shows, unless it has written that itself. */
+export function endField(field: Field, page: Page, look: Look): void {
+  if (page.size !== field.begun) return;
+  const plain = { ...look, font: null };
+  const chosen = field.chosen ?? field.preset;
+  if (field.form !== null) {
+    page.write(field.form === 'box' ? checkBox(chosen === 1) : (field.entries[chosen] ?? ''), plain);
+    return;
+  }
+  const [kind = '', first = '', ...rest] = field.instruction.trim().split(/\s+/, 200);
+  switch (kind.toUpperCase()) {
+    case 'SYMBOL': {
+      const name = /\\f\s*(?:"([^"]*)"|(\S+))/.exec(rest.join(' '));
+      const font = name === null ? look.font : symbolFontOf(name[1] ?? name[2] ?? '');
+      return page.write(String.fromCharCode(Number(first) || 0xfffd), { ...look, font });
+    }
+    case 'MACROBUTTON':
+    case 'GOTOBUTTON':
+      return page.write(rest.join(' '), look);
+    case 'EQ':
+    case 'INCLUDETEXT':
+    case 'LINK':
+    case 'FORMCHECKBOX':
+    case 'FORMDROPDOWN':
+      if (!look.isHidden) page.remarks.add('parts-left-out');
+  }
+}
+
+/** A part of a formula (22.1) in one line, by the name of its element; null for those that are read as they stand. */
+export function formulaPart(name: string): ((text: string) => string) | null {
+  const grouped = (text: string): string => (/^[\p{L}\p{N}.,]*$/u.test(text) ? text : `(${text})`);
+  switch (name) {
+    // A space, so that 1 and ½ do not become 11/2.
+    case 'f':
+      return (text) => ` ${text}`;
+    case 'num':
+      return (text) => `${grouped(text)}/`;
+    case 'den':
+      return grouped;
+    case 'rad':
+      return (text) => `√${grouped(text)}`;
+    case 'd':
+      return (text) => `(${text})`;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,262 @@
+// The body of a Word letter, or its footnotes, as the page shows them with all changes accepted (ECMA-376 part 1, 17).
+
+import type { XmlHandler } from '../xml.ts';
+import { Page } from './page.ts';
+import type { Look, Remark, Shown } from './page.ts';
+import type { Shift } from './raised-text.ts';
+import { symbolFontOf } from './symbol-fonts.ts';
+import { endField, formulaPart, newField } from './word-fields.ts';
+import type { Field } from './word-fields.ts';
+import { isOn, takeFormat } from './word-styles.ts';
+import type { Format, WordStyles } from './word-styles.ts';
+import { attribute } from './xml-parts.ts';
+import type { Attributes } from './xml-parts.ts';
+
+/** What an element's content is written with. An element that changes it gets a copy. */
+type Scope = {
+  readonly page: Page;
+  readonly paragraph: { format: Format; isJoined: boolean };
+  run: Format;
+  isDeleted: boolean;
+  readonly shift: Shift | null;
+  /** What the elements within are: content, or properties of the run, the paragraph, its mark or the row. */
+  readonly holds: 'content' | 'words' | 'instruction' | 'rPr' | 'pPr' | 'mark' | 'trPr' | 'nothing';
+};
+
+/** Earlier formatting, settings, phonetic guides. */
+const silent = new Set(
+  'rPrChange pPrChange trPrChange numberingChange tblPr tblPrEx tblGrid tcPr sectPr sdtPr sdtEndPr ctrlPr tabs rt'.split(
+    ' ',
+  ),
+);
+const signs: ReadonlyMap<string, string> = new Map(Object.entries({ tab: '\t', ptab: '\t', noBreakHyphen: '-' }));
+const remarks: ReadonlyMap<string, Remark> = new Map([
+  ...['blip', 'imagedata', 'contentPart'].map((name) => [name, 'pictures'] as const),
+  // Embedded objects, charts, SmartArt, ActiveX, other files, and formulas that do not go into a line.
+  ...'OLEObject objectEmbed objectLink chart relIds control subDoc nary m eqArr'
+    .split(' ')
+    .map((name) => [name, 'parts-left-out'] as const),
+  ['commentReference', 'hidden-text'],
+]);
+
+export class WordText implements XmlHandler {
+  readonly #styles: WordStyles;
+  /** Footnotes, endnotes and inserted parts, by element and id. Each is written once. */
+  readonly #parts: Map<string, Shown>;
+  readonly #open: { readonly outer: Scope; readonly end: (() => void) | undefined }[] = [];
+  readonly #fields: (Field & { isShowing: boolean })[] = [];
+  #scope: Scope;
+  /** The size of the page where the newest choice between forms of one content began. */
+  #choiceBegun = 0;
+
+  constructor(page: Page, styles: WordStyles, parts: Map<string, Shown>) {
+    this.#styles = styles;
+    this.#parts = parts;
+    const paragraph = { format: {}, isJoined: false };
+    this.#scope = { page, paragraph, run: {}, isDeleted: false, shift: null, holds: 'content' };
+  }
+
+  readonly open: XmlHandler['open'] = (name, attributes) => {
+    const outer = this.#scope;
+    let end: (() => void) | undefined;
+    if (silent.has(name)) this.#enter({ holds: 'nothing' });
+    else if (outer.holds === 'content') end = this.#openContent(name, attributes);
+    else if (outer.holds !== 'nothing') this.#takeProperty(name, attributes);
+    this.#open.push({ outer, end });
+  };
+
+  readonly close: XmlHandler['close'] = () => {
+    const element = this.#open.pop();
+    if (element === undefined) return;
+    this.#scope = element.outer;
+    element.end?.();
+    // A field without an end has taken the rest for its instruction.
+    if (this.#open.length === 0 && this.#isInInstruction()) this.#scope.page.remarks.add('text-cut');
+  };
+
+  readonly text: XmlHandler['text'] = (text) => {
+    const { holds, page, run } = this.#scope;
+    if (holds === 'instruction') {
+      const field = this.#fields.at(-1);
+      if (field !== undefined) field.instruction += text;
+    }
+    if (holds !== 'words' || this.#isInInstruction()) return;
+    const look = this.#look();
+    const { ascii = null, hAnsi = null } = run;
+    if (ascii === hAnsi) page.write(text, look);
+    else
+      for (const [index, piece] of text.split(/([^ -~]+)/).entries())
+        page.write(piece, { ...look, font: index % 2 === 0 ? ascii : (hAnsi ?? (piece >= '\uF000' ? ascii : null)) });
+  };
+
+  #enter(change: Partial<Scope>): Scope {
+    return (this.#scope = { ...this.#scope, ...change });
+  }
+
+  #look(): Look {
+    const { run, isDeleted, shift } = this.#scope;
+    return {
+      font: run.ascii ?? null,
+      shift: shift ?? run.vertAlign ?? run.position ?? null,
+      isHidden: isDeleted || run.vanish === true || run.strike === true || run.dstrike === true,
+    };
+  }
+
+  #isInInstruction(): boolean {
+    return this.#fields.at(-1)?.isShowing === false || this.#fields.at(-2)?.isShowing === false;
+  }
+
+  #takeProperty(name: string, attributes: Attributes): void {
+    const { holds, run, paragraph } = this.#scope;
+    if (holds === 'rPr') takeFormat(run, name, attributes);
+    else if (holds === 'pPr' && name === 'rPr') this.#enter({ holds: 'mark' });
+    else if (holds === 'pPr') takeFormat(paragraph.format, name, attributes);
+    else if (holds === 'mark')
+      paragraph.isJoined ||= name === 'del' || name === 'moveFrom' || (name === 'vanish' && isOn(attributes));
+    else if (holds === 'trPr' && name === 'del') this.#scope.isDeleted = true;
+  }
+
+  /** Gives what is to be done at the element's end. */
+  #openContent(name: string, attributes: Attributes): (() => void) | undefined {
+    const scope = this.#scope;
+    const { page, paragraph } = scope;
+    switch (name) {
+      case 'p': {
+        const own = this.#enter({ paragraph: { format: {}, isJoined: false } }).paragraph;
+        const begun = page.size;
+        return () => {
+          page.label('');
+          const isHidden = scope.isDeleted || (own.format.vanish === true && page.size === begun);
+          if (!own.isJoined && !isHidden) page.endLine();
+          // Without its mark a paragraph runs on; its last number must not run into the next one's first.
+          else if (page.size !== begun) page.flow(' ');
+        };
+      }
+      case 'pPr':
+        this.#enter({ holds: 'pPr' });
+        return () => {
+          paragraph.format = this.#styles.resolved(paragraph.format);
+          if (!paragraph.isJoined && !scope.isDeleted) page.label(this.#styles.nextLabel(paragraph.format));
+        };
+      case 'r':
+        this.#enter({ run: paragraph.format });
+        return undefined;
+      case 'rPr': {
+        const { run } = this.#enter({ holds: 'rPr', run: {} });
+        return () => void (scope.run = { ...scope.run, ...this.#styles.resolved(run) });
+      }
+      case 't':
+        this.#enter({ holds: 'words' });
+        return undefined;
+      case 'delText':
+        this.#enter({ holds: 'words', isDeleted: true });
+        return undefined;
+      case 'instrText':
+        this.#enter({ holds: 'instruction' });
+        return undefined;
+      case 'del':
+      case 'moveFrom':
+        this.#enter({ isDeleted: true });
+        return undefined;
+      case 'sup':
+      case 'sub':
+        this.#enter({ shift: name === 'sup' ? 'up' : 'down' });
+        return undefined;
+      case 'tr':
+        page.row();
+        this.#enter({});
+        return () => page.row();
+      case 'trPr': {
+        const row = this.#enter({ holds: 'trPr' });
+        return () => void (scope.isDeleted = row.isDeleted);
+      }
+      case 'tc':
+        return () => page.endCell();
+      case 'AlternateContent':
+        this.#choiceBegun = page.size;
+        return undefined;
+      case 'Choice':
+      case 'Fallback': {
+        // The first form that shows something counts (ECMA-376 part 3).
+        const begun = this.#choiceBegun;
+        if (page.size !== begun) this.#enter({ holds: 'nothing' });
+        return () => void (this.#choiceBegun = begun);
+      }
+      default:
+        return (
+          this.#openPart(name, attributes) ?? this.#openField(name, attributes) ?? this.#writeSign(name, attributes)
+        );
+    }
+  }
+
+  /** What is written on a page of its own first. */
+  #openPart(name: string, attributes: Attributes): (() => void) | undefined {
+    const { page } = this.#scope;
+    if (name === 'footnote' || name === 'endnote') {
+      const key = `${name}Reference ${attribute(attributes, 'id')}`;
+      const note = this.#enter({ page: new Page() }).page;
+      return () => void this.#parts.set(key, note.shown());
+    }
+    const formula = formulaPart(name);
+    if (name !== 'txbxContent' && formula === null) return undefined;
+    const part = this.#enter({ page: new Page(page.remarks), isDeleted: this.#look().isHidden, run: {} }).page;
+    return () => {
+      const text = part.text();
+      if (formula === null) page.aside(text);
+      else if (text !== '') page.flow(formula(text), { ...this.#look(), shift: null });
+    };
+  }
+
+  #openField(name: string, attributes: Attributes): (() => void) | undefined {
+    const { page } = this.#scope;
+    if (name === 'fldSimple') {
+      const simple = { ...newField(page), instruction: attribute(attributes, 'instr') ?? '' };
+      return () => endField(simple, page, this.#look());
+    }
+    const field = this.#fields.at(-1);
+    const step = name === 'fldChar' ? attribute(attributes, 'fldCharType') : null;
+    if (step === 'begin') this.#fields.push({ ...newField(page), isShowing: false });
+    else if (field === undefined) return undefined;
+    else if (step === 'separate') field.isShowing = true;
+    else if (step === 'end') {
+      this.#fields.pop();
+      if (!this.#isInInstruction()) endField(field, page, this.#look());
+    } else if (name === 'checkBox' || name === 'ddList') field.form = name === 'ddList' ? 'list' : 'box';
+    else if (name === 'listEntry') field.entries.push(attribute(attributes, 'val') ?? '');
+    else if (name === 'checked' || name === 'result' || name === 'default') {
+      const value = field.form === 'box' ? Number(isOn(attributes)) : Number(attribute(attributes, 'val'));
+      field[name === 'default' ? 'preset' : 'chosen'] = value;
+    }
+    return undefined;
+  }
+
+  #writeSign(name: string, attributes: Attributes): undefined {
+    const { page } = this.#scope;
+    const look = this.#look();
+    if (this.#isInInstruction()) return;
+    if (name === 'sym') {
+      const code = Number.parseInt(attribute(attributes, 'char') ?? '', 16) || 0xfffd;
+      page.write(String.fromCharCode(code), { ...look, font: symbolFontOf(attribute(attributes, 'font') ?? '') });
+    } else if (name === 'footnoteReference' || name === 'endnoteReference' || name === 'altChunk') {
+      const key = `${name} ${attribute(attributes, 'id')}`;
+      const part = this.#parts.get(key);
+      this.#parts.delete(key);
+      for (const remark of look.isHidden ? ['hidden-text' as const] : (part?.remarks ?? ['parts-left-out' as const]))
+        page.remarks.add(remark);
+      if (part === undefined || look.isHidden) return;
+      if (name !== 'altChunk') page.aside(part.text);
+      else {
+        page.block();
+        page.write(part.text);
+        page.endLine();
+      }
+    }
+    if (look.isHidden) return;
+    // WordArt.
+    if (name === 'textpath') page.aside(attribute(attributes, 'string') ?? '');
+    else if (name === 'br' || name === 'cr') page.endLine();
+    else page.write(signs.get(name) ?? '', { ...look, font: null });
+    const remark = remarks.get(name);
+    if (remark !== undefined) page.remarks.add(remark);
+  }
+}
