@@ -7,18 +7,21 @@ import type { Part, Row } from './rows.ts';
 const phrases = readPhrases('questions');
 const entriesOf = (list: string): number[] => [...(phrases.get(list)?.entries.keys() ?? [])];
 
-/** Each of 800 different questions stands beside the known question that answers it, and beside one about something else. */
+function questionOf(draft: Draft): { readonly chq: string; readonly faq: string } {
+  draft.take('asked');
+  return { chq: draft.write('<chq>'), faq: draft.write('<faq>') };
+}
+
+/** Each of 800 different questions stands beside the known question that answers it, and beside one that does not. */
 export function pairs(random: Random): Row[] {
-  const draw = () => {
-    const draft = new Draft(phrases, random).take('illness').take('asked');
-    const [chq, faq] = [draft.write('<chq>'), draft.write('<faq>')];
-    return { chq, faq, topic: draft.write(faq.includes(draft.write('<drug>')) ? '<drug>' : '<illness>') };
-  };
+  const draft = (): Draft => new Draft(phrases, random).take('illness');
   const asked = new Set<string>();
   const rows: Row[] = [];
   while (asked.size < 800) {
-    const [own, other] = [draw(), draw()];
-    if (asked.has(own.chq) || own.topic === other.topic) continue;
+    const first = draft();
+    // Some ask another thing about the same illness or drug.
+    const [own, other] = [questionOf(first), questionOf(random.uniform() < 0.4 ? first : draft())];
+    if (asked.has(own.chq) || own.faq === other.faq) continue;
     const place = asked.add(own.chq).size % 8;
     const part: Part = place < 4 ? 'train' : place === 4 ? 'val' : 'test';
     for (const { faq } of random.shuffle([own, other]))

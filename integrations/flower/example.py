@@ -44,9 +44,9 @@ def free_port() -> int:
 # 1. Each hospital has its own rows; nobody trains on those of the test.
 work.mkdir(parents=True)
 os.environ.update(CLOISTER_HOME=str(work / "home"), FLWR_HOME=str(work / "flwr"), FLWR_TELEMETRY_ENABLED="0")
-with (checkout / "assets/data/rqe.csv").open(encoding="utf-8", newline="") as table:
+with (checkout / "assets/samples/sample-pairs.csv").open(encoding="utf-8", newline="") as table:
     head, *rows = list(csv.reader(table))
-split = json.loads((checkout / "assets/data/rqe.split.json").read_text())
+split = json.loads((checkout / "assets/samples/sample-pairs.split.json").read_text())
 training = split["train"] + split["val"]
 parts = {name: training[place :: len(hospitals)] for place, name in enumerate(hospitals)} | {"test": split["test"]}
 for name, chosen in parts.items():

@@ -17,6 +17,7 @@ export const failureCodes = [
   'data-folder-in-use',
   'data-invalid',
   'data-missing',
+  'sample-gone',
   'data-single-class',
   'dataset-damaged',
   'dataset-exists',

@@ -1,4 +1,4 @@
-// What the embedded sample is learned to in each way of computing: a time is worth nothing without it.
+// What the sample pairs are learned to in each way of computing: a time is worth nothing without it.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

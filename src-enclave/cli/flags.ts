@@ -25,8 +25,9 @@ export const sourceFlags: readonly Flag[] = [
 ];
 
 export const dataGroup: FlagGroup = [
-  'Data (without --data: the embedded sample, RQE question pairs):',
+  'Data (without --data: a made-up sample):',
   ...sourceFlags,
+  ['--sample <name>', 'letters, pairs or answers; taken where nothing else names the rows', 'pairs'],
   ['--task <task>', 'classification, pair, context or generation'],
   ['--text <column>', 'column of the text, the first text, or the question'],
   ['--pair <column>', 'column of the second text (pair) or the context (context)'],
@@ -151,7 +152,11 @@ const federationGroup: FlagGroup = [
   lineFlag,
   ['--hospitals <n>', 'virtual hospitals', '4'],
   ['--rounds <n>', 'federated rounds', '3'],
-  ['--partition <how>', 'iid, or dirichlet:ALPHA (smaller is more uneven)', 'dirichlet:0.5'],
+  [
+    '--partition <how>',
+    'iid, or dirichlet:ALPHA (smaller is more uneven); else the sample letters stay with their four hospitals',
+    'dirichlet:0.5',
+  ],
   ['--compare', 'also train on all data in one place'],
   ['--no-local', 'skip training each hospital alone'],
   [

@@ -2,7 +2,7 @@
 
 export const programNotes = `
 Examples:
-  $ cloister simulate                        four hospitals, the built-in model and sample data
+  $ cloister simulate                        four hospitals, the built-in model and sample pairs
   $ cloister simulate --help                 every flag of a command
 
 Exit codes:
@@ -26,6 +26,8 @@ export const simulateExamples = `
 Examples:
   $ cloister simulate
       LoRA on the built-in model, four hospitals that saw different cases, three rounds
+  $ cloister simulate --sample letters
+      made-up discharge letters of four hospitals, with a rare finding
   $ cloister simulate --compare --partition iid --out runs/iid
       hospitals that saw the same mix, beside training on all data in one place
   $ cloister simulate --data notes.csv --task classification --text note --label ward --split 0.8
@@ -41,13 +43,13 @@ Examples:
   $ cloister train --model smollm2.gguf --data qa.jsonl --task generation --text question --answer answer
       answers, with a language model from a GGUF file
   $ cloister train --adapter prefix --virtual-tokens 32
-      P-tuning v2 on the sample data
+      P-tuning v2 on the sample pairs
 `;
 
 export const evaluateExamples = `
 Examples:
   $ cloister evaluate --adapter runs/iid/adapter
-      on the test rows of the sample data
+      on the test rows of the sample that it fits
   $ cloister evaluate --adapter runs/mine/adapter --data new.csv --task classification --text note --label ward --part all
       on every row of a file
 `;
@@ -123,48 +125,48 @@ Exit codes:
 
 export const studyExamples = `
 Examples:
-  $ cloister study pilots/rqe --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --simulated
+  $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --simulated
       a study to try out with two hospitals, the built-in model and the sample's labels
-  $ cloister study pilots/rqe … --server wss://study.example.org:7443 --policy policy.json
-      also makes one file for each party, in pilots/rqe/send
+  $ cloister study pilots/pairs … --server wss://study.example.org:7443 --policy policy.json
+      also makes one file for each party, in pilots/pairs/send
 `;
 
 export const inviteExamples = `
 Examples:
-  $ cloister invite --study pilots/rqe --policy policy.json --server wss://study.example.org:7443 --hospital ash
+  $ cloister invite --study pilots/pairs --policy policy.json --server wss://study.example.org:7443 --hospital ash
 `;
 
 export const serveExamples = `
 Examples:
-  $ cloister serve rqe.cloister-server
+  $ cloister serve pairs.cloister-server
       the file that the study office made; a real study also needs --evidence
-  $ cloister serve --study pilots/rqe --policy policy.json --listen 0.0.0.0:7443 --state state --evidence tsm --collateral collateral.json
+  $ cloister serve --study pilots/pairs --policy policy.json --listen 0.0.0.0:7443 --state state --evidence tsm --collateral collateral.json
       in a confidential virtual machine
-  $ cloister serve --study pilots/rqe --policy policy.json --listen 127.0.0.1:7443 --state state --evidence simulated
+  $ cloister serve --study pilots/pairs --policy policy.json --listen 127.0.0.1:7443 --state state --evidence simulated
 `;
 
 export const joinExamples = `
 Examples:
-  $ cloister join rqe-ash.cloister-study --data pairs.csv --text first --pair second --label same
+  $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same
       shows the terms and asks; goes on by itself after a cut, and with the same command after a stop
-  $ cloister join rqe-ash.cloister-study --approve 4be1… --data pairs.csv --text first --pair second --label same --json
-  $ cloister join rqe-ash.cloister-study --dataset pairs --study rqe --without-withdrawn
+  $ cloister join pairs-ash.cloister-study --approve 4be1… --data pairs.csv --text first --pair second --label same --json
+  $ cloister join pairs-ash.cloister-study --dataset pairs --study pilot --without-withdrawn
       goes on after a withdrawal that stopped this hospital, without those rows
-  $ cloister join rqe-ash.cloister-study --data pairs.csv --text first --pair second --label same --alone
+  $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same --alone
       once the study is over: what joining brought, beside training on these rows alone
-  $ cloister join rqe-ash.cloister-study --data pairs.csv --text first --pair second --label same --shielded --accelerator 10.0.0.7:7500
+  $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same --shielded --accelerator 10.0.0.7:7500
       a faster computer that need not be trusted computes the frozen layers, and sees masked numbers only
 `;
 
 export const askExamples = `
 Examples:
-  $ cloister ask rqe-ash.cloister-study "Can I take aspirin with warfarin?" --pair "Does warfarin interact with aspirin?"
+  $ cloister ask pairs-ash.cloister-study "Can I take aspirin with warfarin?" --pair "Does warfarin interact with aspirin?"
       how likely each answer is; a model that was trained to write writes its answer
 `;
 
 export const leaveExamples = `
 Examples:
-  $ cloister leave rqe-ash.cloister-study
+  $ cloister leave pairs-ash.cloister-study
       stop join first; the server takes nothing from this hospital any more, and no round waits for it
 `;
 
@@ -177,12 +179,12 @@ Examples:
 
 export const officeExamples = `
 Examples:
-  $ cloister office follow pilots/rqe
-      until the study has ended; keeps the adapter of each round in pilots/rqe/results
-  $ cloister office show pilots/rqe
-  $ cloister office without pilots/rqe --hospital cedar
-  $ cloister office wait pilots/rqe --minutes 90
-  $ cloister office policy pilots/rqe --policy newer.json
+  $ cloister office follow pilots/pairs
+      until the study has ended; keeps the adapter of each round in pilots/pairs/results
+  $ cloister office show pilots/pairs
+  $ cloister office without pilots/pairs --hospital cedar
+  $ cloister office wait pilots/pairs --minutes 90
+  $ cloister office policy pilots/pairs --policy newer.json
 `;
 
 export const statusExamples = `

@@ -209,6 +209,11 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   const described = { task, ...(labels.length > 0 ? { labels: labels.join(',') } : {}) };
   const options = parseTrainOptions({ ...ownFlags, ...(hasData ? described : {}) }, context);
   expectRegistered(terms, dataset);
+  if (!hasData && dataset === null && !terms.isSimulated && task !== 'pair')
+    throw new Failure(
+      'option-invalid',
+      'This study is not simulated, and the sample is made up. Give --data or --dataset.',
+    );
   const { shielding: masks, threads } = options;
   if (masks !== null && terms.recipe.split !== undefined)
     throw new Failure(

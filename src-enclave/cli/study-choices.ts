@@ -1,7 +1,7 @@
 // What a study office chooses, from the flags of cloister study.
 
 import { Failure } from '../base/failure.ts';
-import { loadSample } from '../runs/run-data.ts';
+import { samples } from '../protocol/samples.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
@@ -187,7 +187,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
   const task = textFlag(given, 'task', 'pair');
   if (task !== 'pair' && task !== 'classification' && task !== 'context' && task !== 'generation')
     throw new Failure('option-invalid', '--task must be classification, pair, context or generation.');
-  const sampleLabels = given['task'] === undefined ? (await loadSample()).labels.join(',') : '';
+  const sampleLabels = given['task'] === undefined ? samples.pairs.labels.join(',') : '';
   const labels = typeof given['labels'] === 'string' ? given['labels'] : sampleLabels;
   const together = togetherFlag(given);
   const deadlineSeconds = deadlineFlag(given, together);

@@ -113,7 +113,7 @@ export const joinFlags: readonly FlagGroup[] = [
   ['The agreement:', ['--approve <hash>', 'agree to the terms with this hash', 'asked'], officeKeyFlag],
   [
     dataHeading,
-    ...dataFlags.filter(([flag]) => !/^--(task|labels) /.test(flag)),
+    ...dataFlags.filter(([flag]) => !/^--(task|labels|sample) /.test(flag)),
     ['--map <a=b,…>', 'labels that your rows have otherwise than the study, such as ja=true,nein=false'],
   ],
   [...registeredGroup, ['--without-withdrawn', 'go on after a withdrawal that stopped it, without those rows']],

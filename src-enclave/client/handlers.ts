@@ -12,7 +12,7 @@ import type { ModelTrials } from './models/model-trials.ts';
 import type { Pads } from './pads.ts';
 import type { RunExports } from './runs/run-exports.ts';
 import type { RunManager } from './runs/run-manager.ts';
-import { sampleDataset } from './sample-dataset.ts';
+import { sampleDatasets } from './sample-dataset.ts';
 import type { Shielding } from './shielding.ts';
 import type { StudyService } from './studies/study-service.ts';
 
@@ -82,7 +82,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
         return { html: pageOfStudy(source, asked, Date.now()) };
       },
     },
-    data: { list: async () => [await sampleDataset()] },
+    data: { list: sampleDatasets },
     ...hospital.handlers,
     withdrawals: {
       ...hospital.handlers.withdrawals,

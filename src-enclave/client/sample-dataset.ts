@@ -1,40 +1,36 @@
-// The dataset that comes with Cloister, described from its own files: counts and names, never rows.
+// The samples that the app offers, described from their own files: counts and names, never rows.
 
 import { readFileSync, statSync } from 'node:fs';
 import type { Dataset } from '../protocol/app-records.ts';
-import { loadSample, sampleColumns, samplePath } from '../runs/run-data.ts';
+import { samples, type SampleName } from '../protocol/samples.ts';
+import { loadSample, samplePath } from '../runs/run-data.ts';
 
-const origin = 'RQE, training set. A. Ben Abacha and D. Demner-Fushman, AMIA 2016.';
-const licence = 'CC BY 4.0';
+let known: readonly Dataset[] | null = null;
 
-let known: Dataset | null = null;
+/** The letters first. Reads the files at the first call. */
+export async function sampleDatasets(): Promise<Dataset[]> {
+  known ??= [await describe('letters'), await describe('pairs')];
+  return [...known];
+}
 
-/** Reads the files at the first call. */
-export async function sampleDataset(): Promise<Dataset> {
-  if (known !== null) return known;
-  const { name, sha256, task, labels, examples, rowsDropped } = await loadSample();
+async function describe(sample: SampleName): Promise<Dataset> {
+  const { name, sha256, task, labels, examples } = await loadSample(sample);
   const [train, validation, test] = [examples.train.length, examples.validation.length, examples.test.length];
-  const dropped = rowsDropped.withoutText + rowsDropped.withoutLabel + rowsDropped.outsideSplit;
-  known = {
+  const [header = ''] = readFileSync(samplePath(sample), 'utf8').split('\n', 1);
+  return {
     id: name,
     isSample: true,
     task,
-    rows: train + validation + test + dropped,
+    rows: train + validation + test,
     train,
     validation,
     test,
-    columns: headerOf(samplePath()),
-    columnsUsed: [...sampleColumns],
+    columns: header.split(','),
+    columnsUsed: Object.values(samples[sample].columns),
     labels: [...labels],
-    sizeBytes: statSync(samplePath()).size,
+    sizeBytes: statSync(samplePath(sample)).size,
     sha256,
-    licence,
-    origin,
+    licence: 'Apache-2.0',
+    origin: 'Cloister',
   };
-  return known;
-}
-
-function headerOf(path: string): string[] {
-  const [first = ''] = readFileSync(path, 'utf8').split('\n', 1);
-  return first.trim().split(',');
 }

@@ -41,7 +41,7 @@ export const jobSchema = z.object({
 });
 export type Job = z.infer<typeof jobSchema>;
 
-/** A dataset that can be trained on. Today: the sample that ships with Cloister. */
+/** A dataset that can be trained on. Today: a sample that ships with Cloister. */
 export const datasetSchema = z.object({
   id: z.string(),
   isSample: z.boolean(),

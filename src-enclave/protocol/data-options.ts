@@ -3,14 +3,17 @@
 
 import { z } from 'zod';
 import { datasetNameSchema } from './dataset.ts';
-import { complainTo, labels, name, oneOf, split, whole } from './option-values.ts';
+import { complainTo, labels, name, oneOf, split, whole, type PartitionChoice } from './option-values.ts';
 import { recordIdSchema } from './records.ts';
 import { taskSchema } from './run-events.ts';
 import { encodings, hiddenRowsChoices } from './source-kinds.ts';
+import { hospitalsOfLetters, sampleNames, samples } from './samples.ts';
 
 export const dataFields = {
-  /** A file or folder of rows; null is the embedded sample (RQE question pairs). */
+  /** A file or folder of rows; null is a sample. */
   data: name().nullable().default(null),
+  /** Taken where nothing else names rows or a task: no file, no dataset, no run that is continued. */
+  sample: oneOf(sampleNames).default('pairs'),
   /** Of its text; null is to be found out. */
   encoding: oneOf(encodings).nullable().default(null),
   /** Of a workbook; null is the first that holds a table. */
@@ -52,7 +55,10 @@ const readingFields = ['encoding', 'sheet', 'hiddenRows'] as const;
 const rowFields = ['text', 'pair', 'label', 'answer', 'person', 'split', 'labels', 'mostRows'] as const;
 
 /** Columns without a file, or a file without its columns, are told before anything is read. */
-export function checkData(options: DataChoice, context: z.RefinementCtx): void {
+export function checkData(
+  options: DataChoice & { readonly resume?: { readonly kind: string } },
+  context: z.RefinementCtx,
+): void {
   const complain = complainTo(context);
   if (options.dataset !== null) {
     if (options.study === null) complain('study', 'is needed with --dataset: the study that the data is used in');
@@ -63,16 +69,35 @@ export function checkData(options: DataChoice, context: z.RefinementCtx): void {
   }
   if (options.study !== null) complain('study', 'goes with --dataset: a file has no records');
   if (options.data === null) {
-    if (options.task !== null && options.task !== 'pair')
-      complain('task', `needs --data: the embedded sample is a pair task, it has no ${options.task}`);
+    const { task } = samples[options.sample];
+    if (options.task !== null && options.task !== 'pair' && options.task !== task)
+      complain('task', `needs --data: the embedded sample is a ${task} task, it has no ${options.task}`);
     for (const field of [...readingFields, ...rowFields])
       if (options[field] !== null) complain(field, 'needs --data: it describes a file of your own');
     return;
   }
+  // A run that is continued knows its columns.
+  if (options.resume !== undefined && options.resume.kind !== 'no') return;
   if (options.task === null) {
     complain('task', `is needed with --data: one of ${taskSchema.options.join(', ')}`);
     return;
   }
   for (const field of neededColumns[options.task])
     if (options[field] === null) complain(field, `is needed for the task ${options.task}: the name of that column`);
+}
+
+/** The sample letters stay with the hospitals that wrote them, unless another partition or number is asked for. */
+export function partitionOf(
+  {
+    data,
+    dataset,
+    hospitals,
+    partition,
+  }: DataChoice & { readonly hospitals: number; readonly partition: PartitionChoice },
+  { task, given }: { readonly task: string; readonly given: readonly string[] },
+): PartitionChoice {
+  const isLetters = data === null && dataset === null && task === samples.letters.task;
+  return isLetters && hospitals === hospitalsOfLetters && !given.includes('partition')
+    ? { kind: 'hospital' }
+    : partition;
 }

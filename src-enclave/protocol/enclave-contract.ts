@@ -86,7 +86,7 @@ export const simulationChoiceSchema = z.strictObject({
   local: z.boolean().default(true),
   compare: z.boolean().default(false),
   seed: z.int().min(0).max(4_294_967_295).default(1),
-  /** A registered dataset, and the study whose records permit it; null: the sample that comes with Cloister. */
+  /** A registered dataset, and the study whose records permit it; null: the sample letters. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),
   maxTokens: lengthLimitSchema,
@@ -104,7 +104,7 @@ export const trainingChoiceSchema = simulationChoiceSchema
 export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSchema]);
 export type ChosenRun = z.infer<typeof chosenRunSchema>;
 
-/** The run of two clicks: the sample on the built-in model, at most about a minute and a half on two cores. */
+/** The run of two clicks: the sample letters on the built-in model, at most about a minute and a half on two cores. */
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({ rounds: 3, budgetSeconds: 80 });
 
 export const runCalls = {

@@ -39,7 +39,9 @@ export type DataSplit =
   | { readonly kind: 'ratio'; readonly train: number; readonly validation: number; readonly test: number };
 
 /** How rows are dealt to virtual hospitals: alike, or with label shares drawn from a Dirichlet distribution. */
-type PartitionChoice = { readonly kind: 'iid' } | { readonly kind: 'dirichlet'; readonly alpha: number };
+/** `hospital`: as the rows of the sample letters name them. */
+export type PartitionChoice =
+  { readonly kind: 'iid' | 'hospital' } | { readonly kind: 'dirichlet'; readonly alpha: number };
 
 /** Which earlier run to continue: none, the newest one under ./runs, or the one in this folder. */
 type ResumeChoice =

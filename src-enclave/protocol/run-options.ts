@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { acceleratorsSchema, checkAccelerators } from './accelerator-options.ts';
 import { checkCombining, combiningText, defaultCombining, needsRounds, type Aggregation } from './combining.ts';
-import { checkData, dataFields, type DataChoice } from './data-options.ts';
+import { checkData, dataFields, partitionOf, type DataChoice } from './data-options.ts';
 import { faults } from './fault-options.ts';
 import type { MaskStyle } from './masking.ts';
 import {
@@ -35,6 +35,7 @@ import {
   type Task,
   type TrainingNumber,
 } from './run-events.ts';
+import { samples } from './samples.ts';
 
 /** What computes: ONNX Runtime, TensorFlow.js, the first of them that passes a self-test, or a graphics processor that does. */
 const engineField = () => oneOf(['auto', 'onnx', 'tfjs', 'gpu']).default('auto');
@@ -252,6 +253,8 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
     run?: string;
     /** The run that this one is trained instead of, after a withdrawal. */
     again?: Retraining;
+    /** Began on the sample of an earlier version. */
+    isOfFormerSample?: true;
   }
 >;
 export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 8));
@@ -352,7 +355,7 @@ export function resolveRunOptions(
         : choices.resume,
   };
   return 'method' in choices
-    ? { ...choices, ...resolved, ...waysOf(choices, surroundings.given) }
+    ? { ...choices, ...resolved, ...waysOf(choices, surroundings.given), partition: partitionOf(choices, shared) }
     : { ...choices, ...resolved };
 }
 
@@ -378,7 +381,7 @@ function resolveShared(
   choices: DataChoice & { readonly batch: number | null; readonly threads: number | null },
   surroundings: RunSurroundings,
 ) {
-  const task = choices.task ?? surroundings.datasetTask ?? 'pair';
+  const task = choices.task ?? surroundings.datasetTask ?? samples[choices.sample].task;
   const defaultSplit: DataSplit = { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1 };
   return {
     task,

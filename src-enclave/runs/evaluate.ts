@@ -1,6 +1,7 @@
 // `cloister evaluate`: a saved adapter on rows of a file.
 
 import { basename, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../base/failure.ts';
 import { createExecutor } from '../engine/choose-engine.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
@@ -8,6 +9,7 @@ import { weightSource } from '../model/weights/weight-source.ts';
 import { plainReading, readingOf } from '../protocol/reading.ts';
 import type { RunEvent } from '../protocol/run-events.ts';
 import type { EvaluateOptions } from '../protocol/run-options.ts';
+import { samples } from '../protocol/samples.ts';
 import { scoreWriting } from '../training/answers.ts';
 import { evaluateModel, evenlySpread } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
@@ -22,15 +24,27 @@ import { encodeRows } from './encode-rows.ts';
 import { openChosenData, type DataControls } from './run-data.ts';
 import { cutTexts } from './run-warnings.ts';
 
+type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
+
+/** Where no rows are named, an adapter with the task and labels of the sample letters is measured on those. */
+function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Trained | null): EvaluateOptions['task'] {
+  const { letters } = samples;
+  const isOpen = data === null && dataset === null && !given.includes('task') && !given.includes('sample');
+  return isOpen && trained?.task === letters.task && isDeepStrictEqual(trained.labels, letters.labels)
+    ? letters.task
+    : task;
+}
+
 /** Ends with the `result` event, whose `test` holds the metrics of the chosen rows. */
 export async function* evaluate(
-  options: EvaluateOptions,
+  named: EvaluateOptions,
   signal: AbortSignal,
   datasets: OpenDatasets | null = null,
   onReading?: DataControls['onReading'],
 ): AsyncGenerator<RunEvent, void, void> {
   const startedMs = performance.now();
-  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(options);
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(named);
+  const options = { ...named, task: taskOf(named, sidecar) };
   if (sidecar && sidecar.task !== options.task) {
     throw new Failure(
       'adapter-mismatch',

@@ -63,12 +63,12 @@ export type PreparedRun = {
 
 function partitionTrain(options: SimulateOptions, dataset: TaskDataset): readonly (readonly number[])[] {
   const { partition, hospitals, seed } = options;
-  const name = partition.kind === 'iid' ? 'iid' : `dirichlet:${partition.alpha}`;
+  const name = partition.kind === 'dirichlet' ? `dirichlet:${partition.alpha}` : partition.kind;
   const fixed = dataset.partitions.get(name);
   if (fixed?.length === hospitals) return fixed;
   const labels = dataset.examples.train.map((example) => example.label);
   const random = createRandom(seed, 'partition');
-  if (partition.kind === 'iid') return partitionIid(labels, hospitals, random);
+  if (partition.kind !== 'dirichlet') return partitionIid(labels, hospitals, random);
   return partitionDirichlet(
     labels,
     hospitals,
@@ -234,7 +234,8 @@ async function prepareWith(
         ? {
             hospitals,
             rounds: options.rounds,
-            partition: options.partition.kind === 'iid' ? 'iid' : `dirichlet:${options.partition.alpha}`,
+            partition:
+              options.partition.kind === 'dirichlet' ? `dirichlet:${options.partition.alpha}` : options.partition.kind,
             aggregation: options.aggregate,
             compare: options.compare,
             ...(split && { split }),

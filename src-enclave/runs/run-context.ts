@@ -23,6 +23,7 @@ import { learningUpTo, whose } from './personal-privacy.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { saveRunAdapter } from './run-adapter.ts';
+import { splitBeside } from './run-data.ts';
 import { newestRun, readRunOptions, RunFolder } from './run-folder.ts';
 import { RunJudge, type Judged, type Split } from './run-judge.ts';
 import { initialRunState, type RunState } from './run-state.ts';
@@ -56,6 +57,8 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const current: Readonly<Record<string, unknown>> = options;
   for (const name of options.given) {
     if (name === 'arithmetic' && current[name] === 'auto') continue;
+    // `npm run simulate` always names one: the run's own rows come first.
+    if (name === 'sample') continue;
     if (
       !free.has(name) &&
       !movable.has(name) &&
@@ -72,6 +75,8 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const kept = Object.fromEntries(
     Object.entries(saved).filter(([name]) => !free.has(name) && !(movable.has(name) && options.given.includes(name))),
   );
+  if (saved['isOfFormerSample'] === true && options.data !== null && !options.given.includes('split'))
+    kept['split'] = { kind: 'file', path: splitBeside(options.data) };
   if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
   const { run: _run, again: _again, ...same } = kept;
   return { options: withPlace({ ...options, ...same }, command), resumed: null };

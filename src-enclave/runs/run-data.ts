@@ -1,4 +1,4 @@
-// Where the rows of a run come from: the person's file, or the sample that comes with the program.
+// Where the rows of a run come from: the person's file, or a sample that comes with the program.
 
 import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../base/expect.ts';
@@ -8,26 +8,39 @@ import { LabelSpelling } from '../protocol/label-spelling.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../data/task-data.ts';
 import type { MaskStyle } from '../protocol/masking.ts';
 import type { DataSplit } from '../protocol/option-values.ts';
+import type { Task } from '../protocol/run-events.ts';
 import type { TrainOptions } from '../protocol/run-options.ts';
+import { formerSampleFile, sampleOfTask, samples, type SampleName } from '../protocol/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 
-const sample = { task: 'pair', text: 'chq', pair: 'faq', label: 'entails' } as const;
-
-export const sampleColumns: readonly string[] = [sample.text, sample.pair, sample.label];
-
-export function samplePath(): string {
-  return assetPath('data', 'rqe.csv');
+/** Where a sample has its split. */
+export function splitBeside(path: string): string {
+  return path.replace(/(\.\w+)?$/, '.split.json');
 }
 
-/** The sample: its split is fixed. */
-export async function loadSample({ isForEvaluation = false } = {}): Promise<TaskDataset> {
-  const split = assetPath('data', 'rqe.split.json');
-  return await loadDataset({ ...sample, path: samplePath(), split, seed: 0, isForEvaluation });
+export function samplePath(sample: SampleName): string {
+  return assetPath('samples', samples[sample].file);
+}
+
+/** Its split is fixed. */
+export async function loadSample(
+  sample: SampleName,
+  reading: Pick<DatasetOptions, 'labels' | 'isForEvaluation'> = {},
+): Promise<TaskDataset> {
+  const { task, columns } = samples[sample];
+  const path = samplePath(sample);
+  return await loadDataset({ task, ...columns, path, split: splitBeside(path), seed: 0, ...reading });
+}
+
+function sampleFor(task: Task): SampleName {
+  const sample = sampleOfTask(task);
+  if (sample === null) throw new Failure('option-invalid', `No sample is for the task ${task}. Name rows with --data.`);
+  return sample;
 }
 
 type FileChoices = Pick<
   TrainOptions,
-  'data' | 'task' | 'text' | 'pair' | 'label' | 'answer' | 'split' | 'labels' | 'seed'
+  'data' | 'task' | 'text' | 'pair' | 'label' | 'answer' | 'split' | 'labels' | 'seed' | 'isOfFormerSample'
 > & {
   readonly [
     Field in
@@ -109,14 +122,25 @@ export function withLabels(
   };
 }
 
-/** The person's file, or the sample that comes with the program. */
+/** The person's file; without one, the sample of the task. */
 export async function loadChosenData(
   choices: FileChoices,
   { labels, isForEvaluation = false, study }: Pick<DatasetOptions, 'labels' | 'isForEvaluation' | 'study'> = {},
   { signal, onReading, mostCharacters }: DataControls = {},
 ): Promise<TaskDataset> {
   const { data, seed } = choices;
-  if (data === null) return await loadSample({ isForEvaluation });
+  if (data === null) {
+    if (choices.isOfFormerSample === true)
+      throw new Failure(
+        'sample-gone',
+        `This run began on ${formerSampleFile}, the sample of an earlier version, which no longer comes with Cloister. To go on, add --data with that file (in assets/data of that version, its split file beside it), or start a new run.`,
+      );
+    // Pairs are taken by the order of their labels, whatever an adapter calls its two.
+    const named = choices.task === 'pair' ? undefined : labels;
+    return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation });
+  }
+  if (choices.text === null)
+    throw new Failure('option-invalid', 'This run began on a sample, not on a file. Leave out --data to continue it.');
   const options: DatasetOptions = {
     path: data,
     reading: {
@@ -128,7 +152,7 @@ export async function loadChosenData(
     masks: choices.maskIdentifiers === true ? (choices.maskStyle ?? 'words') : null,
     mostRows: choices.mostRows ?? null,
     task: choices.task,
-    text: expectDefined(choices.text, '--text'),
+    text: choices.text,
     pair: choices.pair ?? undefined,
     label: choices.label ?? undefined,
     answer: choices.answer ?? undefined,
@@ -148,8 +172,8 @@ export async function loadChosenData(
 export function dataFields(options: DataChoices): Record<string, string> {
   const { dataset, study } = options;
   if (dataset !== null) return { dataset, ...(study === null ? {} : { study }) };
-  const { text, pair, label, answer, person } =
-    options.data === null ? { ...sample, answer: null, person: null } : options;
+  if (options.data === null) return { ...samples[sampleFor(options.task)].columns };
+  const { text, pair, label, answer, person } = options;
   return Object.fromEntries(
     Object.entries({ text, pair, label, answer, person }).flatMap(([key, value]) =>
       value === null || value === undefined ? [] : [[key, value]],

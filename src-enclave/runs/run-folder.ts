@@ -12,6 +12,7 @@ import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { isLockFile, takeFolder, type FolderLock } from '../base/folder-lock.ts';
 import { openJournal, type Journal } from '../base/journal.ts';
 import { planSchema, type RunEvent, type RunPlan } from '../protocol/run-events.ts';
+import { samples } from '../protocol/samples.ts';
 import { renderReport } from '../report/render-report.ts';
 import { readEvents } from '../report/read-events.ts';
 import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
@@ -228,7 +229,17 @@ export async function readRunOptions(
     arithmetic: 'float32',
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
   };
-  return { ...unsaid, ...options };
+  return { ...unsaid, ...options, ...ofFormerSample(options) };
+}
+
+/** A run that names no rows at all is on the former sample, and goes on as one on that file. */
+function ofFormerSample(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  if ('sample' in options || (options['data'] ?? options['dataset'] ?? null) !== null) return {};
+  // Simulations on it were never lengthened.
+  const numbers = options['open'];
+  const fixed =
+    'hospitals' in options && Array.isArray(numbers) ? { open: numbers.filter((one) => one !== 'epochs') } : {};
+  return { isOfFormerSample: true, ...samples.pairs.columns, ...fixed };
 }
 
 /** The newest run under a folder of runs. @throws Failure run-missing. */

@@ -61,6 +61,7 @@ export const publicCodes = {
   'identifiers-refused': 'CL-DAT-110',
   'vault-locked': 'CL-DAT-111',
   'passphrase-wrong': 'CL-DAT-112',
+  'sample-gone': 'CL-DAT-113',
   'not-permitted': 'CL-REC-101',
   'record-missing': 'CL-REC-102',
   'record-invalid': 'CL-REC-103',

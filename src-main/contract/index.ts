@@ -18,6 +18,7 @@ export type { ImportForms, PermissionForm } from '../../src-enclave/protocol/imp
 export * from '../../src-enclave/protocol/import-steps.ts';
 export * from '../../src-enclave/protocol/import-view.ts';
 export { LabelSpelling } from '../../src-enclave/protocol/label-spelling.ts';
+export * from '../../src-enclave/protocol/samples.ts';
 export * from '../../src-enclave/protocol/text-lengths.ts';
 export * from '../../src-enclave/protocol/text-sample.ts';
 export * from '../../src-enclave/protocol/trial.ts';

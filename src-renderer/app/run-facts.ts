@@ -51,8 +51,8 @@ export function rowsOfRun(
   { rows, dataset, trial }: Pick<RunSummary, 'rows' | 'dataset' | 'trial'>,
   datasets: readonly Dataset[] | null,
 ): number | null {
-  const isSample = trial === null && (dataset === null || datasets?.some(({ id }) => id === dataset) === true);
-  return rows ?? (isSample ? (datasets?.find((one) => one.isSample)?.rows ?? null) : null);
+  const sample = trial === null ? datasets?.find(({ id }) => dataset === null || id === dataset) : undefined;
+  return rows ?? sample?.rows ?? null;
 }
 
 /**

@@ -1,6 +1,6 @@
 // What runs and their parts are called on screen.
 
-import { hospitalName, type RunPlan, type RunSummary } from '../../src-main/contract/index.ts';
+import { hospitalName, sampleOfFile, type RunPlan, type RunSummary } from '../../src-main/contract/index.ts';
 import { useTexts } from '../i18n/use-texts.ts';
 import { useApp } from './use-app.ts';
 
@@ -18,10 +18,10 @@ export type RunWords = {
 
 export function useRunWords(): RunWords {
   const { t, format } = useTexts();
-  const samples = useApp((state) => state.datasets);
   const registered = useApp((state) => state.registered);
   const data = (dataset: string): string => {
-    if (samples?.some(({ id, isSample }) => isSample && id === dataset) === true) return t('home.title');
+    const sample = sampleOfFile(dataset);
+    if (sample !== null) return t(`data.samples.${sample}`);
     // `letters version 2`: how a run names a registered dataset.
     const [name] = dataset.split(' version ');
     return registered?.find(({ card }) => card.dataset === name)?.card.title ?? dataset;

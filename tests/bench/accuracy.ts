@@ -11,6 +11,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { runEventSchema, type RunResult } from '../../src-enclave/protocol/run-events.ts';
+import { answersSplit } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -88,11 +89,12 @@ const data = {
     splitFile('medical_abstracts'),
   ],
 };
-const answers = join(import.meta.dirname, '../../assets/data/medquad-answers');
+const answers = join(scratch, 'answers.json');
+writeFileSync(answers, JSON.stringify(answersSplit(dataFolder)));
 const smollm2 = values['model-smollm2'];
 const generation = [
   '--data',
-  `${answers}.jsonl`,
+  join(dataFolder, 'medquad.jsonl'),
   '--task',
   'generation',
   '--text',
@@ -100,7 +102,7 @@ const generation = [
   '--answer',
   'answer',
   '--split',
-  `${answers}.split.json`,
+  answers,
   '--epochs',
   '1',
 ];

@@ -1,10 +1,7 @@
 // `node tests/bench/arithmetic.ts MODEL…`: a LoRA step of each model on 8 medical texts of 64 tokens, in each arithmetic in turn. It prints
 // times beside float32's, how far the gradients are from its, and what writing takes. Models are those of the store, folders or files.
 
-import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { z } from 'zod';
-import { assetPath } from '../../src-enclave/base/assets.ts';
 import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { median } from '../../src-enclave/bench/bench-report.ts';
@@ -17,14 +14,12 @@ import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/run-o
 import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { greedy } from '../../src-enclave/training/sampling.ts';
+import { loadSample } from '../../src-enclave/runs/run-data.ts';
 
 const [batch, tokens, warmUps, laps, threads] = [8, 64, 2, 5, 2];
 const storeRoot = dataFolders(dataRoot(process.env, process.platform, homedir())).models;
 const options = resolveRunOptions('train', trainSchema.parse({}), { cores: threads, storeRoot, given: [] });
-const answers = readFileSync(assetPath('data', 'medquad-answers.jsonl'), 'utf8')
-  .trimEnd()
-  .split('\n')
-  .map((line) => z.object({ answer: z.string() }).parse(JSON.parse(line)).answer);
+const { examples } = await loadSample('letters');
 
 async function msPerToken(session: ModelSession, prompt: readonly number[], parameters: Float32Array): Promise<number> {
   const times: number[] = [];
@@ -39,8 +34,8 @@ for (const name of process.argv.slice(2)) {
   const isWriter = !isEncoder(checkpoint.config);
   const definition = defineModel(checkpoint, options, { task: isWriter ? 'generation' : 'classification', classes: 2 });
   const parameters = initialParameters(definition, 1, checkpoint);
-  const texts = answers
-    .map((answer) => checkpoint.tokenizer().encode(answer, { addSpecialTokens: true }).ids.slice(0, tokens))
+  const texts = examples.test
+    .map(({ first }) => checkpoint.tokenizer().encode(first, { addSpecialTokens: true }).ids.slice(0, tokens))
     .filter(({ length }) => length === tokens)
     .slice(0, batch)
     .map((ids, row) => ({ ids, typeIds: ids.map(() => 0), label: row % 2, answerStart: tokens / 2 }));

@@ -52,9 +52,11 @@ with open(sys.argv[1], newline='', encoding='utf-8') as file:
 print(json.dumps({'rows': rows, 'seconds': time.process_time(), 'peakMb': resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1000}))
 `;
 
-/** Small words of real questions: made-up texts have their lengths and letters, and no two are alike. */
+/** Small words of the sample letters: made-up texts have their lengths and letters, and no two are alike. */
 const words = [
-  ...new Set(readFileSync(assetPath('data', 'rqe.csv'), 'utf8').match(/(?<![\p{L}'-])[a-z]{2,}(?![\p{L}'-])/gu)),
+  ...new Set(
+    readFileSync(assetPath('samples', 'sample-letters.csv'), 'utf8').match(/(?<![\p{L}'-])[a-z]{2,}(?![\p{L}'-])/gu),
+  ),
 ];
 
 const columns = ['id', 'person', 'date', 'label', 'text'] as const;

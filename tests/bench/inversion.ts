@@ -2,7 +2,7 @@
 // front of the model, which is public, and any public text. Two attacks, layer by layer:
 // - nearest: every word of the vocabulary goes through the front alone; each leaked state is read as the nearest of them.
 // - trained: ridge regression from hidden states of public texts to the word embeddings under them, then the nearest word.
-// Usage: node tests/bench/inversion.ts [--texts 200] [--public 600] [--noise 0.5,1,2] [--cut 3]
+// Usage: node tests/bench/inversion.ts DATA_FOLDER [--texts 200] [--public 600] [--noise 0.5,1,2] [--cut 3]
 
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
@@ -12,7 +12,6 @@ import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { loadSample } from '../../src-enclave/runs/run-data.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import { Graph } from '../../src-enclave/tensor/graph.ts';
 import { operators } from '../../src-enclave/tensor/operators.ts';
@@ -20,8 +19,10 @@ import { encodeExamples, type EncodedText } from '../../src-enclave/training/enc
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { addNoise, decodeStates, encodeStates } from '../../src-enclave/training/state-bytes.ts';
 import { ridge } from './ridge.ts';
+import { publicRows } from './public-sets.ts';
 
-const { values } = parseArgs({
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
   options: {
     texts: { type: 'string', default: '200' },
     public: { type: 'string', default: '600' },
@@ -39,9 +40,9 @@ const definition = new ModelDefinition(config, { kind: 'head' }, head);
 const session = new ModelSession(definition, executor);
 const none = new Float32Array(definition.layout.length);
 
-const sample = await loadSample();
+const pairs = await publicRows(positionals[0], 'pairs');
 const encoded = (part: 'train' | 'test', count: number): readonly EncodedText[] =>
-  encodeExamples(sample.examples[part].slice(0, count), checkpoint.tokenizer(), config, { task: 'pair', maxTokens: 64 })
+  encodeExamples(pairs.examples[part].slice(0, count), checkpoint.tokenizer(), config, { task: 'pair', maxTokens: 64 })
     .texts;
 const leaked = encoded('test', Number(values.texts));
 const known = encoded('train', Number(values.public));

@@ -17,6 +17,7 @@ import { z } from 'zod';
 import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/run-events.ts';
 import { readStudyResults, studyFacts, studyRows, type StudyResult } from './study-results.ts';
 import { studyPage, studyTable } from './study-table.ts';
+import { answersSplit } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -41,7 +42,6 @@ const work = 'study';
 mkdirSync(out, { recursive: true });
 mkdirSync(join(work, 'runs'), { recursive: true });
 
-const answers = join(import.meta.dirname, '../../assets/data/medquad-answers');
 type Task = {
   /** In splits.json. */
   readonly split: string;
@@ -95,7 +95,7 @@ const tasks: Readonly<Record<string, Task>> = {
     testRows: 30,
     flags: [
       '--data',
-      `${answers}.jsonl`,
+      'medquad.jsonl',
       '--model',
       values.writer ?? '',
       ...'--task generation --text question --answer answer --max-tokens 96'.split(' '),
@@ -119,7 +119,7 @@ const splitSchema = z.object({
 const jsonOf = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
 const splits = {
   ...z.record(z.string(), z.unknown()).parse(jsonOf(join(dataFolder, 'splits.json'))),
-  answers: jsonOf(`${answers}.split.json`),
+  answers: answersSplit(dataFolder),
 };
 /** In rounds, a hospital with a hundred rows or fewer needs small batches to take enough steps. */
 const batchInRounds = '4';

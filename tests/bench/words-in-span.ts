@@ -1,7 +1,7 @@
 // How many words come back from what hospitals send while they train together: the table of docs/security.md. The built-in model with the
-// usual adapter, some steps after its start; questions of the sample, several to a hospital. With --model one of the family of Llama, which
-// learns to write answers.
-// Usage: node tests/bench/words-in-span.ts [--model SmolLM2-135M-Instruct.Q4_1.gguf] [--hospitals 6] [--tokens 32] [--only WORDS]
+// usual adapter, some steps after its start; questions of RQE, several to a hospital. With --model one of the family of Llama, which
+// learns to write MedQuAD's answers.
+// Usage: node tests/bench/words-in-span.ts DATA_FOLDER [--model SmolLM2-135M-Instruct.Q4_1.gguf] [--hospitals 6] [--tokens 32] [--only WORDS]
 
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
@@ -14,8 +14,6 @@ import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
-import { loadDataset, type Example } from '../../src-enclave/data/task-data.ts';
-import { loadSample } from '../../src-enclave/runs/run-data.ts';
 import { initialParameters } from '../../src-enclave/runs/run-model.ts';
 import { encodeExamples, type EncodedText } from '../../src-enclave/training/encode.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
@@ -24,8 +22,10 @@ import { linearSchedule } from '../../src-enclave/training/schedule.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { maskedView } from '../secagg/summing.ts';
 import { judgeWords, WordFinder } from '../support/words-in-span.ts';
+import { publicRows } from './public-sets.ts';
 
-const { values } = parseArgs({
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
   options: {
     hospitals: { type: 'string', default: '6' },
     tokens: { type: 'string', default: '32' },
@@ -43,14 +43,8 @@ const weights = weightSource(checkpoint.weights);
 const executor = new OnnxExecutor(weights, { threads: 2 });
 const writes = values.model !== undefined;
 
-async function load(): Promise<readonly Example[]> {
-  if (!writes) return (await loadSample()).examples.train.map((example) => ({ ...example, second: null }));
-  const path = assetPath('data', 'medquad-answers.jsonl');
-  const split = assetPath('data', 'medquad-answers.split.json');
-  return (await loadDataset({ path, split, seed: 0, task: 'generation', text: 'question', answer: 'answer' })).examples
-    .train;
-}
-const questions = [...new Map((await load()).map((example) => [example.first, example])).values()];
+const { train } = (await publicRows(positionals[0], writes ? 'answers' : 'pairs')).examples;
+const questions = [...new Map(train.map((example) => [example.first, { ...example, second: null }])).values()];
 const task = writes ? 'generation' : 'classification';
 const { texts } = encodeExamples(questions, checkpoint.tokenizer(), config, { task, maxTokens });
 const wordsOf = (some: readonly EncodedText[]): readonly number[] => [...new Set(some.flatMap(({ ids }) => [...ids]))];

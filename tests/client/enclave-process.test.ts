@@ -69,8 +69,8 @@ describe('the enclave process', () => {
 
   it('lists the sample from its files', async () => {
     const [sample] = await enclave.client.data.list();
-    expect(sample).toMatchObject({ isSample: true, rows: 1600, train: 800, validation: 200, test: 600 });
-    expect(sample).toMatchObject({ columns: ['pid', 'chq', 'faq', 'entails'], licence: 'CC BY 4.0' });
+    expect(sample).toMatchObject({ isSample: true, rows: 640, train: 400, validation: 64, test: 176 });
+    expect(sample).toMatchObject({ columns: ['id', 'hospital', 'letter', 'thrombosis'], licence: 'Apache-2.0' });
   });
 });
 

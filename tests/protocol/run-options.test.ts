@@ -31,6 +31,7 @@ describe('accelerators on other computers', () => {
 describe('defaults', () => {
   it('are the reference recipe for a bare simulation', () => {
     expect(simulate({})).toEqual({
+      sample: 'pairs',
       method: 'federated',
       together: null,
       aggregate: { rule: 'mean', clip: 2 },

@@ -28,7 +28,7 @@ export function summary(change: Partial<RunSummary> = {}): RunSummary {
     seconds: null,
     finishedAtMs: null,
     model: 'minilm-med',
-    dataset: 'rqe.csv',
+    dataset: 'sample-pairs.csv',
     rows: 1600,
     task: 'pair',
     adapter: 'lora',
@@ -97,7 +97,7 @@ export function plan(change: Partial<RunPlan> = {}): RunPlan {
     seed: 1,
     model: { name: 'minilm-med', sha256: 'a'.repeat(64), modelType: 'bert', weights: 'int8 rows', parameters: 1 },
     data: {
-      name: 'rqe.csv',
+      name: 'sample-pairs.csv',
       sha256: 'b'.repeat(64),
       task: 'pair',
       fields: {},

@@ -29,6 +29,7 @@ import {
 } from '../../src-main/contract/index.ts';
 import { dataDouble, emptyData, type DataState } from './data-double.ts';
 import type { AppServices } from '../../src-main/services/app-services.ts';
+import { sampleDatasets } from './sample-datasets.ts';
 
 /** What the double answers with. Calls that change something change this. */
 export type AppState = {
@@ -125,24 +126,7 @@ export function emptyState(): AppState {
       },
     ],
     jobs: [],
-    datasets: [
-      {
-        id: 'rqe.csv',
-        isSample: true,
-        task: 'pair',
-        rows: 1600,
-        train: 800,
-        validation: 200,
-        test: 600,
-        columns: ['pid', 'chq', 'faq', 'entails'],
-        columnsUsed: ['chq', 'faq', 'entails'],
-        labels: ['false', 'true'],
-        sizeBytes: 412_000,
-        sha256: sha('a'),
-        licence: 'CC BY 4.0',
-        origin: 'RQE, A. Ben Abacha and D. Demner-Fushman, AMIA 2016',
-      },
-    ],
+    datasets: sampleDatasets(),
     hospital: emptyData(),
     pads: [],
     shieldingCost: null,

@@ -47,7 +47,7 @@ function eventsOf({ together = 0.971, alone = 0.633 }: RunOptions): readonly Run
     togetherAccuracy: together,
     aloneAccuracy: alone,
     isCompared: true,
-    dataName: 'rqe.csv',
+    dataName: 'sample-pairs.csv',
     heldOutRows: 200,
     testRows: 600,
   }).flatMap((event): readonly RunEvent[] => {

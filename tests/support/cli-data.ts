@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const sample = join(import.meta.dirname, '../../assets/data/rqe.csv');
+const sample = join(import.meta.dirname, '../../assets/samples/sample-pairs.csv');
 
 export type SmallData = { readonly train: number; readonly validation: number; readonly test: number };
 

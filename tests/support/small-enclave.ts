@@ -28,7 +28,10 @@ await startEnclave({
   port,
   dataRoot,
   simulate: async function* (options, signal, pausePoint, datasets, openEngine) {
-    for await (const event of simulate({ ...options, ...data, threads: 1 }, signal, {
+    // These rows name no hospital.
+    const partition =
+      options.partition.kind === 'hospital' ? ({ kind: 'dirichlet', alpha: 0.5 } as const) : options.partition;
+    for await (const event of simulate({ ...options, ...data, partition, threads: 1 }, signal, {
       pausePoint,
       datasets,
       openEngine,

@@ -66,7 +66,6 @@ export function sentencesOfSample(sample: Dataset, runs: readonly RunRecord[]): 
   const used = `${columnsUsed.length} of ${columns.length}`;
   return [
     count(train + validation + test),
-    `${count(train + validation + test)} public sample rows · process idle`,
     bytes(sizeBytes),
     `${count(sizeBytes)} bytes`,
     used,

@@ -144,7 +144,7 @@ export function createDataService(options: DataServiceOptions): DataService {
         list: async () => (vault.data === null ? [] : await datasetEntries(vault.data, nowMs())),
         lengths: async ({ dataset, model }) => {
           if (dataset === null) {
-            const { task, examples } = await loadSample();
+            const { task, examples } = await loadSample('letters');
             return await measureLengths({ task, examples: examples.test.slice(0, mostMeasured) }, model);
           }
           const data = vault.expectOpen();

@@ -40,9 +40,10 @@ function worseOffOf({ points, summary }: RunRecord): readonly string[] {
   });
 }
 
+const sampleName = { en: 'The sample', de: 'Das Beispiel' } as const;
 const sampleWords: Readonly<Record<ResultLanguage, Readonly<Record<string, string>>>> = {
   en: { true: 'yes', false: 'no' },
-  de: { true: 'ja', false: 'nein' },
+  de: { true: 'ja', false: 'nein', yes: 'ja', no: 'nein' },
 };
 
 /** @throws Failure run-nothing-to-export before the run is prepared. */
@@ -145,7 +146,7 @@ export function pageOfStudy(
     labels: recipe.labels,
     rounds: { done: rounds, planned: terms.rounds },
     data: {
-      name: agreement.registered?.dataset ?? agreement.fileName ?? 'rqe.csv',
+      name: agreement.registered?.dataset ?? agreement.fileName ?? sampleName[language],
       train: agreement.trainRows,
       validation: null,
       test: agreement.testRows,

@@ -3,7 +3,7 @@
 
 import type { Metrics, RunPlan } from '../../protocol/run-events.ts';
 import { sayFinding } from '../../protocol/finding-words.ts';
-import { findingOf, showsLearning } from '../../protocol/run-finding.ts';
+import { findingOf, mainMetrics, showsLearning } from '../../protocol/run-finding.ts';
 import type { RunSummary } from '../../protocol/run-record.ts';
 import { adapterWithTargets } from '../../report/adapter-name.ts';
 import { combinedBy } from '../../report/run-view.ts';
@@ -13,11 +13,12 @@ type AdapterCard = {
   readonly summary: RunSummary;
   readonly plan: RunPlan;
   readonly round: number;
-  /** On test rows, read back from the exported files. */
-  readonly metrics: Metrics;
+  /** On test rows, read back from the exported files; null where the rows are gone. */
+  readonly metrics: Metrics | null;
 };
 
-function resultLines(metrics: Metrics): readonly string[] {
+function resultLines(metrics: Metrics | null): readonly string[] {
+  if (metrics === null) return [];
   const found = findingOf({ test: metrics });
   const said = sayFinding(found, 'en');
   if (said === null) return [];
@@ -51,8 +52,10 @@ export function adapterCard({ summary, plan, round, metrics }: AdapterCard): str
         ]),
     '## Result',
     '',
-    ...resultLines(metrics),
-    'Measured after the export, from these files.',
+    ...resultLines(metrics ?? (isFinished ? mainMetrics(summary) : null)),
+    metrics === null
+      ? 'Not measured again after the export: its sample no longer comes with Cloister.'
+      : 'Measured after the export, from these files.',
     '',
     '## What it is made of',
     '',

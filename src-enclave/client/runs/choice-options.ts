@@ -54,6 +54,7 @@ export function optionsOf(
 ): SimulateOptions | TrainOptions {
   const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: [] };
   const place = {
+    sample: 'letters',
     ...(trial === undefined ? {} : rowsOf(trial, folder, choice.kind)),
     out: folder,
     resume: canContinue(folder) ? folder : false,
@@ -65,5 +66,10 @@ export function optionsOf(
   const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
   const { kind: method, ...ofMethod } = chosen;
   const federation = { ...ofMethod, method, partition: partitions[data], budget: budgetSeconds };
-  return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), surroundings);
+  // The sample letters are different enough where each stays with its hospital.
+  const given = data === 'different' ? [] : ['partition'];
+  return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), {
+    ...surroundings,
+    given,
+  });
 }

@@ -44,14 +44,18 @@ type RunExportsOptions = {
   readonly openDataset: OpenDatasets;
 };
 
-/** Loads the adapter from its files and measures it on the run's test rows. @throws Failure not-permitted, vault-locked. */
+/**
+ * Loads the adapter from its files and measures it on the run's test rows; null where those are of the former sample.
+ * @throws Failure not-permitted, vault-locked.
+ */
 async function measureAgain(
   folder: string,
   { checkpoint, session, options, plan }: StoredRun,
   openDataset: OpenDatasets,
-): Promise<Metrics> {
+): Promise<Metrics | null> {
   const { definition, parameters, decision } = loadAdapter(folder, checkpoint.config);
   const flat = flatParameters(definition.layout, parameters);
+  if (options.isOfFormerSample === true) return null;
   const reading = { labels: plan.data.labels, isForEvaluation: true };
   const { dataset } = await openChosenData(options, 'evaluate', openDataset, reading);
   const { examples, labels } = dataset;
@@ -92,7 +96,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
             join(made, 'README.md'),
             adapterCard({ summary, plan: stored.plan, round: stored.round, metrics }),
           );
-          return { ...saved, checkedAccuracy: metrics.accuracy ?? null };
+          return { ...saved, checkedAccuracy: metrics?.accuracy ?? null };
         } catch (error) {
           await rm(made, { recursive: true, force: true });
           throw savingFailure(error);

@@ -17,7 +17,7 @@ export type PageFacts = {
   readonly title: string;
   readonly madeAtMs: number;
   readonly finishedAtMs: number | null;
-  /** `sample`: public rows. `own`: of this hospital, dealt to virtual ones. `study`: each hospital's own. `trial`: a file to try. */
+  /** `sample`: nobody's rows. `own`: of this hospital, dealt to virtual ones. `study`: each hospital's own. `trial`: a file to try. */
   readonly kind: 'sample' | 'own' | 'trial' | 'study';
   readonly isSimulated: boolean;
   readonly task: Task;

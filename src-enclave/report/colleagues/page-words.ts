@@ -78,7 +78,9 @@ const en = ((): PageWords => {
     },
     learned: (facts) => [
       facts.kind === 'sample'
-        ? 'To tell whether the answer to a known medical question also answers the question of a person.'
+        ? facts.task === 'pair'
+          ? 'To tell whether the answer to a known medical question also answers the question of a person.'
+          : 'To tell from a discharge letter whether a venous thrombosis or pulmonary embolism was found in that stay.'
         : facts.task === 'generation'
           ? 'To answer questions in words.'
           : `To read ${facts.task === 'classification' ? 'a text' : 'two texts'} and answer ${answers(facts)}.`,
@@ -89,7 +91,7 @@ const en = ((): PageWords => {
     data: ({ kind, data, hospitals }) => [
       `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
       {
-        sample: 'They are public and come with the program. No patient of a hospital is among them.',
+        sample: 'They are a sample that came with the program. No patient of a hospital is among them.',
         own: `They are a registered dataset of this hospital${hospitals === 0 ? '' : ', dealt to virtual hospitals on this computer'}.`,
         trial: 'They are a file of this hospital, tried without a study. Identifiers were masked.',
         study:
@@ -191,7 +193,9 @@ const de = ((): PageWords => {
     },
     learned: (facts) => [
       facts.kind === 'sample'
-        ? 'Zu erkennen, ob die Antwort auf eine bekannte medizinische Frage auch die Frage eines Menschen beantwortet.'
+        ? facts.task === 'pair'
+          ? 'Zu erkennen, ob die Antwort auf eine bekannte medizinische Frage auch die Frage eines Menschen beantwortet.'
+          : 'An einem Entlassbrief zu erkennen, ob in diesem Aufenthalt eine Venenthrombose oder Lungenembolie gefunden wurde.'
         : facts.task === 'generation'
           ? 'Fragen in Worten zu beantworten.'
           : `${facts.task === 'classification' ? 'Einen Text' : 'Zwei Texte'} zu lesen und mit ${answers(facts)} zu antworten.`,
@@ -202,7 +206,7 @@ const de = ((): PageWords => {
     data: ({ kind, data, hospitals }) => [
       `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
       {
-        sample: 'Sie sind öffentlich und kommen mit dem Programm. Kein Patient eines Krankenhauses ist darunter.',
+        sample: 'Sie sind ein Beispiel, das mit dem Programm kam. Kein Patient eines Krankenhauses ist darunter.',
         own: `Sie sind ein registrierter Datensatz dieses Krankenhauses${hospitals === 0 ? '' : ', auf diesem Computer an virtuelle Krankenhäuser verteilt'}.`,
         trial:
           'Sie sind eine Datei dieses Krankenhauses, ohne Studie ausprobiert. Identifizierende Angaben wurden maskiert.',

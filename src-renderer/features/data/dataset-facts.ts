@@ -15,8 +15,8 @@ type SampleAnswer = 'no' | 'yes';
 
 /** What a label of the sample says; null for one that has no words, which is shown as it stands in the file. */
 export function sampleAnswerOf(label: string): SampleAnswer | null {
-  if (label === 'false') return 'no';
-  return label === 'true' ? 'yes' : null;
+  if (label === 'false' || label === 'no') return 'no';
+  return label === 'true' || label === 'yes' ? 'yes' : null;
 }
 
 /** Without people who were taken out. */

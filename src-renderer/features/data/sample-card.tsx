@@ -1,4 +1,4 @@
-// The sample that comes with Cloister, as Data shows it.
+// The samples that come with Cloister, as Data shows them.
 
 import type { ReactElement } from 'react';
 import type { Dataset } from '../../../src-main/contract/index.ts';
@@ -7,6 +7,7 @@ import { DataTable } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { Tag } from '../../components/tag.tsx';
+import { useRunWords } from '../../app/run-words.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
@@ -40,6 +41,7 @@ function DatasetsTable({ datasets }: { readonly datasets: readonly Dataset[] }):
     used: format.count(columnsUsed.length),
     all: format.count(columns.length),
   });
+  const words = useRunWords();
   const runs = useApp((state) => state.runs);
   const usedIn = (dataset: Dataset): string => {
     // Not read yet: nothing is said of it.
@@ -59,7 +61,7 @@ function DatasetsTable({ datasets }: { readonly datasets: readonly Dataset[] }):
           isRowHeader: true,
           cell: (dataset) => (
             <span className="name-with-tag">
-              <span className="med">{dataset.isSample ? t('data.sampleName') : dataset.id}</span>
+              <span className="med">{words.data(dataset.id)}</span>
               {dataset.isSample ? <Tag>{t('data.sample')}</Tag> : null}
             </span>
           ),
@@ -99,13 +101,15 @@ function DatasetCard({ dataset }: { readonly dataset: Dataset }): ReactElement {
   const columnsLeftOut = columns.filter((column) => !columnsUsed.includes(column));
   const answers = labels.map((label) => {
     const answer = dataset.isSample ? sampleAnswerOf(label) : null;
-    return answer === null ? label : t('data.detail.answerValue', { answer: t(`data.answers.${answer}`), label });
+    return answer === null || t(`data.answers.${answer}`) === label
+      ? label
+      : t('data.detail.answerValue', { answer: t(`data.answers.${answer}`), label });
   });
-  const name = dataset.isSample ? t('data.sampleName') : dataset.id;
+  const name = useRunWords().data(dataset.id);
   return (
     <Card title={t('data.detail.title')} help={name}>
       <div className="stack">
-        {dataset.isSample ? <p className="reading">{t('data.detail.about')}</p> : null}
+        <p className="reading">{t(dataset.task === 'pair' ? 'data.detail.aboutPairs' : 'data.detail.aboutLetters')}</p>
         <KeyValues
           items={[
             { term: t('data.detail.file'), value: dataset.id, isMono: true },

@@ -1,10 +1,10 @@
 // “Simulation.” over every page of a simulated run; it cannot be dismissed.
 
 import type { ReactElement } from 'react';
+import { sampleOfFile } from '../../../src-main/contract/index.ts';
 import { Banner } from '../../components/banner.tsx';
 import { go } from '../../app/places.ts';
 import { useRunWords } from '../../app/run-words.ts';
-import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type SimulationBannerProps = {
@@ -16,7 +16,7 @@ type SimulationBannerProps = {
 export function SimulationBanner({ hospitals, dataset }: SimulationBannerProps): ReactElement {
   const { t, format } = useTexts();
   const words = useRunWords();
-  const isSample = useApp(({ datasets }) => dataset === null || (datasets ?? []).some(({ id }) => id === dataset));
+  const isSample = dataset === null || sampleOfFile(dataset) !== null;
   return (
     <Banner
       title={t('home.simulation.title')}

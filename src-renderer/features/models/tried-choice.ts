@@ -34,13 +34,16 @@ export function useTriedChoices(runs: readonly RunSummary[]): readonly TriedChoi
   const { t } = useTexts();
   const words = useRunWords();
   const studies = useApp((state) => state.studies) ?? [];
-  const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample)?.id ?? null);
+  const samples = useApp((state) => state.datasets) ?? [];
   return [
     ...studies.filter(hasOwnAdapter).map(({ id, terms, agreement, progress }): TriedChoice => ({
       tried: { id, from: 'study' },
       label: terms.title,
       task: terms.recipe.task,
-      dataset: agreement?.registered === null && agreement.fileName === null ? sample : null,
+      dataset:
+        agreement?.registered === null && agreement.fileName === null
+          ? (samples.find(({ task }) => task === terms.recipe.task)?.id ?? null)
+          : null,
       isSimulated: terms.isSimulated,
       test: progress.test,
     })),

@@ -1,7 +1,6 @@
-// What a run's task asks for, in words: one text, or two that are compared. The sample's two questions have their own.
+// What a run's task asks for, in words: one text, or two that are compared. Those of the samples have their own.
 
-import type { RunSummary } from '../../../src-main/contract/index.ts';
-import { useApp } from '../../app/use-app.ts';
+import { sampleOfFile, type RunSummary } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type TryField = { readonly label: string; readonly help?: string };
@@ -11,16 +10,12 @@ type TryFields = {
   readonly second: TryField | null;
 };
 
-/** Whether a run was trained on the sample that comes with Cloister. */
-export function useIsSampleRun({ dataset }: Pick<RunSummary, 'dataset'>): boolean {
-  const datasets = useApp((state) => state.datasets);
-  return (datasets ?? []).some(({ id, isSample }) => isSample && id === dataset);
-}
-
 export function useTryFields(run: Pick<RunSummary, 'task' | 'dataset'>): TryFields {
   const { t } = useTexts();
-  const isSample = useIsSampleRun(run);
-  if (run.task === 'pair' && isSample)
+  const sample = sampleOfFile(run.dataset);
+  if (run.task === 'classification' && sample === 'letters')
+    return { first: { label: t('models.trying.letter') }, second: null };
+  if (run.task === 'pair' && sample === 'pairs')
     return {
       first: { label: t('models.trying.consumer'), help: t('models.trying.consumerHelp') },
       second: { label: t('models.trying.known'), help: t('models.trying.knownHelp') },

@@ -1,7 +1,7 @@
 // What base and adapter make of a case: one row a label, two bars with their numbers, in a table.
 
 import type { ReactElement } from 'react';
-import { hasPair, sayCalibration, type TryItResult } from '../../../src-main/contract/index.ts';
+import { hasPair, sampleOfFile, sayCalibration, type TryItResult } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
@@ -10,7 +10,6 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import type { TypedCase } from './case-fields.tsx';
 import { DecidingWords } from './deciding-words.tsx';
 import type { TriedChoice } from './tried-choice.ts';
-import { useIsSampleRun } from './try-fields.ts';
 import { answerRows, type AnswerRow } from './try-rows.ts';
 import { useAnswerWords } from './use-answer-words.ts';
 
@@ -70,7 +69,7 @@ function TryNotes({ answer, isOutdated }: Pick<TryResultProps, 'answer' | 'isOut
 function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): ReactElement {
   const { t, format, language } = useTexts();
   const believed = choice.test && sayCalibration(choice.test, language);
-  const isSample = useIsSampleRun(choice);
+  const sample = sampleOfFile(choice.dataset);
   const rows = answerRows(answer);
   const wordOf = useAnswerWords(choice);
   const tokens = format.count(answer.tokens);
@@ -89,7 +88,7 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
     >
       <div className="stack">
         <TryNotes answer={answer} isOutdated={isOutdated} />
-        {isSample ? <p className="med">{t('models.trying.sample')}</p> : null}
+        {sample === 'letters' || sample === 'pairs' ? <p className="med">{t(`models.trying.asks.${sample}`)}</p> : null}
         <SimpleTable
           label={t('models.trying.result')}
           rows={rows}

@@ -64,7 +64,7 @@ export function DataFields({ value, onChange }: DataFieldsProps): ReactElement {
             value={value.dataset ?? sample}
             onChange={choose}
             options={[
-              { id: sample, label: t('data.sampleName') },
+              { id: sample, label: t('data.samples.letters') },
               ...registered.map(({ card }) => ({ id: card.dataset, label: card.title })),
             ]}
           />

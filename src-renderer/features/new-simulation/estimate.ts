@@ -1,6 +1,6 @@
 // How long a simulation would take, from a run like it that this computer finished; nothing is guessed. Pure.
 
-import type { RunSummary, SimulationChoice } from '../../../src-main/contract/index.ts';
+import { samples, type RunSummary, type SimulationChoice } from '../../../src-main/contract/index.ts';
 
 type Estimate = {
   readonly measured: RunSummary;
@@ -9,7 +9,7 @@ type Estimate = {
 };
 
 /**
- * Scales the newest finished run with the same method, model and adapter by its rounds. Null where none was like it: same number
+ * Scales the newest finished run with the same sample, method, model and adapter by its rounds. Null where none was like it: same number
  * of hospitals, same comparison with training alone, as all rows are trained on once a round whatever their hospital.
  * @param runs newest first.
  */
@@ -20,6 +20,7 @@ export function estimateOf(choice: SimulationChoice, runs: readonly RunSummary[]
     (run) =>
       run.kind === 'simulate' &&
       run.state === 'finished' &&
+      run.dataset === samples.letters.file &&
       run.model === choice.model &&
       run.adapter === choice.adapter &&
       run.method === choice.method.kind &&

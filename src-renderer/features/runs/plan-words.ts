@@ -8,7 +8,7 @@ import type { Format } from '../../i18n/use-texts.ts';
 export function partitionWords(partition: string, t: TFunction, format: Format): string {
   const alpha = Number(/^dirichlet:(.+)$/.exec(partition)?.[1] ?? Number.NaN);
   if (Number.isFinite(alpha)) return t('runs.partition.dirichlet', { alpha: format.number(alpha) });
-  return partition === 'iid' ? t('runs.partition.iid') : partition;
+  return partition === 'iid' || partition === 'hospital' ? t(`runs.partition.${partition}`) : partition;
 }
 
 export function rowsOf({ data }: Pick<RunPlan, 'data'>): number {

@@ -103,8 +103,9 @@ function useLabelProblem({ isReading, others, foreign, map }: LabelChoice): stri
 }
 
 function useFitsSample({ terms: { recipe } }: StudyView): boolean {
-  const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample) ?? null);
-  if (sample === null || sample.task !== recipe.task) return sample === null;
+  const samples = useApp((state) => state.datasets);
+  const sample = samples?.find(({ task }) => task === recipe.task);
+  if (sample === undefined) return samples === null;
   return recipe.labels.length === 0 || sample.labels.every((label) => recipe.labels.includes(label));
 }
 

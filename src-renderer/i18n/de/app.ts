@@ -51,7 +51,7 @@ export const app: Texts<typeof english> = {
     noData: 'noch keine Daten',
     simulation: '{{hospitals}} virtuelle Krankenhäuser · {{rows}} Zeilen · {{process}}',
     simulationEarly: '{{hospitals}} virtuelle Krankenhäuser · {{process}}',
-    idle: '{{rows}} öffentliche Beispielzeilen · {{process}}',
+    idle: '{{rows}} erfundene Beispielzeilen · {{process}}',
     training: '{{rows}} eigene Zeilen · {{process}}',
     own_one: '{{count}} Datensatz, {{rows}} Zeilen · {{process}}',
     own_other: '{{count}} Datensätze, {{rows}} Zeilen · {{process}}',

@@ -8,7 +8,11 @@ export const data: Texts<typeof english> = {
   none: 'Noch keine Datensätze.',
   noneText: 'Das Beispiel, das mit Cloister kommt, fehlt. Installieren Sie Cloister neu, um es zurückzubekommen.',
   sample: 'Beispiel',
-  sampleName: 'Medizinische Fragepaare',
+  samples: {
+    letters: 'Thrombosen in Entlassbriefen',
+    pairs: 'Medizinische Fragepaare',
+    answers: 'Medizinische Antworten',
+  },
   columns: {
     columns: 'Benutzte Spalten',
     usedIn: 'Benutzt in',
@@ -20,8 +24,10 @@ export const data: Texts<typeof english> = {
   unused: 'noch keinem Lauf',
   detail: {
     title: 'Was darin ist',
-    about:
-      'Paare aus einer Frage, wie ein Mensch sie stellte, und einer bekannten Frage, jeweils mit Ja oder Nein: Beantwortete eine Antwort auf die bekannte Frage auch die des Menschen? Öffentliche Forschungsdaten, nicht von Patienten eines Krankenhauses.',
+    aboutLetters:
+      'Englische Entlassbriefe aus vier Krankenhäusern, jeweils mit Ja oder Nein: Wurde in diesem Aufenthalt eine tiefe Venenthrombose oder Lungenembolie gefunden? In einem von acht ist das so. Von einem Sprachmodell erfunden und eingeordnet; kein Patient ist echt.',
+    aboutPairs:
+      'Paare aus einer Frage, wie ein Mensch sie stellen könnte, und einer bekannten Frage, jeweils mit Ja oder Nein: Beantwortete eine Antwort auf die bekannte Frage auch die des Menschen? Von einem Sprachmodell erfunden und eingeordnet.',
     file: 'Datei',
     split: 'Aufteilung',
     splitValue: '{{train}} zum Lernen, {{validation}} zurückgehalten, {{test}} zum Testen',

@@ -196,6 +196,10 @@ export const errors: Texts<typeof english> = {
     title: 'Die Daten sind so nicht lesbar.',
     todo: 'Lesen Sie die Einzelheiten, berichtigen Sie die Datei und versuchen Sie es erneut.',
   },
+  'sample-gone': {
+    title: 'Das Beispiel dieses Laufs kommt nicht mehr mit Cloister.',
+    todo: 'Seine Ergebnisse und sein Modell bleiben. Um weiter zu trainieren oder Fehler zu lesen, starten Sie eine neue Simulation.',
+  },
   'data-missing': {
     title: 'Die Daten sind nicht mehr da, wo sie waren.',
     todo: 'Legen Sie sie zurück oder starten Sie einen Lauf mit anderen Daten.',

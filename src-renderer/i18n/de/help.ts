@@ -26,7 +26,7 @@ export const help: Texts<typeof english> = {
     first: {
       title: 'Der erste Lauf',
       start:
-        'Drücken Sie „Simulation starten“, auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren mit öffentlichen Fragepaaren, etwa anderthalb Minuten lang.',
+        'Drücken Sie „Simulation starten“, auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren mit erfundenen Entlassbriefen, etwa anderthalb Minuten lang.',
       watch:
         'Die Startseite sagt in einem Satz, wie es geht und ob es im Zeitplan ist. Sie können inzwischen die anderen Orte benutzen oder das Fenster schließen.',
       result: 'Wenn er fertig ist, drücken Sie „Ergebnis ansehen“.',
@@ -283,8 +283,7 @@ export const help: Texts<typeof english> = {
     own: 'Cloister steht unter der Apache-Lizenz 2.0.',
     others:
       'Die Software anderer, mit der es gemacht ist, und ihre Lizenzen stehen in der Datei THIRD-PARTY-LICENCES.txt, die mit installiert wird.',
-    sample:
-      'Das Modell, die Beispieldaten und die Schrift, die mitkommen, und wer sie gemacht hat, nennt die Datei NOTICE.',
+    sample: 'Das Modell und die Schrift, die mitkommen, und wer sie gemacht hat, nennt die Datei NOTICE.',
     use: 'Verwendung',
     research: 'Für die Forschung. Nicht für Behandlungsentscheidungen.',
   },

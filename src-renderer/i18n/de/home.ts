@@ -10,7 +10,7 @@ export const home: Texts<typeof english> = {
     lead: 'Cloister bringt einem medizinischen Sprachmodell in Ihrem Krankenhaus etwas bei und teilt nur den kleinen Adapter, den es dabei lernt.',
     see: 'Sehen, wie es geht',
     seeText:
-      'Vier virtuelle Krankenhäuser trainieren mit öffentlichen medizinischen Fragepaaren. Ohne Einrichtung, ohne Netz, etwa 90 Sekunden.',
+      'Vier virtuelle Krankenhäuser lernen, in erfundenen Entlassbriefen Thrombosen zu finden. Ohne Einrichtung, ohne Netz, etwa 90 Sekunden.',
     start: 'Simulation starten',
     simulated: 'Simuliert: Die Attestierung darin beweist nichts über die Hardware.',
     setUp: 'Dieses Krankenhaus einrichten',
@@ -28,14 +28,13 @@ export const home: Texts<typeof english> = {
   simulation: {
     title: 'Simulation.',
     text_one:
-      '{{hospitals}} virtuelles Krankenhaus auf diesem Computer, öffentliche Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
+      '{{hospitals}} virtuelles Krankenhaus auf diesem Computer, Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
     text_other:
-      '{{hospitals}} virtuelle Krankenhäuser auf diesem Computer, öffentliche Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
-    four: 'Vier virtuelle Krankenhäuser auf diesem Computer, öffentliche Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
+      '{{hospitals}} virtuelle Krankenhäuser auf diesem Computer, Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
+    four: 'Vier virtuelle Krankenhäuser auf diesem Computer, Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
     own: '{{hospitals}} virtuelle Krankenhäuser auf diesem Computer, mit Zeilen von {{dataset}}. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
     what: 'Was ist simuliert?',
   },
-  title: 'Medizinische Fragepaare',
   sub: {
     preparing: 'Gestartet {{time}}',
     round: 'Runde {{round}} von {{rounds}} · {{adapter}} auf {{model}} · {{rows}} Zeilen · gestartet {{time}}',

@@ -147,7 +147,11 @@ export const models: Texts<typeof english> = {
     asking: 'Basismodell und Adapter werden gefragt',
     result: 'Was sie sagen',
     resultHelp: 'Wahrscheinlichkeiten in Prozent; jede Spalte ergibt zusammen 100 %',
-    sample: 'Beantwortet eine Antwort auf die bekannte Frage auch die Frage des Menschen?',
+    asks: {
+      letters: 'Wurde in diesem Aufenthalt eine Thrombose oder Lungenembolie gefunden?',
+      pairs: 'Beantwortet eine Antwort auf die bekannte Frage auch die Frage des Menschen?',
+    },
+    letter: 'Entlassbrief (englisch)',
     believed: 'Wie weit kann man dem trainierten Modell glauben?',
     base: 'Basis, Kopf ungelernt',
     baseHelp:

@@ -144,6 +144,7 @@ export const runs: Texts<typeof english> = {
   },
   partition: {
     iid: 'gleich: zufällig verteilt',
+    hospital: 'verschieden: jedes hat seine eigenen Briefe',
     dirichlet: 'verschieden (Dirichlet, α {{alpha}})',
   },
   exported: {

@@ -168,7 +168,7 @@ export const studies: Texts<typeof english> = {
     help: 'Die Zustimmung gilt für die Prüfsumme von allem. Ändert sich etwas davon, werden Sie neu gefragt.',
     data: 'Zeilen, aus denen gelernt wird',
     sample: 'Beispiel, das mit Cloister kommt',
-    sampleHelp: 'Öffentliche Fragenpaare, für simulierte Studien.',
+    sampleHelp: 'Erfundene Zeilen, für simulierte Studien.',
     'other-task': 'Er ist für eine andere Aufgabe als diese Studie.',
     'other-answers': 'Seine Antworten sind nicht die, die diese Studie vorhersagt.',
     'other-use': 'Er erlaubt den Zweck dieser Studie nicht ({{use}}). Er kann nicht hinzugefügt werden.',

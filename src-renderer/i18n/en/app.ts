@@ -51,7 +51,7 @@ export const app = defineTexts({
     // What is inside while a simulation is on, or was the last thing.
     simulation: '{{hospitals}} virtual hospitals · {{rows}} rows · {{process}}',
     simulationEarly: '{{hospitals}} virtual hospitals · {{process}}',
-    idle: '{{rows}} public sample rows · {{process}}',
+    idle: '{{rows}} made-up sample rows · {{process}}',
     training: '{{rows}} rows of your own · {{process}}',
     own_one: '{{count}} dataset, {{rows}} rows · {{process}}',
     own_other: '{{count}} datasets, {{rows}} rows · {{process}}',

@@ -7,7 +7,7 @@ export const data = defineTexts({
   none: 'No datasets yet.',
   noneText: 'The sample that comes with Cloister is missing. Install Cloister again to have it back.',
   sample: 'Sample',
-  sampleName: 'Medical question pairs',
+  samples: { letters: 'Thrombosis in discharge letters', pairs: 'Medical question pairs', answers: 'Medical answers' },
   columns: {
     columns: 'Columns used',
     usedIn: 'Used in',
@@ -19,8 +19,10 @@ export const data = defineTexts({
   unused: 'no run yet',
   detail: {
     title: 'What is in it',
-    about:
-      'Pairs of a question as a person asked it and a known question, each with a yes or no: would an answer to the known question answer the person’s? Public research data, not from patients of a hospital.',
+    aboutLetters:
+      'Discharge letters of four hospitals, each with a yes or no: was a deep vein thrombosis or pulmonary embolism found in this stay? One in eight has one. Made up and labelled by a language model; no patient is real.',
+    aboutPairs:
+      'Pairs of a question as a person might ask it and a known question, each with a yes or no: would an answer to the known question answer the person’s? Made up and labelled by a language model.',
     file: 'File',
     split: 'Split',
     splitValue: '{{train}} to train, {{validation}} held out, {{test}} to test',

@@ -196,6 +196,10 @@ export const errors = defineTexts({
     title: 'The data cannot be read as it is.',
     todo: 'Read the details, put the file right and try again.',
   },
+  'sample-gone': {
+    title: 'This run’s sample no longer comes with Cloister.',
+    todo: 'Its results and its model stay. To train on, or to read its mistakes, start a new simulation.',
+  },
   'data-missing': {
     title: 'The data is no longer where it was.',
     todo: 'Put it back, or start a run on other data.',

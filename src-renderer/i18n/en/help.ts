@@ -26,7 +26,7 @@ export const help = defineTexts({
     first: {
       title: 'The first run',
       start:
-        'Press “Start simulation”, on Home or in the Run menu. Four virtual hospitals train on public question pairs, for about a minute and a half.',
+        'Press “Start simulation”, on Home or in the Run menu. Four virtual hospitals train on made-up discharge letters, for about a minute and a half.',
       watch:
         'Home says in one sentence how it goes, and whether it is on time. You can use the other places meanwhile, or close the window.',
       result: 'When it has finished, press “See result”.',
@@ -280,8 +280,7 @@ export const help = defineTexts({
     own: 'Cloister is under the Apache License 2.0.',
     others:
       'The software of others that it is made with, and its licences, are in the file THIRD-PARTY-LICENCES.txt that is installed with it.',
-    sample:
-      'The model, the sample data and the typeface that come with it, and who made them, are named in the file NOTICE.',
+    sample: 'The model and the typeface that come with it, and who made them, are named in the file NOTICE.',
     use: 'Use',
     research: 'For research. Not for care decisions.',
   },

@@ -8,7 +8,8 @@ export const home = defineTexts({
     titleSecond: 'Keep every record here.',
     lead: 'Cloister teaches a medical language model inside your hospital and shares only the small adapter it learns.',
     see: 'See it work',
-    seeText: 'Four virtual hospitals train on public medical question pairs. No set-up, no network, about 90 seconds.',
+    seeText:
+      'Four virtual hospitals learn to find thromboses in made-up discharge letters. No set-up, no network, about 90 seconds.',
     start: 'Start simulation',
     simulated: 'Simulated: the attestation in it proves nothing about hardware.',
     setUp: 'Set up this hospital',
@@ -26,14 +27,13 @@ export const home = defineTexts({
   simulation: {
     title: 'Simulation.',
     text_one:
-      '{{hospitals}} virtual hospital on this computer, public sample data. Its attestation is simulated and proves nothing about hardware.',
+      '{{hospitals}} virtual hospital on this computer, sample data. Its attestation is simulated and proves nothing about hardware.',
     text_other:
-      '{{hospitals}} virtual hospitals on this computer, public sample data. Its attestation is simulated and proves nothing about hardware.',
-    four: 'Four virtual hospitals on this computer, public sample data. Its attestation is simulated and proves nothing about hardware.',
+      '{{hospitals}} virtual hospitals on this computer, sample data. Its attestation is simulated and proves nothing about hardware.',
+    four: 'Four virtual hospitals on this computer, sample data. Its attestation is simulated and proves nothing about hardware.',
     own: '{{hospitals}} virtual hospitals on this computer, on rows of {{dataset}}. Its attestation is simulated and proves nothing about hardware.',
     what: 'What is simulated?',
   },
-  title: 'Medical question pairs',
   sub: {
     preparing: 'Started {{time}}',
     round: 'Round {{round}} of {{rounds}} · {{adapter}} on {{model}} · {{rows}} rows · started {{time}}',

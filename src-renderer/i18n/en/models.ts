@@ -144,7 +144,11 @@ export const models = defineTexts({
     asking: 'Asking the base model and the adapter',
     result: 'What they say',
     resultHelp: 'Probabilities, in percent; each column adds up to 100%',
-    sample: 'Does an answer to the known question also answer the person’s question?',
+    asks: {
+      letters: 'Was a thrombosis or pulmonary embolism found in this stay?',
+      pairs: 'Does an answer to the known question also answer the person’s question?',
+    },
+    letter: 'Discharge letter',
     believed: 'How far can the trained model be believed?',
     base: 'Base, untrained head',
     baseHelp: 'The base model’s last layer is set by chance, as before round 1: it knows nothing of the task yet.',

@@ -142,6 +142,7 @@ export const runs = defineTexts({
   },
   partition: {
     iid: 'alike: dealt at random',
+    hospital: 'different: each has its own letters',
     dirichlet: 'different (Dirichlet, α {{alpha}})',
   },
   exported: {

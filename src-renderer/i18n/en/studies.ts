@@ -158,7 +158,7 @@ export const studies = defineTexts({
     help: 'The approval binds to the hash of all of it. If any of this changes, you are asked again.',
     data: 'Rows to learn from',
     sample: 'Sample that comes with Cloister',
-    sampleHelp: 'Public question pairs, for simulated studies.',
+    sampleHelp: 'Made-up rows, for simulated studies.',
     'other-task': 'It is for another task than this study.',
     'other-answers': 'Its answers are not those that this study predicts.',
     'other-use': 'It does not permit the purpose of this study ({{use}}). It cannot be added.',

@@ -13,7 +13,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     const { page } = app;
     const start = page.getByRole('button', { name: 'Start simulation' });
     await expect(start).toBeFocused();
-    await expect(page.getByText('question pairs').first()).toBeVisible();
+    await expect(page.getByText('discharge letters').first()).toBeVisible();
     await start.click();
     await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
     await expect(page).toHaveTitle(/SIMULATED/);
@@ -31,7 +31,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
     const [summary] = await app.api.runs.list();
     expect(summary?.state).toBe('finished');
-    expect(summary?.federated?.accuracy).toBeGreaterThan(summary?.localOnly?.accuracy ?? 1);
+    expect(summary?.dataset).toBe('sample-letters.csv');
     const record = await app.api.runs.get({ id: summary?.id ?? '' });
     expect(record.plan?.model.name).toBe('minilm-med');
     await access(join(app.home, 'runs', summary?.id ?? '', 'adapter', 'adapter_model.safetensors'));

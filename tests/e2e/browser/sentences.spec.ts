@@ -73,6 +73,7 @@ function truthsOf({ info, egress, runs, studies, datasets, hospital }: AppState)
     ...studies.flatMap((study) => (study.progress.test === null ? sentencesOfServer(study) : sentencesOfStudy(study))),
     ...sentencesOfTraffic(egress, info, hospital.egress),
     ...datasets.flatMap((sample) => sentencesOfSample(sample, runs)),
+    `${datasets.reduce((sum, { rows }) => sum + rows, 0).toLocaleString('en-US')} made-up sample rows · process idle`,
     ...registered.flatMap((dataset) => sentencesOfDataset(dataset, privacy)),
     ...sentencesOfInside(registered),
   ]);

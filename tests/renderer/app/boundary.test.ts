@@ -52,7 +52,7 @@ describe('the boundary bar', () => {
     // A file of somebody's own is not the sample, and its rows are counted when it is read.
     const trial = summary({ rows: null, dataset: 'letters.csv', trial: { endsAtMs: 1 } });
     expect(insideOf(trial, datasets, true)).toEqual({ kind: 'simulation', hospitals: 4, rows: null });
-    expect(insideOf(null, datasets, true)).toEqual({ kind: 'data', rows: 1600 });
+    expect(insideOf(null, datasets, true)).toEqual({ kind: 'data', rows: 2240 });
     expect(insideOf(null, datasets, false)).toEqual({ kind: 'none' });
   });
 });

@@ -6,12 +6,12 @@ import { summary } from '../records.ts';
 
 it('counts the runs that used a dataset', () => {
   const runs = [summary(), summary({ id: 'run-2' }), summary({ id: 'run-3', dataset: null })];
-  expect(runsOn(runs, { id: 'rqe.csv' })).toBe(2);
+  expect(runsOn(runs, { id: 'sample-pairs.csv' })).toBe(2);
 });
 
 it('knows the rows that no part of the split holds', () => {
   const dataset = {
-    id: 'rqe.csv',
+    id: 'sample-pairs.csv',
     isSample: true,
     task: 'pair',
     rows: 1610,
