@@ -26,6 +26,9 @@ function expectApart(data: string, out: string): void {
     throw new Failure('option-invalid', '--out is the data itself, or lies in its folder. Name a file elsewhere.');
 }
 
+const nothingAnswered = (summary: PredictionSummary): Failure =>
+  new Failure('data-invalid', ['No row could be answered.', ...sayPredicted(summary, 'en').cautions].join(' '));
+
 function summaryLines(summary: PredictionSummary, out: string): readonly string[] {
   const { done, cautions, remarks } = sayPredicted(summary, 'en');
   const width = Math.max(0, ...summary.labels.map(({ label }) => label.length));
@@ -62,6 +65,8 @@ export async function runPredict({ given, isJson, context, print }: Asked): Prom
       presenter.show({ phase: 'answering', file: basename(data), unit: 'rows', doneBytes: done, totalBytes: of });
     };
     const summary = await predictFile(job, place, { signal, onProgress }).finally(() => presenter.close());
+    if (summary.withoutText + summary.tooLong === summary.rows)
+      return reportError(nothingAnswered(summary), context, isJson, 'running cloister predict');
     print({ out, ...summary }, summaryLines(summary, out));
     return exitCodes.ok;
   } catch (error) {

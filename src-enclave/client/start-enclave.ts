@@ -132,7 +132,7 @@ async function openEnclave(
     files,
     surroundings,
     runs: () => runs,
-    studyAdapter: async (id) => await studies.adapterFolder(id),
+    studyAdapter: async (id) => await studies.adapter(id),
     openDataset: hospital.open,
     studyRows: async (id) => await studyTestRows(dataRoot, id, hospital.open),
     log: openAuditLog(folders.ledger, () => Date.now()),

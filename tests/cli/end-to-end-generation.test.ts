@@ -56,8 +56,11 @@ it('learns one answer, and writes it', async () => {
   expect(written.stderr).toBe('');
   expect(written.stdout).toBe(`${answer}\n`);
 
-  const predict = 'predict --adapter run --data data.jsonl --text question --out answers.csv --threads 1'.split(' ');
+  const tooLong = JSON.stringify({ question: 'I have a cough. '.repeat(100) });
+  writeFileSync(join(folder, 'new.jsonl'), [...lines, tooLong].join('\n'));
+  const predict = 'predict --adapter run --data new.jsonl --text question --out answers.csv --threads 1'.split(' ');
   expect((await cliHere(predict, folder, join(folder, 'store'))).exitCode).toBe(0);
-  const table = ['\uFEFFrow,answer,note', ...rows.map((_, row) => `${row + 1},${answer},`), ''];
+  const refused = '17,,not answered: longer than the model can read';
+  const table = ['\uFEFFrow,answer,note', ...rows.map((_, row) => `${row + 1},${answer},`), refused, ''];
   expect(readFileSync(join(folder, 'answers.csv'), 'utf8')).toBe(table.join('\r\n'));
 });

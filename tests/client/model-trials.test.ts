@@ -31,7 +31,7 @@ it('tries what a study has learned', async () => {
     files,
     runs: () => runs,
     surroundings: { cores: 1, modelsFolder: join(home, 'models') },
-    studyAdapter: async () => await Promise.resolve(adapter),
+    studyAdapter: async () => await Promise.resolve({ folder: adapter, isMasked: true }),
     openDataset: async () => await Promise.reject(new TypeError('no dataset')),
     studyRows: async () => await Promise.reject(new TypeError('no rows')),
     log: openAuditLog(join(home, 'ledger'), () => 0),
@@ -61,7 +61,7 @@ it('tries what a study has learned', async () => {
   const columns = { text: 'Question', pair: null, id: 'Case no', label: 'Truth' };
   const asked = { ...tried, path, folder: home, request: { reading, columns, format: 'csv', language: 'de' } } as const;
   const { summary, saved } = await handlers.predict(asked);
-  expect(summary).toMatchObject({ rows: 3, withoutText: 1, shift: null });
+  expect(summary).toMatchObject({ rows: 3, withoutText: 1, shift: null, isMasked: true });
   expect(told.at(-1)).toMatchObject({ done: 3, of: 3 });
   const lines = readFileSync(join(home, saved.fileName), 'utf8').split('\r\n');
   expect(lines[0]).toBe('\uFEFFZeile;Kennung;Antwort;p(false);p(true);Textstelle;wahre Antwort;Hinweis');

@@ -6,15 +6,15 @@ import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { createInTurn } from '../../base/in-turn.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
-import { readingOf } from '../../protocol/reading.ts';
 import type { TriedModel } from '../../protocol/tried-models.ts';
-import { openPredictor, type Predictor } from '../../runs/predict/predictor.ts';
+import { askedReading, openPredictor, type Predictor } from '../../runs/predict/predictor.ts';
 import { readProfile } from '../../runs/predict/text-profile.ts';
 import { initialParameters } from '../../runs/run-model.ts';
 import { openStoredRun, type StoredRun } from '../../runs/stored-run.ts';
 import { optionsOf, type ChoiceSurroundings } from '../runs/choice-options.ts';
 import type { RunFiles } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
+import type { StudyAdapter } from '../studies/study-service.ts';
 
 export type OpenedModel = Predictor & {
   /** Before any training. */
@@ -38,13 +38,17 @@ export type OpenedModelsOptions = {
   readonly files: RunFiles;
   readonly surroundings: ChoiceSurroundings;
   readonly runs: () => RunManager;
-  /** The folder of the adapter that a study has combined last. @throws Failure run-nothing-to-export. */
-  readonly studyAdapter: (id: string) => Promise<string>;
+  /** @throws Failure run-nothing-to-export. */
+  readonly studyAdapter: (id: string) => Promise<StudyAdapter>;
 };
 
-async function openStudyModel(adapter: string, { cores, modelsFolder }: ChoiceSurroundings): Promise<OpenedModel> {
+async function openStudyModel(
+  { folder, isMasked }: StudyAdapter,
+  { cores, modelsFolder }: ChoiceSurroundings,
+): Promise<OpenedModel> {
   const model = await openPredictor({
-    adapter,
+    adapter: folder,
+    maskIdentifiers: isMasked,
     model: null,
     weights: 'stored',
     engine: 'auto',
@@ -78,7 +82,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
     return {
       task,
       labels,
-      ...readingOf(run.plan.data),
+      ...askedReading(task, run.plan.data, run.definition),
       masking: run.plan.data.masking ?? null,
       profile,
       checkpoint,
@@ -95,9 +99,9 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
     if (runs().isAtWork)
       throw new Failure('run-busy', 'A run is under way. Wait until it ends, or pause or stop it, and try again.');
     const adapter = from === 'study' ? await studyAdapter(id) : null;
-    const { roundsDone } = adapter === null ? runs().summary(id) : { roundsDone: await writtenAtMs(adapter) };
+    const { roundsDone } = adapter === null ? runs().summary(id) : { roundsDone: await writtenAtMs(adapter.folder) };
     // Its threshold may have been moved.
-    const decision = readDecision(adapter ?? join(files.folder(id), 'adapter'));
+    const decision = readDecision(adapter?.folder ?? join(files.folder(id), 'adapter'));
     const key = JSON.stringify([from, id, roundsDone, decision]);
     if (open?.key === key) return open.model;
     await close();

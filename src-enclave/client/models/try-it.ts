@@ -4,6 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/tried-models.ts';
+import { formatCount } from '../../report/format.ts';
 import { predictTexts, type Case, type Prediction } from '../../runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
 import { contrastOf, tokenShares } from '../../training/deciding-words.ts';
@@ -14,7 +15,11 @@ async function predicted(model: Predictor, given: Case): Promise<Extract<Predict
   expectTexts(model, given.pair !== null, 'the second text');
   const prediction = expectDefined((await predictTexts(model, [given]))[0], 'prediction');
   if (prediction.kind === 'empty') throw new Failure('option-invalid', 'There is no text to try. Type one.');
-  if (prediction.kind === 'too-long') throw prediction.failure;
+  if (prediction.kind === 'too-long')
+    throw new Failure(
+      'data-invalid',
+      `This is more than the ${formatCount(model.maxTokens)} tokens that the model can read. Shorten it.`,
+    );
   return prediction;
 }
 

@@ -31,13 +31,16 @@ import { readStudyRows } from './study-rows.ts';
 type Calls = Handlers<EnclaveContract>['studies'];
 type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string }>;
 
+/** That was combined last. `isMasked`: of a registered dataset, which adapters of earlier versions do not say. */
+export type StudyAdapter = { readonly folder: string; readonly isMasked: boolean };
+
 export type StudyService = {
   readonly handlers: Omit<Calls, 'page'>;
   readonly data: StudyData;
   /** @throws Failure study-invalid. */
   readonly record: (id: string) => Promise<StudyRecord>;
-  /** The folder of the adapter that was combined last. @throws Failure run-nothing-to-export. */
-  readonly adapterFolder: (id: string) => Promise<string>;
+  /** @throws Failure run-nothing-to-export. */
+  readonly adapter: (id: string) => Promise<StudyAdapter>;
 };
 
 type StudyServiceOptions = {
@@ -64,10 +67,10 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
   };
 
   const events = async (id: string) => await eventsOfFolder(studyFolder(dataRoot, id));
-  const adapterFolder = async (id: string): Promise<string> => {
-    const { terms } = await recordOf(id);
+  const adapter = async (id: string): Promise<StudyAdapter> => {
+    const { terms, agreement } = await recordOf(id);
     const folder = adapterFolderIn(studyFolder(dataRoot, id), terms.isSimulated);
-    if (existsSync(folder)) return folder;
+    if (existsSync(folder)) return { folder, isMasked: agreement !== null && agreement.registered !== null };
     throw new Failure('run-nothing-to-export', 'No round of this study is combined yet, so there is no adapter.');
   };
 
@@ -221,7 +224,7 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
     async exportAdapter({ id, folder: target }) {
       const { terms, hospital } = await recordOf(id);
       const mark = terms.isSimulated ? 'SIMULATED-' : '';
-      const source = await adapterFolder(id);
+      const { folder: source } = await adapter(id);
       return await inNewFolder(
         target,
         `${mark}${terms.id}-${hospital}`,
@@ -244,7 +247,7 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
     goOnWithout: async ({ id }) => await uses.goOnWithout(id),
     closeData: async ({ id, how }) => await uses.close(id, how),
   };
-  return { handlers, data: uses, record: recordOf, adapterFolder };
+  return { handlers, data: uses, record: recordOf, adapter };
 }
 
 async function inNewFolder(target: string, name: string, fill: (path: string) => Promise<void>): Promise<Saved> {

@@ -14,7 +14,7 @@ export type Case = { readonly text: string; readonly pair: string | null };
 
 /** A case as the model reads it: masked as in training. */
 type ReadCase = Case & { readonly kind: 'read'; readonly encoded: EncodedText; readonly isTruncated: boolean };
-type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long'; readonly failure: Failure };
+type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long' };
 
 type Answer =
   | {
@@ -35,9 +35,11 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => string)
   const example = { row: 0, first: text, second: pair, label: 0, answer: null };
   try {
     const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
+    // From half a question, a model that writes makes an answer up.
+    if (truncated > 0 && model.whole === true) return { kind: 'too-long' };
     return { kind: 'read', text, pair, encoded: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
   } catch (error) {
-    if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long', failure: error };
+    if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long' };
     throw error;
   }
 }

@@ -4,14 +4,17 @@ import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import type { Decision } from '../../protocol/decision.ts';
 import type { Masking } from '../../protocol/masking.ts';
 import type { TextProfile } from '../../protocol/predictions.ts';
-import { readingOf } from '../../protocol/reading.ts';
+import { readingOf, type Reading } from '../../protocol/reading.ts';
+import type { Task } from '../../protocol/run-events.ts';
 import type { EvaluateOptions } from '../../protocol/run-options.ts';
 import type { ModelFacts } from '../../protocol/tried-models.ts';
 import { ModelSession } from '../../training/model-session.ts';
+import { chooseReading } from '../choose-reading.ts';
 import { computingFor } from '../model-computing.ts';
 import { adapterFolder, openAnswerer } from '../open-adapter.ts';
 import { readProfile } from './text-profile.ts';
@@ -38,22 +41,35 @@ type PredictorChoice = Pick<
   readonly maskIdentifiers?: boolean;
 };
 
+/**
+ * As it was trained; but a model that writes is asked with as much as it can hold, as `generate` asks it.
+ * @param trained Null where that is not known.
+ */
+export function askedReading(task: Task, trained: Reading | null, definition: ModelDefinition): Reading {
+  if (task === 'generation' && (trained === null || trained.whole === true)) {
+    const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
+    return { maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true };
+  }
+  return readingOf(trained ?? { maxTokens: Math.min(512, definition.config.maxPositions - definition.virtualTokens) });
+}
+
 /** @throws Failure as `openAnswerer`, and engine-failed. */
 export async function openPredictor(choice: PredictorChoice): Promise<Predictor> {
   const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(choice);
   try {
-    const { head, layout, virtualTokens } = definition;
+    const { head, layout } = definition;
     const classes = head.kind === 'classification' ? head.classes : 0;
     // Versions that did not write their masking down had another style.
     const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
+    const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
     const computing = await computingFor(checkpoint, choice);
     const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
     return {
-      task: sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification'),
+      task,
       // As transformers calls labels that have no names.
       labels: sidecar?.labels ?? published?.labels ?? Array.from({ length: classes }, (_, row) => `LABEL_${row}`),
-      ...readingOf(sidecar ?? { maxTokens: Math.min(512, checkpoint.config.maxPositions - virtualTokens) }),
+      ...askedReading(task, sidecar, definition),
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? { style } : null),
       decision,
       profile,

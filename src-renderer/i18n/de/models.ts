@@ -129,7 +129,7 @@ export const models: Texts<typeof english> = {
       '{{repo}}: {{download}} herunterzuladen. Das Training braucht {{memory}} Arbeitsspeicher und für jeden Durchgang durch 1.000 Texte {{time}} eines Kerns.',
   },
   trying: {
-    help: 'Geben Sie einen erfundenen Fall ein. Nichts davon wird aufbewahrt.',
+    help: 'Geben Sie einen erfundenen Fall ein, oder lassen Sie eine ganze Datei beantworten. Eingaben werden nicht aufbewahrt.',
     researchTitle: 'Für die Forschung.',
     research: 'Nicht für Behandlungsentscheidungen.',
     run: 'Adapter von',

@@ -126,7 +126,7 @@ export const models = defineTexts({
       '{{repo}}: {{download}} to download. Training takes {{memory}} of memory and {{time}} of one core for each pass over 1,000 texts.',
   },
   trying: {
-    help: 'Type a made-up case. Nothing typed here is kept.',
+    help: 'Type a made-up case, or have a whole file answered. Nothing typed here is kept.',
     researchTitle: 'For research.',
     research: 'Not for care decisions.',
     run: 'Adapter of',

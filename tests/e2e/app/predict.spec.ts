@@ -1,0 +1,55 @@
+// A trained model is put to use: a file of new cases is answered through a stop, a reload and a killed enclave.
+
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { simulationChoiceSchema } from '../../../src-main/contract/index.ts';
+import { enclavePid, expect, test, withApp } from './app-fixture.ts';
+import { addTinyModel, tinyModel, untilState } from './tiny-runs.ts';
+
+const ids = Array.from({ length: 12_000 }, (_, row) => String(row).padStart(6, '0'));
+
+let folder = '';
+test.beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'cloister-predict-'));
+});
+test.afterAll(() => rm(folder, { recursive: true }));
+
+test('every row of a file gets its line, whatever happens meanwhile', { tag: '@browser' }, async () => {
+  const file = join(folder, 'new.csv');
+  const rows = ids.map((id, row) => `${id},W${row % 4},Is metformin safe on day ${row % 90}?,Who may take metformin?`);
+  await writeFile(file, ['Patient ID,Ward,Question,Known question', ...rows].join('\n'));
+  await withApp(
+    async (app) => {
+      const { page, api } = app;
+      const press = async (name: string): Promise<void> => await page.getByRole('button', { name }).click();
+      const done = async (): Promise<number> => (await api.models.prediction())?.progress?.done ?? 0;
+      const choice = { model: tinyModel, hospitals: 2, rounds: 1, data: 'alike', local: false };
+      const { id } = await api.runs.start(simulationChoiceSchema.parse(choice));
+      await untilState(app, id, 'finished');
+      await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
+      await app.pick(file, async () => await press('Choose a file…'));
+      await expect(page.getByRole('button', { name: /Column with the id/ })).toHaveText('Patient ID');
+      await expect(page.getByText('Column with the true answer')).toHaveCount(0);
+
+      const start = async (): Promise<void> => await press('Answer new.csv');
+      await (app.electron === null ? start() : app.pick(folder, start));
+      await expect.poll(done, { intervals: [20] }).toBeGreaterThan(0);
+      await press('Stop');
+      await expect(page.getByText('new.csv is not finished.')).toBeVisible();
+      const kept = await done();
+      await page.reload();
+      await press('Continue');
+      await expect.poll(done, { intervals: [20] }).toBeGreaterThan(kept);
+      process.kill(await enclavePid(app), 'SIGKILL');
+      await press('Continue');
+
+      await expect(page.getByText('12,000 of 12,000 rows answered.')).toBeVisible({ timeout: 120_000 });
+      const saved = join(app.electron === null ? join(app.home, 'exports') : folder, 'answers-new.csv');
+      const lines = parse<Record<string, string>>(await readFile(saved), { bom: true, columns: true });
+      expect(lines.map((line) => line['id'])).toEqual(ids);
+    },
+    { prepare: addTinyModel },
+  );
+});
