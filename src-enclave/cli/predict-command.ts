@@ -36,7 +36,7 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
     const found = truly === 0 ? '' : `  (found ${formatCount(right)} of ${formatCount(truly)})`;
     return `  ${label.padEnd(width)}  ${formatCount(predicted).padStart(9)}${found}`;
   });
-  const notes = summary.notes.map(({ message }) => message);
+  const notes = summary.notes.map(({ message }) => `note: ${message}`);
   return [done, ...labels, ...remarks, ...notes, ...cautions.map((line) => `warning: ${line}`), `Saved as ${out}.`];
 }
 
@@ -60,9 +60,10 @@ export async function runPredict({ given, isJson, context, print }: Asked): Prom
       { path: data, reading: { encoding, sheet, hiddenRows }, columns: { text, pair, id, label }, format, language },
       { signal, onProgress: (done, total) => reading.show('reading', done, total) },
     ).finally(reading.close);
-    const onProgress = ({ done, of }: PredictionProgress): void => {
+    const onProgress = ({ done, of, secondsLeft }: PredictionProgress): void => {
       written = done;
-      presenter.show({ phase: 'answering', file: basename(data), unit: 'rows', doneBytes: done, totalBytes: of });
+      const file = basename(data);
+      presenter.show({ phase: 'answering', file, unit: 'rows', doneBytes: done, totalBytes: of, secondsLeft });
     };
     const summary = await predictFile(job, place, { signal, onProgress }).finally(() => presenter.close());
     if (summary.withoutText + summary.tooLong === summary.rows)

@@ -15,6 +15,8 @@ type Transfer = {
   readonly doneBytes: number;
   /** 0 while it is not known. */
   readonly totalBytes: number;
+  /** Where the work knows better than its rate so far; null while it does not know. */
+  readonly secondsLeft?: number | null;
 };
 
 export type TransferPresenter = {
@@ -114,17 +116,15 @@ function createBar({ stdout, nowMs }: Pick<CliContext, 'stdout' | 'nowMs'>): Tra
 /** Bytes, rate and time left in words. What was there before the first call does not count as fast. */
 function createRate(nowMs: () => number): (transfer: Transfer) => string {
   let [phase, firstBytes, firstMs] = ['', 0, 0];
-  return ({ phase: current, doneBytes, totalBytes, unit }) => {
+  return ({ phase: current, doneBytes, totalBytes, unit, secondsLeft }) => {
     const format = unit === 'rows' ? (count: number) => `${formatCount(Math.round(count))} rows` : formatBytes;
     if (current !== phase) [phase, firstBytes, firstMs] = [current, doneBytes, nowMs()];
     const seconds = (nowMs() - firstMs) / 1000;
     const rate = seconds > 0 ? (doneBytes - firstBytes) / seconds : 0;
     const parts = [`${format(doneBytes)} of ${format(totalBytes)}`];
-    if (rate > 0)
-      parts.push(
-        `${format(rate)}/s`,
-        `${formatDuration(Math.round((totalBytes - doneBytes) / rate)).replace('.0', '')} left`,
-      );
+    const left = secondsLeft === undefined ? (totalBytes - doneBytes) / rate : secondsLeft;
+    if (rate > 0 && left !== null)
+      parts.push(`${format(rate)}/s`, `${formatDuration(Math.round(left)).replace('.0', '')} left`);
     return parts.join(', ');
   };
 }

@@ -151,6 +151,8 @@ describe('refused, with nothing lost', () => {
     [['--label', 'ward'], '"ward" does not hold the labels of this adapter (no, yes)'],
     [['--pair', 'ward'], 'trained on single texts'],
     [['--out', at('new.jsonl')], 'the data itself'],
+    [['--out', folder], 'cannot be a file'],
+    [['--out', at('mine.csv/answers.csv')], 'cannot be a file'],
   ])('%j', async (flags, words) => {
     writeFileSync(at('mine.csv'), 'mine');
     const refused = await predict(at('new.jsonl'), 'mine.csv', ['--overwrite', ...flags]);

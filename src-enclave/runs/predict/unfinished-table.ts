@@ -6,7 +6,7 @@ import { appendFile, mkdir, rename, rm, stat, truncate, writeFile } from 'node:f
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { syncFolder, writeFileAtomically } from '../../base/atomic-file.ts';
-import { Failure, orFail } from '../../base/failure.ts';
+import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { takeFolder } from '../../base/folder-lock.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import { tallySchema } from '../../protocol/predictions.ts';
@@ -40,12 +40,15 @@ type UnfinishedTable = {
 export const unfinishedFolder = (path: string): string => `${path}.unfinished`;
 const stateFile = (path: string): string => join(unfinishedFolder(path), 'state.json');
 
+const noFile = (path: string): Failure =>
+  new Failure('option-invalid', `${path} cannot be a file. Name the file that the table is to be.`);
+
 /** @throws Failure run-exists, option-invalid. */
 export function expectFreePlace({ path, resumes, overwrites }: TablePlace): void {
-  if (statSync(path, { throwIfNoEntry: false })?.isFile() === false)
-    throw new Failure('option-invalid', `${path} is no file. Name the file that the table is to be.`);
+  const found = statSync(path, { throwIfNoEntry: false });
+  if (found?.isFile() === false || /[\\/]$/.test(path)) throw noFile(path);
   if (overwrites) return;
-  if (existsSync(path))
+  if (found !== undefined)
     throw new Failure('run-exists', `${path} is there already. Name another file, or replace it with --overwrite.`);
   if (!resumes && existsSync(stateFile(path)))
     throw new Failure('run-exists', `${path} was begun earlier. Go on with --resume, or begin anew with --overwrite.`);
@@ -76,7 +79,9 @@ export async function openTable(
   const { path } = place;
   const folder = unfinishedFolder(path);
   const lines = join(folder, linesFile);
-  await mkdir(dirname(path), { recursive: true });
+  await mkdir(dirname(path), { recursive: true }).catch((error: unknown) => {
+    throw hasCode(error, 'EEXIST', 'ENOTDIR') ? noFile(path) : error;
+  });
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const lock = await takeFolder(folder, `Another process is writing ${path}. Wait for it, or name another file.`);
   try {
