@@ -149,9 +149,13 @@ export function describeTraining({ facts }: ImportView): readonly string[] {
   const cost = trainingCostOf(facts);
   if (training === null || split === null || cost === null) return [];
   const { steps, model, adapter, maxTokens, cutShare } = training;
+  const length =
+    cutShare === 0
+      ? 'each is read whole'
+      : `${formatWholePercent(cutShare)} of them are longer than ${formatCount(maxTokens)} tokens and are cut`;
   return [
     `Training once over the ${formatCount(split.rows.train)} training rows takes about ${formatDuration(cost.seconds)} on this computer, with ${formatBytes(cost.memoryBytes)} of memory. In a study, ${formatBytes(cost.bytesOut)} leave this hospital in each round.`,
-    `Measured with ${steps} trial steps of ${model} (${adapter}) on these texts; ${formatWholePercent(cutShare)} of them are longer than ${formatCount(maxTokens)} tokens and are cut. Other models take more or less.`,
+    `Measured with ${steps} trial steps of ${model} (${adapter}) on these texts; ${length}. Other models take more or less.`,
   ];
 }
 

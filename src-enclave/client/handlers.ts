@@ -20,6 +20,7 @@ type EnclaveParts = {
   readonly version: string;
   readonly dataRoot: string;
   readonly runs: RunManager;
+  readonly estimate: Handlers<EnclaveContract>['runs']['estimate'];
   readonly exports: RunExports;
   readonly models: ModelService;
   readonly modelTrials: ModelTrials;
@@ -43,6 +44,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       },
     },
     runs: {
+      estimate: parts.estimate,
       list: () => runs.list(),
       get: async ({ id }) => await runs.record(id),
       start: async (choice) => {

@@ -39,6 +39,7 @@ import { createProgressNotices } from './runs/progress-notices.ts';
 import { createRunExports } from './runs/run-exports.ts';
 import { openRunFiles } from './runs/run-files.ts';
 import { RunManager } from './runs/run-manager.ts';
+import { timeEstimator } from './runs/time-ahead.ts';
 import { createShielding } from './shielding.ts';
 import { studyTestRows } from './studies/study-rows.ts';
 import { createStudyService } from './studies/study-service.ts';
@@ -192,6 +193,7 @@ async function openEnclave(
     version: productVersion(),
     dataRoot,
     runs,
+    estimate: timeEstimator(surroundings),
     exports,
     models,
     modelTrials,

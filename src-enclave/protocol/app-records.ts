@@ -2,6 +2,7 @@
 // Names, counts and verdicts only; never record text, keys, tokens or whole paths.
 
 import { z } from 'zod';
+import { taskSchema } from './run-events.ts';
 import { failureSchema } from './run-record.ts';
 
 const count = z.int().nonnegative();
@@ -45,7 +46,7 @@ export type Job = z.infer<typeof jobSchema>;
 export const datasetSchema = z.object({
   id: z.string(),
   isSample: z.boolean(),
-  task: z.string(),
+  task: taskSchema,
   rows: count,
   train: count,
   validation: count,

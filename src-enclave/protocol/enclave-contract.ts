@@ -21,9 +21,10 @@ import { datasetNameSchema } from './dataset.ts';
 import { timedEventSchema } from './hospital-events.ts';
 import { importViewSchema } from './import-view.ts';
 import { lengthLimitSchema, textLengthsSchema } from './text-lengths.ts';
-import { startTrialSchema, trialReadingSchema, trialTextsSchema, trialViewSchema } from './trial.ts';
+import { startTrialSchema, trialHospitals, trialReadingSchema, trialTextsSchema, trialViewSchema } from './trial.ts';
 import { certificateIdSchema, recordIdSchema } from './records.ts';
 import { resultLanguages } from './result-numbers.ts';
+import { taskSchema } from './run-events.ts';
 import { runIdSchema, runNameSchema, runPatchSchema, runRecordSchema, runSummarySchema } from './run-record.ts';
 import {
   fileColumnsSchema,
@@ -107,7 +108,28 @@ export type ChosenRun = z.infer<typeof chosenRunSchema>;
 /** The run of two clicks: the sample letters on the built-in model, at most about a minute and a half on two cores. */
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({ rounds: 3, budgetSeconds: 80 });
 
+/** Of a trial on somebody's own file, from the little that its person chooses. */
+export function trialRun(asked: Omit<z.infer<typeof startTrialSchema>, 'choice'>): ChosenRun {
+  const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
+  return chosenRunSchema.parse({ ...asked, ...(asked.kind === 'simulate' ? federation : {}) });
+}
+
+/** A run that is not started yet, with what is known of its rows. `tokens`: that are read of a row, on average. */
+const runAheadSchema = z.strictObject({
+  choice: chosenRunSchema,
+  task: taskSchema,
+  train: z.int().positive(),
+  heldOut: z.int().nonnegative(),
+  tokens: z.number().nonnegative(),
+});
+export type RunAhead = z.infer<typeof runAheadSchema>;
+
+/** They differ where a fitted head may leave the adapter nothing to learn. */
+const timeAheadSchema = z.object({ leastSeconds: z.number(), mostSeconds: z.number() });
+export type TimeAhead = z.infer<typeof timeAheadSchema>;
+
 export const runCalls = {
+  estimate: invoke(runAheadSchema, timeAheadSchema),
   list: invoke(z.void(), z.array(runSummarySchema)),
   get: invoke(id, runRecordSchema),
   start: invoke(chosenRunSchema, id),

@@ -151,6 +151,8 @@ const runNowSchema = z.object({
   lastReportAtMs: timeMs,
   /** The longest silence since the rounds began: what is usual here. Absent until there was one. */
   longestSilenceSeconds: z.number().optional(),
+  /** When the run will have ended at the latest, at its present pace; absent until there is one. */
+  endsAtMs: timeMs.optional(),
   /** Seconds of a recent step; null before the first. */
   stepSeconds: z.number().nullable(),
   /** Who is at work, in a phase where one hospital is; else null. */

@@ -21,6 +21,16 @@ export const isTrialOver = (trial: { readonly endsAtMs: number } | null, nowMs: 
 /** More say little more in a first try, and take longer. */
 export const mostTrialRows = 2000;
 
+/** With fewer rows in the test, an accuracy says little; more than this share would leave too little to learn from. */
+const wantedTestRows = 100;
+const mostTestShare = 0.4;
+
+/** How the rows of a file of about so many are divided. */
+export function trialRows(rowsEstimate: number): { readonly rows: number; readonly testShare: number } {
+  const rows = Math.min(Math.max(1, rowsEstimate), mostTrialRows);
+  return { rows, testShare: Math.min(mostTestShare, Math.max(0.1, wantedTestRows / rows)) };
+}
+
 /** Virtual ones, which share its rows where it is a simulation. */
 export const trialHospitals = 2;
 

@@ -30,6 +30,8 @@ export { sayRefusal } from '../../src-enclave/protocol/refusal-words.ts';
 export {
   simulationChoiceSchema,
   trainingChoiceSchema,
+  trialRun,
+  type RunAhead,
   type ChosenRun,
   type SimulationChoice,
 } from '../../src-enclave/protocol/enclave-contract.ts';

@@ -240,6 +240,7 @@ export function appDouble(state: AppState): AppDouble & {
     runs: {
       list: () => state.runs.map(({ summary }) => summary),
       get: ({ id }) => record(id),
+      estimate: () => ({ leastSeconds: 26, mostSeconds: 95 }),
       startSample: () => ({ id: state.runs[0]?.summary.id ?? 'none' }),
       start: () => ({ id: state.runs[0]?.summary.id ?? 'none' }),
       pause: () => {},

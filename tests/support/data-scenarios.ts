@@ -15,6 +15,7 @@ import {
   withData,
 } from './data-samples.ts';
 import { auditLines, certificate, consent, studyEgress } from './governance-samples.ts';
+import { trainingScenarios } from './training-scenarios.ts';
 
 const atPage = (page: string): string => `#/import/import-0123456789ab/${page}`;
 const signed: ImportAnswers = {
@@ -170,6 +171,12 @@ export const dataScenarios: readonly Scenario[] = [
     name: 'dataset-permission',
     place: '#/data/discharge-letters-2021-24',
     press: 'Give permission…',
+    state: () => withData({ registered: [datasetEntry()] }),
+  },
+  ...trainingScenarios,
+  {
+    name: 'new-training',
+    place: '#/new-simulation/discharge-letters-2021-24',
     state: () => withData({ registered: [datasetEntry()] }),
   },
   {

@@ -14,17 +14,11 @@ import type { Example } from '../../data/task-data.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Handlers } from '../../protocol/contract.ts';
 import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
-import { chosenRunSchema, simulationChoiceSchema } from '../../protocol/enclave-contract.ts';
+import { simulationChoiceSchema, trialRun } from '../../protocol/enclave-contract.ts';
 import { importAnswerSchemas, type ImportAnswer, type ImportAnswers } from '../../protocol/import-steps.ts';
 import type { ImportView } from '../../protocol/import-view.ts';
 import type { TextLengths } from '../../protocol/text-lengths.ts';
-import {
-  mostTrialRows,
-  trialHospitals,
-  type KeptTrial,
-  type TrialChoice,
-  type TrialReading,
-} from '../../protocol/trial.ts';
+import { trialRows, type KeptTrial, type TrialChoice, type TrialReading } from '../../protocol/trial.ts';
 import { sourceFacts } from '../../registry/source-facts.ts';
 import type { MeasureLengths } from '../../runs/text-lengths.ts';
 import { trialSource } from '../runs/run-files.ts';
@@ -45,10 +39,6 @@ type TrialsOptions = {
 
 /** Enough to know how long texts are, and read at once. */
 const mostMeasured = 200;
-/** With fewer rows in the test, an accuracy says little; more than this share would leave too little to learn from. */
-const wantedTestRows = 100;
-const mostTestShare = 0.4;
-const trialSeconds = 80;
 
 const readAs = (reading: TrialReading): ImportAnswer<'source'> => importAnswerSchemas.source.parse(reading);
 
@@ -85,12 +75,11 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
     lengths: async ({ path, ...chosen }) => await lengthsOf(path, chosen),
     start: async ({ path, isOwned, choice, ...asked }) => {
       const { rowsEstimate, sizeBytes } = await sourceFacts(path, readAs(choice.reading));
-      const rows = Math.min(Math.max(1, rowsEstimate), mostTrialRows);
       const trial: KeptTrial = {
         path: isOwned ? null : path,
         fileName: basename(path),
         choice,
-        testShare: Math.min(mostTestShare, Math.max(0.1, wantedTestRows / rows)),
+        testShare: trialRows(rowsEstimate).testShare,
       };
       await log.append({
         action: 'trial.allowed',
@@ -98,9 +87,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         outcome: 'done',
         counts: { sizeBytes, rowsAbout: rowsEstimate, columns: choice.pair === null ? 2 : 3 },
       });
-      const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike', budgetSeconds: trialSeconds };
-      const chosen = chosenRunSchema.parse({ ...asked, ...(asked.kind === 'simulate' ? federation : {}) });
-      return { id: await runs().start({ ...chosen, trial }, isOwned ? path : null) };
+      return { id: await runs().start({ ...trialRun(asked), trial }, isOwned ? path : null) };
     },
     import: async ({ id }) => {
       const { trial } = runs().expectIdle(id);

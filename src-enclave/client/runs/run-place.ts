@@ -4,6 +4,7 @@
 import type { RunEvent } from '../../protocol/run-events.ts';
 import type { HospitalNow, RunNow } from '../../protocol/run-record.ts';
 import type { EventOf, RunHistory } from '../../report/run-history.ts';
+import { TimeLeft } from './time-left.ts';
 
 const hasSent = (told: RunHistory, round: number, hospital: string): boolean =>
   told.contributions.get(round)?.has(hospital) === true;
@@ -44,12 +45,14 @@ const atRest: Omit<HospitalNow, 'id'> = {
 export class RunPlace {
   readonly #told: RunHistory;
   readonly #isLocal: boolean;
+  readonly #timeLeft: TimeLeft;
   #now: RunNow;
 
   /** @param isLocal Each hospital is to train alone, too. */
   constructor(told: RunHistory, isLocal: boolean, nowMs: number) {
     this.#told = told;
     this.#isLocal = isLocal;
+    this.#timeLeft = new TimeLeft(isLocal);
     this.#now = {
       phase: 'preparing',
       round: told.roundsDone,
@@ -66,7 +69,8 @@ export class RunPlace {
   }
 
   get now(): RunNow {
-    return this.#now;
+    const { endsAtMs } = this.#timeLeft;
+    return endsAtMs === null ? this.#now : { ...this.#now, endsAtMs };
   }
 
   /** A report, or only a sign of life. */
@@ -81,12 +85,14 @@ export class RunPlace {
   }
 
   wake(nowMs: number): void {
+    this.#timeLeft.wake(nowMs);
     this.#now = { ...this.#now, lastReportAtMs: nowMs };
   }
 
   /** @param event The last that was told. */
   apply(event: RunEvent, nowMs: number): void {
     this.sign(nowMs);
+    this.#timeLeft.apply(event, nowMs);
     if (event.kind === 'step') this.#step(event, nowMs);
     if (event.kind === 'states') this.#sends(event, nowMs);
     if (event.kind === 'evaluation' && event.hospital !== null) {

@@ -175,7 +175,7 @@ function CostCard({ view }: { readonly view: ImportView }): ReactElement | null 
             })}
           </p>
           <p className="t2 sm">
-            {t('importing.split.measured', {
+            {t(training.cutShare === 0 ? 'importing.split.measuredWhole' : 'importing.split.measured', {
               steps: format.count(training.steps),
               model: training.model,
               share: format.percent(training.cutShare, 0),

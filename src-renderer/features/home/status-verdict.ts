@@ -13,6 +13,7 @@ import {
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
 import type { Link } from '../../app/app-state.ts';
+import { roughMs } from '../../app/rough-time.ts';
 
 export type Verdict =
   | 'preparing'
@@ -170,7 +171,11 @@ function statusOf(input: StatusInput): RunStatus {
       break;
   }
   if (enclave !== null && enclave.state !== 'ready') return withoutEnclave(enclave);
-  return underWay(input);
+  const found = underWay(input);
+  const isAtWork = summary.state === 'running' && (found.verdict === 'onTime' || found.verdict === 'slow');
+  const left = ((now?.endsAtMs ?? 0) - input.nowMs) / 1000;
+  if (!isAtWork || left <= 0) return found;
+  return { ...found, second: [say('left', { left: seconds(roughMs(left) / 1000) }), ...found.second] };
 }
 
 function rounds(summary: RunSummary): StatusSentence['values'] {

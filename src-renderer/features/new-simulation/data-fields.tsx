@@ -2,7 +2,7 @@
 // may not, the reason stands here before anybody starts.
 
 import type { ReactElement } from 'react';
-import type { DatasetEntry, Permission, SimulationChoice } from '../../../src-main/contract/index.ts';
+import type { DatasetEntry, Permission, RunAhead, SimulationChoice } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
 import { Select } from '../../components/select.tsx';
@@ -40,6 +40,16 @@ export function useDataChoice(dataset: string | null): DataChoice | null {
 function choiceOf({ card, permissions }: DatasetEntry): DataChoice {
   const first = permissions.find(({ permission }) => permission.kind === 'permitted') ?? permissions[0];
   return { dataset: card.dataset, study: first?.study ?? null };
+}
+
+/** Null until they are known. @param dataset Null: the sample. */
+export function useRows(dataset: string | null): Pick<RunAhead, 'task' | 'train' | 'heldOut'> | null {
+  const card = useApp(({ registered }) => registered?.find((one) => one.card.dataset === dataset)?.card);
+  const ofSample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample));
+  if (card !== undefined)
+    return { task: card.task, train: card.rows.train, heldOut: card.rows.validation + card.rows.test };
+  if (dataset !== null || ofSample === undefined) return null;
+  return { task: ofSample.task, train: ofSample.train, heldOut: ofSample.rows - ofSample.train };
 }
 
 type DataFieldsProps = { readonly value: DataChoice; readonly onChange: (value: DataChoice) => void };

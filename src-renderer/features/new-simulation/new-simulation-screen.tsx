@@ -8,6 +8,7 @@ import type { z } from 'zod';
 import {
   simulationChoiceSchema,
   trainingChoiceSchema,
+  type ChosenRun,
   type SimulationChoice,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
@@ -25,12 +26,12 @@ import { liveRun } from '../../app/run-facts.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
-import { DataFields, useDataChoice, useDataRefusal } from './data-fields.tsx';
-import { estimateOf } from './estimate.ts';
+import { DataFields, useDataChoice, useDataRefusal, useRows } from './data-fields.tsx';
 import { KindChoice, type RunKind } from './kind-choice.tsx';
 import { LengthField } from './length-field.tsx';
 import { MethodCard, useCutProblem } from './method-card.tsx';
 import { PeopleCard } from './people-card.tsx';
+import { TimeAhead } from './time-ahead.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import './new-simulation.css';
 
@@ -64,14 +65,17 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const [ownKind, setOwnKind] = useState<RunKind>('train');
   // The sample is there to show hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
+  const runOf = (asked: SimulationChoice): ChosenRun =>
+    isSimulation ? asked : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train' });
   const start = async (asked: SimulationChoice): Promise<void> => {
     setStarting(true);
-    const choice = isSimulation ? asked : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train' });
-    const started = await attempt(api.runs.start(choice));
+    const started = await attempt(api.runs.start(runOf(asked)));
     if (started === undefined) setStarting(false);
     else go({ kind: 'home' });
   };
   const data = { dataset: fields.dataset ?? null, study: fields.study ?? null };
+  const rows = useRows(data.dataset);
+  const parsed = simulationChoiceSchema.safeParse(fields);
   const refusal = useDataRefusal(data);
   const comesWith = useDataChoice(chosen);
   useEffect(() => {
@@ -102,6 +106,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
         }
       />
       {formState.submitCount > 0 ? <FormErrors errors={formState.errors} /> : null}
+      <TimeAhead run={rows && parsed.success ? { ...rows, choice: runOf(parsed.data) } : null} lengths={lengths} />
       <DataFields
         value={data}
         onChange={({ dataset, study }) => {
@@ -137,7 +142,6 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
         onChange={setEpsilon}
       />
       {isSimulation ? <CompareFields control={control} /> : null}
-      <EstimateNote fields={fields} />
     </form>
   );
 }
@@ -358,24 +362,6 @@ function FormErrors({ errors }: { readonly errors: FieldErrors<Fields> }): React
           </li>
         ))}
       </ul>
-    </Note>
-  );
-}
-
-function EstimateNote({ fields }: { readonly fields: Fields }): ReactElement {
-  const { t, format } = useTexts();
-  const runs = useApp((state) => state.runs);
-  const choice = simulationChoiceSchema.safeParse(fields);
-  const estimate = choice.success ? estimateOf(choice.data, runs ?? []) : null;
-  if (estimate === null) return <Note>{t('runs.newSimulation.noEstimate')}</Note>;
-  return (
-    <Note tone="info">
-      {t('runs.newSimulation.estimate', {
-        time: format.duration(estimate.measuredSeconds * 1000),
-        rounds: format.count(estimate.measured.roundsDone),
-        hospitals: format.count(estimate.measured.hospitals),
-        estimate: format.duration(estimate.seconds * 1000),
-      })}
     </Note>
   );
 }

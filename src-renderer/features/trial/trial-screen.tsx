@@ -5,8 +5,9 @@ import {
   encodingOptions,
   encodings,
   hasPair,
-  mostTrialRows,
   trialHospitals,
+  trialRows,
+  trialRun,
   type ChosenFile,
   type TextLengths,
   type TrialReading,
@@ -29,6 +30,7 @@ import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { KindChoice, type RunKind } from '../new-simulation/kind-choice.tsx';
 import { LengthField } from '../new-simulation/length-field.tsx';
+import { TimeAhead } from '../new-simulation/time-ahead.tsx';
 import { HidingChoice } from '../privacy/hiding-choice.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
 import { answerProblem, columnsOf, type TrialColumns } from './trial-columns.ts';
@@ -101,7 +103,10 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
   const live = useApp((state) => liveRun(state.runs ?? []));
   const problem = answerProblem(view, columns);
   const { source } = view;
-  const people = Math.ceil(Math.min(source.rowsEstimate, mostTrialRows) / (kind === 'train' ? 1 : trialHospitals));
+  const { rows, testShare } = trialRows(source.rowsEstimate);
+  const heldOut = Math.floor(testShare * rows);
+  const asked = { kind, maxTokens, epsilon };
+  const people = Math.ceil(rows / (kind === 'train' ? 1 : trialHospitals));
   const answers = source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0;
   const blockedReason =
     problem !== null
@@ -116,7 +121,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
     if (text === null || answer === null) return;
     setStarting(true);
     const choice = { reading, task, text, pair, answer, mayUse: true as const };
-    const started = await attempt(api.trials.start({ ticket, choice, kind, maxTokens, epsilon }));
+    const started = await attempt(api.trials.start({ ticket, choice, ...asked }));
     setStarting(false);
     if (started === undefined) return;
     chooseForTrial(null);
@@ -143,6 +148,10 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
               {t('trial.start')}
             </Button>
           </div>
+          <TimeAhead
+            run={{ choice: trialRun(asked), task: columns.task, train: rows - heldOut, heldOut }}
+            lengths={lengths}
+          />
           <p className="t2 sm">
             <TrialKept />
           </p>

@@ -179,6 +179,7 @@ export const home: Texts<typeof english> = {
       brokenNext: 'Fortsetzen geht vom letzten gesicherten Schritt an weiter, wenn die Ursache behoben ist.',
       finishedPlain: 'Fertig.',
     },
+    left: 'Noch bis zu etwa {{left}}.',
     saving: 'Das Ergebnis wird gesichert.',
     phaseSince: 'Seit {{since}} ({{sofar}}).',
     roundsAreDone_one: 'Die Runde ist fertig; der gemeinsame Adapter ändert sich nicht mehr.',

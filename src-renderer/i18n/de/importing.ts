@@ -327,6 +327,7 @@ export const importing: Texts<typeof english> = {
     trying: 'Einige Trainingsschritte mit diesen Texten werden probiert',
     costValue:
       'Eine Runde: etwa {{time}} auf diesem Computer, {{out}} hinaus, {{memory}} Speicher. {{rounds}} Runden: {{timeAll}}, {{outAll}}.',
+    measuredWhole: 'Aus {{steps}} Probeschritten mit {{model}}. Jeder Text wird ganz gelesen.',
     measured:
       'Aus {{steps}} Probeschritten mit {{model}}. {{share}} der Texte sind länger als {{tokens}} Token; ihr Ende wird abgeschnitten.',
     singly: 'Einzeln entschieden',

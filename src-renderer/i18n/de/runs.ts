@@ -232,6 +232,10 @@ export const runs: Texts<typeof english> = {
     unread: 'Etwa {{share}} des Textes werden nicht gelesen.',
     cut: '{{share}} der Texte verlieren ihr Ende.',
   },
+  time: {
+    about: 'Das dauert auf diesem Computer etwa {{time}}.',
+    between: 'Das dauert auf diesem Computer zwischen {{least}} und {{most}}, je nachdem, wie viel es zu lernen gibt.',
+  },
   newTraining: {
     title: 'Mit eigenen Daten trainieren',
     help: 'Auf diesem Computer. Es wird kein Netz benutzt.',
@@ -272,10 +276,6 @@ export const runs: Texts<typeof english> = {
     seedHelp: 'Derselbe Startwert mit derselben Wahl gibt dieselben Zahlen',
     errors: 'Manches braucht einen anderen Wert:',
     range: 'Eine ganze Zahl von {{min}} bis {{max}}.',
-    estimate:
-      'Der letzte Lauf dieser Art dauerte hier {{time}} (Runden: {{rounds}}, Krankenhäuser: {{hospitals}}). Dieser würde etwa {{estimate}} dauern.',
-    noEstimate:
-      'Ein Lauf dieser Art wurde hier noch nicht gemessen, deshalb gibt es keine Schätzung. Die Statuszeile am Start zeigt nach der ersten Runde, wie lange Runden dauern.',
     busy: 'Ein Lauf ist im Gang. Warten Sie, bis er endet, oder beenden Sie ihn zuerst.',
   },
   learning: {

@@ -180,6 +180,7 @@ export const home = defineTexts({
       brokenNext: 'Resume goes on from the last saved step once the cause is gone.',
       finishedPlain: 'Finished.',
     },
+    left: 'Up to about {{left}} left.',
     saving: 'Saving the result.',
     phaseSince: 'Since {{since}} ({{sofar}}).',
     roundsAreDone_one: 'The round is done; the combined adapter does not change any more.',

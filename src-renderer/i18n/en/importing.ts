@@ -318,6 +318,7 @@ export const importing = defineTexts({
     trying: 'Trying a few steps of training on these texts',
     costValue:
       'One round: about {{time}} on this computer, {{out}} out, {{memory}} memory. {{rounds}} rounds: {{timeAll}}, {{outAll}}.',
+    measuredWhole: 'From {{steps}} trial steps of {{model}}. Every text is read whole.',
     measured:
       'From {{steps}} trial steps of {{model}}. {{share}} of the texts are longer than {{tokens}} tokens; their end is cut.',
     singly: 'Decided one by one',

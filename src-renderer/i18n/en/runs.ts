@@ -229,6 +229,10 @@ export const runs = defineTexts({
     unread: 'About {{share}} of the text is not read.',
     cut: '{{share}} of the texts lose their end.',
   },
+  time: {
+    about: 'This takes about {{time}} on this computer.',
+    between: 'This takes between {{least}} and {{most}} on this computer, depending on how much there is to learn.',
+  },
   newTraining: {
     title: 'Train on your data',
     help: 'On this computer. No network is used.',
@@ -269,10 +273,6 @@ export const runs = defineTexts({
     seedHelp: 'The same seed and choices give the same numbers',
     errors: 'Some choices need another value:',
     range: 'A whole number from {{min}} to {{max}}.',
-    estimate:
-      'The last run like this took {{time}} here (rounds: {{rounds}}, hospitals: {{hospitals}}). This one would take about {{estimate}}.',
-    noEstimate:
-      'No run like this has been measured here yet, so there is no estimate. The status line on Home shows how long rounds take after the first.',
     busy: 'A run is under way. Wait until it ends, or stop it first.',
   },
   learning: {

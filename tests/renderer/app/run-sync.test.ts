@@ -54,6 +54,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
     enclave: { status: () => enclave(), restart: nothing },
     runs: {
       rename: nothing,
+      estimate: () => ({ leastSeconds: 1, mostSeconds: 1 }),
       list: () => {
         calls.push('list');
         return [...records.values()].map((one) => one.summary);

@@ -13,7 +13,7 @@ it('knows the rows that no part of the split holds', () => {
   const dataset = {
     id: 'sample-pairs.csv',
     isSample: true,
-    task: 'pair',
+    task: 'pair' as const,
     rows: 1610,
     train: 800,
     validation: 200,

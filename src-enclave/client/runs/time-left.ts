@@ -1,0 +1,84 @@
+// How long a run still takes: the work that its plan leaves, at the pace of its last half minute. What may be left out is counted, so
+// that it ends sooner rather than later. Times are the listener's.
+
+import type { RunEvent, RunPlan } from '../../protocol/run-events.ts';
+import { expectedWork, shapeOfPlan, stages, type Stage, type Work } from '../../runs/expected-work.ts';
+import type { EventOf } from '../../report/run-history.ts';
+
+type Place = { readonly stage: Stage; readonly share: number };
+
+/** Older paces fade with this time constant. */
+const memorySeconds = 30;
+/** Less says more of the programs that are built than of the pace. */
+const leastSeconds = 2;
+
+/** Hospitals that train by themselves take turns, each as long as its rows are many. */
+function shareOfTurns({ federation }: RunPlan, hospital: string | null, own: number): number {
+  const hospitals = federation?.hospitals ?? [];
+  const turn = hospitals.findIndex(({ id }) => id === hospital);
+  const rowsUpTo = (end: number): number => hospitals.slice(0, end).reduce((sum, { examples }) => sum + examples, 0);
+  return turn === -1 ? own : ((1 - own) * rowsUpTo(turn) + own * rowsUpTo(turn + 1)) / rowsUpTo(hospitals.length);
+}
+
+function placeOfStep(plan: RunPlan, { setting, hospital, round, step, steps }: EventOf<'step'>): Place {
+  const share = step / steps;
+  if (setting === 'localOnly' || setting === 'centralised')
+    return { stage: setting, share: shareOfTurns(plan, hospital, share) };
+  if (plan.federation === null || plan.federation.together === 'steps' || round === null)
+    return { stage: 'training', share };
+  const { rounds } = plan.federation;
+  return {
+    stage: 'training',
+    share: (round - 1 + shareOfTurns(plan, hospital, share * rounds - (round - 1))) / rounds,
+  };
+}
+
+function placeOf(plan: RunPlan, event: RunEvent): Place | null {
+  if (event.kind === 'step') return placeOfStep(plan, event);
+  if (event.kind === 'states') return { stage: 'reading', share: event.doneBytes / Math.max(1, event.totalBytes) };
+  return null;
+}
+
+export class TimeLeft {
+  readonly #isLocal: boolean;
+  #planned: { readonly plan: RunPlan; readonly work: Work } | null = null;
+  #last: (Place & { readonly atMs: number }) | null = null;
+  #pace = { rows: 0, seconds: 0 };
+
+  /** @param isLocal Each hospital is to train alone, too. */
+  constructor(isLocal: boolean) {
+    this.#isLocal = isLocal;
+  }
+
+  /** Null until there is a pace. */
+  get endsAtMs(): number | null {
+    const { rows, seconds } = this.#pace;
+    if (this.#planned === null || this.#last === null || rows === 0 || seconds < leastSeconds) return null;
+    const { work } = this.#planned;
+    const { stage, share, atMs } = this.#last;
+    const later = stages.slice(stages.indexOf(stage) + 1).reduce((sum, next) => sum + work[next].rows, 0);
+    return Math.round(atMs + (1000 * ((1 - share) * work[stage].rows + later) * seconds) / rows);
+  }
+
+  /** A pause is no work. */
+  wake(nowMs: number): void {
+    this.#last &&= { ...this.#last, atMs: nowMs };
+  }
+
+  apply(event: RunEvent, nowMs: number): void {
+    if (event.kind === 'started')
+      this.#planned = { plan: event.plan, work: expectedWork(shapeOfPlan(event.plan, this.#isLocal)) };
+    if (this.#planned === null) return;
+    const place = placeOf(this.#planned.plan, event);
+    const last = this.#last;
+    // Rows that are read for a later stage belong to it.
+    if (place === null || (last !== null && stages.indexOf(place.stage) < stages.indexOf(last.stage))) return;
+    this.#last = { ...place, atMs: nowMs };
+    // A training that begins again, or is lengthened, goes back.
+    if (last?.stage !== place.stage || place.share < last.share) return;
+    const seconds = (nowMs - last.atMs) / 1000;
+    const kept = Math.exp(-seconds / memorySeconds);
+    const rows = (place.share - last.share) * this.#planned.work[place.stage].rows;
+    this.#pace = { rows: kept * this.#pace.rows + rows, seconds: kept * this.#pace.seconds + seconds };
+  }
+}

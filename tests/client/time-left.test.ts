@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { timeAhead } from '../../src-enclave/client/runs/time-ahead.ts';
+import { TimeLeft } from '../../src-enclave/client/runs/time-left.ts';
+import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
+import { chosenRunSchema } from '../../src-enclave/protocol/enclave-contract.ts';
+import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { goldenJson } from '../support/golden.ts';
+import { simulateEvents, trainEvents } from '../support/run-events.ts';
+
+/** When it says that the run ends, after each step, where every step takes a second. */
+function foretold(events: readonly RunEvent[], isLocal: boolean) {
+  const left = new TimeLeft(isLocal);
+  const ends: (number | null)[] = [];
+  for (const event of events) {
+    left.apply(event, 1000 * (ends.length + 1));
+    if (event.kind === 'step') ends.push(left.endsAtMs);
+  }
+  return { ends, endMs: 1000 * ends.length };
+}
+
+describe('the time that a run has left', () => {
+  it('is not said before there is a pace, and is right from then on where the pace holds', () => {
+    const { ends, endMs } = foretold(trainEvents(), false);
+    expect(ends.slice(0, 2)).toEqual([null, null]);
+    for (const end of ends.slice(3)) expect(end).toBeCloseTo(endMs, -1);
+  });
+
+  it('follows hospitals that take turns, and counts the comparisons that come after their rounds', () => {
+    const rounds = (isCompared: boolean) =>
+      simulateEvents({ isCompared }).filter((event) => event.kind !== 'step' || event.setting === 'federated');
+    const endOf = ({ ends, endMs }: ReturnType<typeof foretold>) => (ends[Math.floor(ends.length / 2)] ?? 0) / endMs;
+    expect(endOf(foretold(rounds(false), false))).toBeCloseTo(1, 0);
+    const [compared, both] = [endOf(foretold(rounds(true), false)), endOf(foretold(rounds(true), true))];
+    expect(compared).toBeGreaterThan(1.8);
+    expect(both).toBeGreaterThan(compared + 0.8);
+  });
+
+  it('does not take a pause for work', () => {
+    const [started, ...steps] = trainEvents().filter(({ kind }) => kind !== 'evaluation');
+    const left = new TimeLeft(false);
+    for (const [place, event] of [started, ...steps.slice(0, 10)].entries()) if (event) left.apply(event, 1000 * place);
+    const before = left.endsAtMs ?? 0;
+    left.wake(10_000 + 3_600_000);
+    if (steps[10]) left.apply(steps[10], 11_000 + 3_600_000);
+    expect(left.endsAtMs).toBeCloseTo(before + 3_600_000, -1);
+  });
+});
+
+describe('the time that a run will take', () => {
+  const config = parseModelConfig(goldenJson('models', 'bert', 'config.json'), 'config.json');
+  const ahead = (choice: object, more: { tokens?: number; train?: number } = {}, pace = 1e-6) => {
+    const rows = { task: 'classification', train: 4000, heldOut: 1000, tokens: 500, ...more } as const;
+    return timeAhead({ ...rows, choice: chosenRunSchema.parse(choice) }, config, pace);
+  };
+  const here = { kind: 'train' };
+
+  it('grows in line with the tokens that are read, and with a slower computer', () => {
+    const { mostSeconds } = ahead(here);
+    expect(ahead(here, { tokens: 5000 }).mostSeconds / mostSeconds).toBeCloseTo(10, 0);
+    expect(ahead(here, {}, 2e-6).mostSeconds / mostSeconds).toBeCloseTo(2, 1);
+  });
+
+  it('is longer with every comparison of a simulation', () => {
+    const [plain = 0, alone = 0, both = 0] = [{ local: false }, {}, { compare: true }].map(
+      (choice) => ahead(choice).mostSeconds,
+    );
+    expect(alone).toBeGreaterThan(1.3 * plain);
+    expect(both).toBeGreaterThan(1.2 * alone);
+  });
+});
