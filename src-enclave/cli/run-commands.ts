@@ -8,6 +8,7 @@ import type { ExitCode } from './exit-codes.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { runToEnd, shellWord } from './run-to-end.ts';
+import { orStoredResult } from './stored-result.ts';
 
 type Options = { simulate: SimulateOptions; train: TrainOptions; evaluate: EvaluateOptions };
 
@@ -27,7 +28,7 @@ const runCommand =
           command,
           isJson,
           data: options.data,
-          start: (signal, onReading) => commands[command](options, signal, open, onReading),
+          start: (signal, onReading) => orStoredResult(commands[command](options, signal, open, onReading), options),
           resumeCommand: resumeCommandOf(command, options),
         },
         context,

@@ -1,14 +1,14 @@
-import { copyFileSync, cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { z } from 'zod';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
 import { planSchema } from '../../src-enclave/protocol/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, runCli } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
+import { asOfFormerSample } from '../support/former-sample.ts';
 import { inFloat32 } from '../support/in-float32.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -55,7 +55,7 @@ describe('--sample', () => {
   });
 });
 
-describe('a run that was interrupted on the former sample', () => {
+describe('a run on the former sample', () => {
   beforeAll(async () => {
     writeSmallData(folder, { train: 48, validation: 4, test: 8 });
     renameSync(at('data.csv'), at('rqe.csv'));
@@ -64,13 +64,14 @@ describe('a run that was interrupted on the former sample', () => {
     resultOf(await run(`${line} --out calm`));
     const stopAt = { signal: 'SIGKILL', event: (event: { kind: string }) => event.kind === 'evaluation' } as const;
     await runCli(`${line} --out stopped`.split(' '), { folder, stopAt });
-    // As earlier versions wrote the options of a run that named no data.
-    const { sample: _, ...options } = z.record(z.string(), z.unknown()).parse(json('stopped', 'options.json'));
-    const unnamed = { data: null, text: null, pair: null, label: null, split: null };
-    writeFileSync(at('stopped', 'options.json'), JSON.stringify({ ...options, ...unnamed }));
+    for (const name of ['calm', 'stopped']) asOfFormerSample(at(name));
   });
 
-  it('says which file it needs, and does not take the pairs of today', async () => {
+  it('tells its result again where it had finished', async () => {
+    expect(resultOf(await run('train --resume calm')).test?.examples).toBe(8);
+  });
+
+  it('says which file it needs where it was interrupted, and does not take the pairs of today', async () => {
     const message = refusalOf(await run('train --resume stopped --sample letters'), 'sample-gone');
     expect(message).toMatch(/began on rqe\.csv.*add --data/);
   });

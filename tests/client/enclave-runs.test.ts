@@ -13,6 +13,7 @@ import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
 import { enclaveInTest } from '../support/enclave-in-test.ts';
 import { startEnclaveProcess, type EnclaveUnderTest } from '../support/enclave-process.ts';
 import { followRun } from '../support/followed-run.ts';
+import { asOfFormerSample } from '../support/former-sample.ts';
 import { inFloat32 } from '../support/in-float32.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
@@ -286,6 +287,20 @@ describe('an export', () => {
 });
 
 describe('trying a run', () => {
+  it('on the former sample needs no rows, but for its mistakes', async () => {
+    const { models, runs } = enclave.client;
+    const { id } = await runs.start({ ...choice, rounds: 1, local: false });
+    await untilState(enclave, id, 'finished');
+    asOfFormerSample(runFolder(dataRoot, id));
+    const tried = { id, from: 'run' as const };
+    expect((await models.tryIt({ ...tried, text: 'one', pair: 'another' })).labels).toEqual(['false', 'true']);
+    await expect(models.mistakes(tried)).rejects.toMatchObject({ code: 'sample-gone' });
+    const folder = temporaryFolder();
+    const { fileName, checkedAccuracy } = await runs.exportAdapter({ id, folder });
+    expect(checkedAccuracy).toBeNull();
+    expect(readFileSync(join(folder, fileName, 'README.md'), 'utf8')).toContain('Not measured again');
+  });
+
   it('gives probabilities of both models, keeps nothing of the text, and leaves a process that ends well', async () => {
     const { id } = undisturbed.record.summary;
     const text = 'zyxwv a made-up sentence';

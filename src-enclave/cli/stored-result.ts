@@ -1,0 +1,26 @@
+// `--resume` of a finished run tells its result again. One on the former sample has no rows to be prepared with, and needs none.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expectDefined } from '../base/expect.ts';
+import { Failure } from '../base/failure.ts';
+import type { RunEvent } from '../protocol/run-events.ts';
+import type { RunOptions } from '../protocol/run-options.ts';
+
+export async function* orStoredResult(
+  run: AsyncIterable<RunEvent>,
+  options: RunOptions,
+): AsyncGenerator<RunEvent, void, void> {
+  try {
+    yield* run;
+  } catch (error) {
+    if (!(error instanceof Failure) || error.code !== 'sample-gone' || !('resume' in options)) throw error;
+    const { chosenOptions } = await import('../runs/run-context.ts');
+    const { readEvents } = await import('../report/read-events.ts');
+    const file = join(expectDefined((await chosenOptions(options)).resumed, 'run'), 'metrics.jsonl');
+    const events = existsSync(file) ? await readEvents(file) : [];
+    const [started, result] = [events[0], events.at(-1)];
+    if (started?.kind !== 'started' || result?.kind !== 'result') throw error;
+    yield* [{ ...started, resumed: true }, result];
+  }
+}
