@@ -98,7 +98,7 @@ export const importCalls = {
   /** Writes and registers the dataset; `changed` tells when it is signed. */
   sign: invoke(anImport, importViewSchema),
   cancel: invoke(anImport, z.void()),
-  /** How much of what is planted in made-up letters the identifiers check finds; measured at the first call. */
+  /** How much the identifiers check masks of what is marked in public sets. */
   recall: invoke(z.void(), recallSchema),
   /** Models of this computer that label words: each can be `identifiers.model`. */
   detectors: invoke(z.void(), z.array(z.string())),

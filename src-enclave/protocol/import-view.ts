@@ -108,12 +108,21 @@ export const samplePageSchema = z.object({
 });
 export type SamplePage = z.infer<typeof samplePageSchema>;
 
-/** What the identifiers check found of what was planted in made-up letters. */
+/** What the identifiers check masks of what is marked in public sets, in texts that it was not written with. */
 export const recallSchema = z.object({
   version: z.string(),
-  letters: count,
-  planted: count,
-  covered: count,
-  classes: z.array(z.object({ class: z.string(), planted: count, covered: count })),
+  sets: z.array(
+    z.object({
+      set: z.enum(['meddocan', 'asq-phi']),
+      texts: count,
+      marked: count,
+      /** Wholly. */
+      masked: count,
+      /** In which a patient's name or id was not touched. */
+      textsWithPatient: count,
+      otherWords: count,
+      otherMasked: count,
+    }),
+  ),
 });
 export type Recall = z.infer<typeof recallSchema>;

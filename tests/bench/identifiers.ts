@@ -1,5 +1,6 @@
 // `node tests/bench/identifiers.ts`: recall and precision of the identifiers check on made-up letters, and its speed on one
-// core. `--letters N` and `--seed N` choose the set; `--save` keeps what the app shows of it; `--misses N` prints what was missed or wrongly found in it (made-up text);
+// core. `--letters N` and `--seed N` choose the set; `--misses N` prints what was missed or wrongly found in it (made-up text);
+// `--sets FOLDER` scores the public sets meddocan.jsonl and asq-phi.jsonl there, and `--save` keeps what the app shows of that.
 // `--corpus FILE` measures speed and prints findings per class on a text file, `--show CLASS` some of them in context.
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,14 +10,16 @@ import { assetPath } from '../../src-enclave/base/assets.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { findIdentifiers } from '../../src-enclave/data/identifiers/find-identifiers.ts';
 import type { Finding } from '../../src-enclave/data/identifiers/identifier-class.ts';
-import { measureRecall, shownRecall, type Miss } from '../support/identifier-recall.ts';
+import { measureRecall, type Miss } from '../support/identifier-recall.ts';
 import { syntheticLetters } from '../support/made-up-letters/letters.ts';
+import { scoreSets } from '../support/marked-sets.ts';
 import { median } from '../../src-enclave/bench/bench-report.ts';
 
 const { values } = parseArgs({
   options: {
     letters: { type: 'string', default: '1200' },
     seed: { type: 'string', default: '11' },
+    sets: { type: 'string' },
     save: { type: 'boolean', default: false },
     misses: { type: 'string', default: '0' },
     corpus: { type: 'string' },
@@ -43,8 +46,6 @@ function reportRecall(): void {
   const letters = syntheticLetters(createRandom(Number(values.seed), 'identifiers'), Number(values.letters));
   const misses: Miss[] = [];
   const report = measureRecall(letters, {}, (miss) => misses.push(miss));
-  if (values.save)
-    writeFileSync(assetPath('identifiers', 'recall.json'), `${JSON.stringify(shownRecall(report), null, 2)}\n`);
   print(
     `${report.letters} letters, version ${report.version}: ${report.covered} of ${report.planted} planted identifiers covered, ${percent(report.recall)}`,
   );
@@ -61,6 +62,17 @@ function reportRecall(): void {
       ),
     );
   print(`speed on the letters: ${speedOf(letters.map((letter) => letter.text)).toFixed(1)} MB/s`);
+}
+
+function reportSets(folder: string): void {
+  const { scores, shown } = scoreSets(folder);
+  if (values.save) writeFileSync(assetPath('identifiers', 'recall.json'), `${JSON.stringify(shown, null, 2)}\n`);
+  for (const { set, sums, byKind } of scores) {
+    print(`${set}, ${sums.texts} texts; a patient's name or id is not touched in ${sums.textsWithPatient}`);
+    const others = { marked: sums.otherWords, masked: sums.otherMasked };
+    for (const [kind, { marked, masked }] of Object.entries({ ...byKind, all: sums, 'other words': others }))
+      print(`  ${kind.padEnd(13)}${percent(masked / marked)}  ${masked} of ${marked}`);
+  }
 }
 
 function reportCorpus(path: string): void {
@@ -86,5 +98,6 @@ function inContext(text: string, { start, end, detector }: Finding): string {
   return `${detector}: …${text.slice(Math.max(0, start - 35), start)}[[${text.slice(start, end)}]]${text.slice(end, end + 25)}`;
 }
 
-if (values.corpus === undefined) reportRecall();
+if (values.sets !== undefined) reportSets(values.sets);
+else if (values.corpus === undefined) reportRecall();
 else reportCorpus(values.corpus);

@@ -1,5 +1,6 @@
 // The double's calls on stored data: answers come from a state that a test makes up.
 
+import { measuredRecall } from '../../src-enclave/client/data/measured-recall.ts';
 import type {
   SamplePage,
   AppContract,
@@ -148,16 +149,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
         data.imports = data.imports.filter((one) => one.id !== id);
         emit('imports.removed', { id });
       },
-      recall: () => ({
-        version: '1.0.0',
-        letters: 1200,
-        planted: 6000,
-        covered: 5820,
-        classes: [
-          { class: 'name', planted: 1000, covered: 940 },
-          { class: 'place', planted: 800, covered: 750 },
-        ],
-      }),
+      recall: measuredRecall,
     },
   };
 }

@@ -1,6 +1,5 @@
 // How much of what was planted in made-up letters the check finds, and how much of what it finds was planted.
 
-import type { Recall } from '../../src-enclave/protocol/import-view.ts';
 import { findIdentifiers, type FindOptions } from '../../src-enclave/data/identifiers/find-identifiers.ts';
 import {
   identifierCheckVersion,
@@ -90,17 +89,6 @@ export function measureRecall(
     covered,
     recall: share(covered, planted),
     classes,
-  };
-}
-
-/** What the app shows of it beside every result, so that "not found" is read for what it is: assets/identifiers/recall.json. */
-export function shownRecall({ version, letters, planted, covered, classes }: RecallReport): Recall {
-  return {
-    version,
-    letters,
-    planted,
-    covered,
-    classes: classes.map((row) => ({ class: row.class, planted: row.planted, covered: row.covered })),
   };
 }
 

@@ -1,4 +1,4 @@
-// What the identifiers check finds of what is planted in made-up letters, as `node tests/bench/identifiers.ts --save` measured it.
+// What the identifiers check masks of what is marked in public sets, as `node tests/bench/identifiers.ts --sets FOLDER --save` measured it.
 
 import { readFileSync } from 'node:fs';
 import { assetPath } from '../../base/assets.ts';

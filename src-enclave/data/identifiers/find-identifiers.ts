@@ -1,16 +1,19 @@
 // The identifiers check: all detectors over one text, overlaps settled. Pure and deterministic: same text, same options, same
 // findings. It keeps nothing of the text and never throws because of it. It finds what its rules know and is no statement of
-// compliance; what it misses is measured by ./recall.ts and shown.
+// compliance; what it misses is measured and shown (docs/identifiers.md).
 
 import { expectFraction } from '../../base/expect.ts';
 import { findAges } from './detectors/ages.ts';
 import { birthYearsIn } from './detectors/births.ts';
 import { datesIn } from './detectors/dates.ts';
+import { findFields } from './detectors/fields.ts';
+import { findInstitutions } from './detectors/institutions.ts';
+import { findLabelledCodes } from './detectors/labelled-codes.ts';
 import { findLoneDays } from './detectors/lone-days.ts';
-import { findLoneNames } from './detectors/lone-names.ts';
+import { findLoneNames, findNamesBeforeBirth } from './detectors/lone-names.ts';
 import { findNames } from './detectors/names.ts';
 import { findAddresses, findIpAddresses, findPictures } from './detectors/network.ts';
-import { findBareCodes, findFormedNumbers, findLabelledCodes, findPlates } from './detectors/numbers.ts';
+import { findBareCodes, findFormedNumbers, findPlates } from './detectors/numbers.ts';
 import { findPhones } from './detectors/phones.ts';
 import { findTagged } from './detectors/tagged.ts';
 import { findPlaces } from './detectors/places.ts';
@@ -19,7 +22,7 @@ import { findChinesePlaces } from './detectors/chinese-places.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 import { joinAddresses } from './join-addresses.ts';
 import { joinNames } from './join-names.ts';
-import { maskPattern } from './mask-text.ts';
+import { plainText } from './plain-signs.ts';
 import type { SitePattern } from './site-patterns.ts';
 import { settleOverlaps } from './settle-overlaps.ts';
 import { subjectOf, type Detector } from './subject.ts';
@@ -48,22 +51,22 @@ const detectors: readonly Detector[] = [
   findBareCodes,
   findNames,
   findLoneNames,
+  findNamesBeforeBirth,
+  findFields,
   findPlaces,
+  findInstitutions,
   findStreets,
   findTagged,
 ];
-
-/** The words of a mask are no label and no name. */
-const withoutMaskWords = (text: string): string =>
-  text.includes(']') ? text.replaceAll(maskPattern, (mask) => `[${'_'.repeat(mask.length - 2)}]`) : text;
 
 /**
  * Findings in order, none overlapping, each inside the text, none empty. Throws RangeError for a minimum confidence outside
  * [0, 1]. Example: `findIdentifiers('Seen on 3 May 2024')` gives one finding of class `date`.
  */
-export function findIdentifiers(text: string, options: FindOptions = {}): readonly Finding[] {
+export function findIdentifiers(given: string, options: FindOptions = {}): readonly Finding[] {
   const minimumConfidence = expectFraction(options.minimumConfidence ?? 0.5, 'minimumConfidence');
-  const subject = subjectOf(withoutMaskWords(text));
+  const { text, inGiven } = plainText(given);
+  const subject = subjectOf(text);
   const candidates: Finding[] = [];
   const add = (finding: Finding): void => {
     if (finding.confidence >= minimumConfidence && finding.end > finding.start) candidates.push(finding);
@@ -72,7 +75,7 @@ export function findIdentifiers(text: string, options: FindOptions = {}): readon
   for (const detect of [...detectors, datesIn(year), birthYearsIn(year)]) detect(subject, add);
   for (const pattern of options.sitePatterns ?? []) for (const finding of pattern.find(text)) add(finding);
   if (subject.hasHan) findChinesePlaces(subject, add);
-  const settled = joinAddresses(text, joinNames(text, settleOverlaps(text, candidates)));
+  const settled = inGiven(joinAddresses(text, joinNames(text, settleOverlaps(text, candidates))));
   const { classes } = options;
   return classes === undefined ? settled : settled.filter((finding) => classes.has(finding.class));
 }

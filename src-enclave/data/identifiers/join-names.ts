@@ -10,8 +10,8 @@ const smallWords =
 /** "Fergal Mac an Bhaird", not "Brief von Klein an Weber". */
 const irish = /(?<!\p{L})(?:Mac|Mag|Nic|Mhic) an $/u;
 
-/** "Beddoes, F." and 'Clovis "Tee-Boy"'. */
-const behind = /^(?:, ?\p{Lu}\.(?=[\s,;:)]|$)| ["“„«]\p{Lu}[\p{L}'’ -]{1,20}["”“»])/u;
+/** "Beddoes, F.", "John D." and 'Clovis "Tee-Boy"'. */
+const behind = /^(?:, ?\p{Lu}\.(?=[\s,;:)]|$)| \p{Lu}\.(?=[,;)?]| \p{Ll})| ["“„«]\p{Lu}[\p{L}'’ -]{1,20}["”“»])/u;
 
 /** @param findings In order, none overlapping; so are those that it gives. */
 export function joinNames(text: string, findings: readonly Finding[]): readonly Finding[] {

@@ -51,7 +51,7 @@ export type NumberStart = {
 
 /** French and Spanish ones: the word comes first, and often without a capital. */
 export const streetWords: ReadonlySet<string> = new Set(
-  'rue avenue av boulevard bd place chemin allée impasse quai route cours square passage résidence lotissement faubourg venelle ruelle sentier calle avda avenida plaza pza paseo camino carretera ctra ronda travesía urbanización barrio carrera callejón jirón rúa carrer avinguda ronda glorieta cuesta pasaje colonia rambla hameau lieu domaine esplanade montée traverse chaussée sente sentier digue drève parvis bourg jr psje cité clos cour quartier muelle urb passeig plaça travesera travessera'.split(
+  'rue avenue av boulevard bd place chemin allée impasse quai route cours square passage résidence lotissement faubourg venelle ruelle sentier calle avda avenida plaza pza paseo camino carretera ctra ronda travesía urbanización barrio carrera callejón jirón rúa carrer avinguda ronda glorieta cuesta pasaje colonia rambla hameau lieu domaine esplanade montée traverse chaussée sente sentier digue drève parvis bourg jr psje cité clos cour quartier muelle urb paraje rua carr pº bulevar passeig plaça travesera travessera'.split(
     ' ',
   ),
 );
@@ -117,7 +117,7 @@ function wordsOf(text: string): Pick<Subject, 'words' | 'keywords' | 'language'>
   /** Of the word with a capital that is being read, which may go on behind an apostrophe or a hyphen. */
   let [wordStart, wordEnd, before] = [-1, -1, ''];
   const close = (): void => {
-    if (wordStart >= 0) words.push(wordAt(text, wordStart, wordEnd, before));
+    if (wordStart >= 0 && !isNumberSign(text, wordStart)) words.push(wordAt(text, wordStart, wordEnd, before));
     wordStart = -1;
   };
   for (let index = 0; index < text.length; index++) {
@@ -153,6 +153,10 @@ function mostVotes(votes: readonly number[]): Subject['language'] {
   const numbers = [1, 2, 3, 4] as const;
   return most === 0 ? 0 : (numbers[votes.indexOf(most)] ?? 0);
 }
+
+/** "Nº", "N.º", "NºCol". */
+const isNumberSign = (text: string, start: number): boolean =>
+  text[start] === 'N' && /^\.?[º°]/u.test(text.slice(start + 1, start + 3));
 
 /** An apostrophe or a hyphen. */
 const isJoint = (unit: number): boolean => unit === 0x27 || unit === 0x2019 || unit === 0x2d;

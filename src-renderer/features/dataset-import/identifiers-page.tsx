@@ -227,36 +227,23 @@ function OverrideCard({ identifiers, onChange }: OverrideProps): ReactElement {
   );
 }
 
-/** Measured by the check itself, on letters that it makes up. */
+/** Measured on public sets, in texts that the check was not written with. */
 function RecallCard(): ReactElement | null {
-  const { t, say, format, language } = useTexts();
+  const { t, format } = useTexts();
   const { answer: recall } = useAnswer(api.imports.recall);
   if (recall === null) return null;
-  const { letters, planted, covered, version, classes } = recall;
-  const worst = classes
-    .filter((row) => row.planted > row.covered)
-    .toSorted((a, b) => b.planted - b.covered - (a.planted - a.covered))
-    .slice(0, 2)
-    .map((row) => say(`governance.classes.${row.class}`))
-    // German nouns keep their capitals.
-    .map((name) => (language === 'de' ? name : name.toLocaleLowerCase()));
   return (
     <Card title={t('importing.identifiers.missTitle')}>
       <div className="stack">
-        <Meter
-          label={t('importing.identifiers.planted')}
-          value={covered / planted}
-          valueText={format.percent(covered / planted)}
-        />
-        <p className="t2 xs">
-          {t('importing.identifiers.measured', {
-            letters: format.count(letters),
-            version,
-            missed: format.count(planted - covered),
-            planted: format.count(planted),
-            classes: format.list(worst),
-          })}
-        </p>
+        {recall.sets.map(({ set, texts, marked, masked }) => (
+          <Meter
+            key={set}
+            label={t(`importing.identifiers.sets.${set}`, { texts: format.count(texts) })}
+            value={masked / marked}
+            valueText={format.percent(masked / marked)}
+          />
+        ))}
+        <p className="t2 xs">{t('importing.identifiers.measured', { version: recall.version })}</p>
         <p className="t2 xs">{t('importing.identifiers.meaning')}</p>
       </div>
     </Card>

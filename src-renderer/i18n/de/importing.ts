@@ -194,9 +194,9 @@ export const importing: Texts<typeof english> = {
     decidedBy: 'Ihr Name',
     confirmedBy: 'Zweite verantwortliche Person',
     missTitle: 'Was dieser Prüfung entgehen kann',
-    planted: 'Gefundene versteckte Kennzeichen',
+    sets: { meddocan: '{{texts}} spanische Fallberichte', 'asq-phi': '{{texts}} englische Fragen' },
     measured:
-      'Gemessen an {{letters}} erfundenen Briefen mit Version {{version}} der Prüfung. Ihr entgingen {{missed}} von {{planted}}, meist: {{classes}}.',
+      'Von Version {{version}} ganz maskierte Kennzeichen in zwei öffentlichen Sammlungen: MEDDOCAN, von Menschen markiert, und ASQ-PHI, von einem Sprachmodell verfasst. Die Prüfung wurde an anderen Texten beider verbessert. Rechnen Sie bei Ihren mit weniger, und lesen Sie eine Stichprobe.',
     meaning: '„Nicht gefunden“ heißt: von dieser Prüfung nicht gefunden. Es ist keine Aussage über Konformität.',
     patterns: 'Eigene Muster',
     patternsHelp: 'Nummern, die nur Ihr Krankenhaus benutzt, als regulärer Ausdruck: NGH-\\d{7}',

@@ -185,9 +185,9 @@ export const importing = defineTexts({
     decidedBy: 'Your name',
     confirmedBy: 'Second steward',
     missTitle: 'What this check can miss',
-    planted: 'Planted identifiers found',
+    sets: { meddocan: '{{texts}} Spanish case reports', 'asq-phi': '{{texts}} English questions' },
     measured:
-      'Measured on {{letters}} made-up letters with version {{version}} of the check. It missed {{missed}} of {{planted}}, mostly {{classes}}.',
+      'Identifiers wholly masked by version {{version}} in two public sets: MEDDOCAN, marked by people, and ASQ-PHI, written by a language model. The check was tuned on other texts of both. Expect less on yours, and read a sample.',
     meaning: '“Not found” means not found by this check. It is not a statement of compliance.',
     patterns: 'Your own patterns',
     patternsHelp: 'Numbers that only your hospital uses, as a regular expression: NGH-\\d{7}',

@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 
 import { createRandom } from '../../../src-enclave/base/random.ts';
 import { measuredRecall } from '../../../src-enclave/client/data/measured-recall.ts';
-import { identifierClasses } from '../../../src-enclave/data/identifiers/identifier-class.ts';
-import { measureRecall, shownRecall } from '../../support/identifier-recall.ts';
+import { identifierCheckVersion, identifierClasses } from '../../../src-enclave/data/identifiers/identifier-class.ts';
+import { measureRecall } from '../../support/identifier-recall.ts';
 import { syntheticLetters } from '../../support/made-up-letters/letters.ts';
+import { scoreSets } from '../../support/marked-sets.ts';
 
 const lettersOf = (seed: number, count: number) => syntheticLetters(createRandom(seed, 'identifiers'), count);
 
@@ -49,11 +50,6 @@ describe('measureRecall', () => {
     expect(row?.precision).toBeGreaterThanOrEqual(0.95);
   });
 
-  // Where it fails, the check has changed: `node tests/bench/identifiers.ts --save`.
-  it('is what the app shows beside every result', () => {
-    expect(measuredRecall()).toEqual(shownRecall(report));
-  });
-
   it('counts a planted identifier as missed when one letter of it is left', () => {
     const letter = {
       language: 'en',
@@ -61,5 +57,18 @@ describe('measureRecall', () => {
       planted: [{ class: 'date', start: 8, end: 19 }],
     } as const;
     expect(measureRecall([letter])).toMatchObject({ planted: 1, covered: 0, recall: 0 });
+  });
+});
+
+// Where these fail, the check has changed: `node tests/bench/identifiers.ts --sets FOLDER --save`.
+describe('what the app shows beside every result', () => {
+  const sets = process.env['CLOISTER_DATA_SETS'];
+
+  it('is of this version of the check', () => {
+    expect(measuredRecall().version).toBe(identifierCheckVersion);
+  });
+
+  it.skipIf(sets === undefined)('is what is measured on the public sets, where they are there', () => {
+    expect(measuredRecall()).toEqual(scoreSets(sets ?? '').shown);
   });
 });

@@ -1,5 +1,4 @@
-// Ages above 89, in figures and in words: these and only these are identifiers. A span is the age with its unit, so that
-// "90+" fits into it.
+// Ages above 89, in figures and in words: these and only these are identifiers. A span is the age with its unit.
 
 import { inList, isEponymBit } from '../tagger/lexicon.ts';
 import { matchAtNumbers, matchesOf, withNumbers, type Detector } from '../subject.ts';
@@ -7,7 +6,7 @@ import { listsOf } from './tagged.ts';
 
 const figure = String.raw`(?=9\d|1[0-2]\d)(?<![\d.,/><≥≤-])(?:9\d|1[0-2]\d)`;
 const unitPattern = new RegExp(
-  `${figure}(?:[\\s-]{0,2}(?:years?[\\s-]olds?|year[\\s-]old|yrs?[\\s-]?old|y(?![\\p{L}/.])|y\\.?\\s?/?o\\.?(?![\\p{L}])|years? of age|ans(?!\\p{L})|años?(?!\\p{L})|a\\.(?=[ ,])|Jahre(?:n)?(?:\\salt)?|J\\.|-?jährige?[rnms]?)|\\s?(?:周?岁)|(?:th|st|nd|rd|e|º|\\.)?(?= (?:birthday|Geburtstag|anniversaire|cumpleaños))|\\s?[MF](?![\\p{L}\\d])(?=,| with| who| presenting| admitted| found))`,
+  `${figure}(?:[\\s-]{0,2}(?:years?[\\s-]olds?|year[\\s-]old|yrs?[\\s-]?old|y(?![\\p{L}/.])|y\\.?\\s?/?o\\.?(?![\\p{L}])|years? of age|ans(?!\\p{L})|años?(?!\\p{L})|a\\.(?=[ ,])|Jahre(?:n)?(?:\\salt)?|J\\.|-?jährige?[rnms]?)|\\s?(?:周?岁)|(?:th|st|nd|rd|e|º|\\.)?(?= (?:birthday|Geburtstag|Lebensjahr|L[Jj](?!\\p{L})|anniversaire|cumpleaños))|\\s?[MF](?![\\p{L}\\d])(?=,| with| who| presenting| admitted| found))`,
   'yu',
 );
 const bareAge = new RegExp(String.raw`${figure}(?:\s?(?:years?|yrs?|ans|años|Jahren?|岁))?(?![\d+%]|[.,]\d)`, 'yu');
@@ -21,6 +20,8 @@ const isName = (word: string): boolean => {
 };
 const ageWord =
   /(?<!\p{L})(?:aged?|who is|s?he is|he's|i am|i'm|ich bin|turn(?:s|ed|ing)|alter|wird|wurde|âgée?s?|âge|aura|a eu|edad|cumple|cumplió|年龄)(?:\s?(?:of|de|von|is|was))?[\s:：]{0,3}$/iu;
+const diedAt =
+  /(?<!\p{L})(?:(?:died|deceased|passed away|death) at|lived to(?: be)?|(?:ver)?(?:starb(?:en)?|storben)(?: \p{L}+)? mit|gestorben mit|(?:décédée?|morte?) à|(?:murió|falleció|fallecid[oa]) (?:a los|con)) $/iu;
 const ageless =
   /(?:^|[^\p{L}])(?:for|over|than|last|past|within|every|about|to|durant|depuis|plus de|über|seit|unter|hace|durante|más de|desde hace)\s$/iu;
 /** Some of these is in every text with such an age. */
@@ -48,13 +49,14 @@ export const findAges: Detector = (whole, add) => {
   matchAtNumbers(subject, 2, unitPattern, ({ 0: found }, start) => {
     const before = text.slice(Math.max(0, start - 12), start);
     const isPlain = /(?:ans|años?|Jahren?)$/u.test(found);
+    // Spanish "106 y 44" is an "and".
+    if (subject.language === 4 && found.endsWith('y')) return;
     if (isPlain && ageless.test(before) && !/(?:âgée?|de)\s$/u.test(before)) return;
     if (!/[><≥≤]\s?$/u.test(before)) put(start, start + found.length);
   });
   matchAtNumbers(subject, 2, bareAge, ({ 0: found }, start) => {
-    if (!ageWord.test(text.slice(Math.max(0, start - 16), start))) return;
-    // Two digits alone leave no room for "90+"; the space before them gives it.
-    put(found.length < 3 && /\s/u.test(text.charAt(start - 1)) ? start - 1 : start, start + found.length);
+    const before = text.slice(Math.max(0, start - 32), start);
+    if (ageWord.test(before) || diedAt.test(before)) put(start, start + found.length);
   });
   // "Stan (96)", "Wilhelmine, 97, wants", "Ellis, 96 years,", "95 y 97 años": told by the name before it, or by the age behind it.
   matchAtNumbers(subject, 2, lone, ({ 0: found }, start) => {
@@ -63,7 +65,7 @@ export const findAges: Detector = (whole, add) => {
     const behind = text.slice(start + found.length, start + found.length + 9);
     const closed = /^( years| yrs)?(?:[),;]|\.(?:\s|$))/u.exec(behind);
     if (isJoined || (name !== undefined && closed !== null && isName(name)))
-      put(start - 1, start + found.length + (closed?.[1]?.length ?? 0));
+      put(start, start + found.length + (closed?.[1]?.length ?? 0));
   });
   if (!spelledHints.some((hint) => text.includes(hint))) return;
   for (const match of matchesOf(spelled, text))

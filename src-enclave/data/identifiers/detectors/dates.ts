@@ -7,7 +7,7 @@ import { matchAtNumbers, matchesOf, withNumbers, type Detector, type NumberStart
 import type { Finding } from '../identifier-class.ts';
 import { open, reachBack } from './before-date.ts';
 import { isBirth, isOldAge } from './births.ts';
-import { findDaysAndMonths } from './day-and-month.ts';
+import { findDaysAndMonths, isMonthOfHistory } from './day-and-month.ts';
 import { findFeastDays } from './feast-days.ts';
 import { isDayAndMonth } from './months.ts';
 import { findNamedDates } from './named-dates.ts';
@@ -25,7 +25,18 @@ const romanDate = new RegExp(
   String.raw`${open}\d{1,2}([-./ ]|\. )(?:I{1,3}|IV|VI{0,3}|IX|XI{0,2}|X|i{1,3}|iv|vi{0,3}|ix|xi{0,2}|x)\1(?:(?:19|20)\d{2}|\d{2})${shut}`,
   'yu',
 );
+const month = '(?:0?[1-9]|1[0-2])';
 const monthYear = /(?<![\d./-])(0?[1-9]|1[0-2])[/.-]((?:19|20)\d{2})(?![\d/]|[.,-]\d)/uy;
+/** "04-06/2020", "11/2019-03/2020". */
+const monthsOfYear = new RegExp(
+  String.raw`(?<![\d./-])${month}(?:\/(?:19|20)\d{2})? ?[-–+] ?${month}\/(?:19|20)\d{2}(?![\d/]|[.,-]\d)`,
+  'uy',
+);
+/** "11/18", "3-5/21", "10/19-2/20". */
+const shortMonthYear = new RegExp(
+  String.raw`(?<![\p{L}\d./-]|\d,)(?:${month}(?:\/\d{2})? ?[-–] ?)?${month}\/\d{2}(?![\p{L}\d/%]|[.,-]\d)`,
+  'uy',
+);
 const romanMonth = /(?<![\p{L}\d./-])(?:I{1,3}|IV|VI{0,3}|IX|XI{0,2}|X)[/.](?:19|20)\d{2}(?![\p{L}\d])/uy;
 const yearMonth = /(?<![\d./-])((?:19|20)\d{2})[/-](0[1-9]|1[0-2])(?![\d/]|[.,-]\d)/uy;
 const compactDate =
@@ -68,7 +79,18 @@ const addNumeric = (subject: Subject, year: number, add: Parameters<Detector>[1]
     const confidence = isIso || isLongYear ? 0.97 : separator === '.' || separator === '-' ? 0.6 : 0.8;
     put(start, start + match[0].length, confidence, 'numeric date');
   });
-  matchAtNumbers(dated, 3, romanDate, (match, start) => put(start, start + match[0].length, 0.9, 'numeric date'));
+  matchAtNumbers(dated, 3, romanDate, ({ 0: found }, start) => {
+    const end = start + found.length;
+    // "20 X 15 cm" is a size.
+    if (!/ x \d\d$/iu.test(found) && !/^ ?[cm]m/u.test(text.slice(end, end + 3))) put(start, end, 0.9, 'numeric date');
+  });
+  matchAtNumbers(dated, 3, monthsOfYear, ({ 0: found }, start) =>
+    put(start, start + found.length, 0.81, 'month and year'),
+  );
+  matchAtNumbers(dated, 3, shortMonthYear, ({ 0: found }, start) => {
+    if (isMonthOfHistory(subject, start, start + found.length))
+      put(start, start + found.length, 0.76, 'month and year');
+  });
   matchAtNumbers(dated, 6, spacedDate, ({ 0: found }, start) => {
     const [first, second] = found.split(' ').map(Number);
     if (isBirth(text, start) && isDayAndMonth(first ?? 0, second ?? 0))

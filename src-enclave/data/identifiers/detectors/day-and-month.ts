@@ -28,7 +28,7 @@ const germanDateWord =
 
 /** What is written as two numbers with a stroke, too, also in a row: a pressure, an acuity, a score, a count of nodes. */
 const measure =
-  /(?<!\p{L})(?:[tp]\.?a\.?|r\.?r\.?|b\.?p\.?|artérielle|arterial|tensi[oó]n(?:e?s)?|pressions?|pressures?|blutdruck|druck|va|av|od|og|oi|os|vision|visión|visus|acuity|acuité|agudeza|allred|scores?|schober|barthel|glasgow|gcs|apgar|bishop|womac|index|puntuación|punktzahl|titr?er?|título|mo?ca|mms[et]?|norton|tinetti|phq-?9|gad-?7|epds|p?N[0-3][abc]?|eva|evn|nrs|vas|pain|schmerz(?:en)?|dolor|douleurs?|power|strength|kraft(?:grad)?|fuerza|force|reflex(?:es)?|nodes|ratio|dose|grade|stage|cycles?|zyklus|ciclos?|iop|pio|tensio|standing|lying|sitting|supine|stehen|liegen|sitzen|debout|couchée?|assise?|bett|zimmer|bed|room|lit|chambre|cama|de pie|tumbad[oa]|sentad[oa])(?:\s(?:à|a|de|of|was|is|at|bei|von|war))?\s?[:=]?,?\s?\(?(?:\d{1,2}\/\d{1,2}(?:,|;|\s(?:et|puis|y|luego|and|then|und|dann|to|à|a|auf))\s)*$/iu;
+  /(?<!\p{L})(?:[tp]\.?a\.?|r\.?r\.?|b\.?p\.?|artérielle|arterial|tensi[oó]n(?:e?s)?|pressions?|pressures?|blutdruck|druck|va|av|od|og|oi|os|vision|visión|visus|acuity|acuité|agudeza|allred|scores?|schober|barthel|glasgow|gcs|apgar|bishop|womac|index|puntuación|punktzahl|titr?er?|título|mo?ca|mms[et]?|norton|tinetti|phq-?9|gad-?7|epds|p?N[0-3][abc]?|eva|evn|nrs|vas|pain|schmerz(?:en)?|dolor|douleurs?|power|strength|kraft(?:grad)?|fuerza|force|reflex(?:es)?|nodes|ratio|dose|grade|stage|cycles?|zyklus|ciclos?|iop|pio|tensio|standing|lying|sitting|supine|stehen|liegen|sitzen|debout|couchée?|assise?|bett|zimmer|bed|room|lit|chambre|cama|de pie|tumbad[oa]|sentad[oa])(?:\s(?:à|a|de|of|was|is|at|bei|von|war|fue|était))?\s?[:=]?,?\s?\(?(?:\d{1,2}\/\d{1,2}(?:,|;|\s(?:et|puis|y|luego|and|then|und|dann|to|à|a|auf))\s)*$/iu;
 
 /** What takes place on a day: "Flu shot 10/15", "Blutabnahme 8.12.", "Empreintes prises 12/11", "echo (3/6)". */
 const event = new RegExp(
@@ -206,6 +206,23 @@ const timeBefore =
   /(?:^|[^\p{L}])(?:at|from|to|till|until|by|um|von|bis|gegen|ab|à|de|vers|a las?|sobre las|[-–])\s?$/iu;
 const commaValue = /(?<![\d,])\d{1,3},\d{1,2}(?![\d,])/u;
 
+/** When something was first found or done: "ED 11/18", "dx 8/21", "Z.n. Apoplex 3/98", "s/p CABG 4/09". */
+const history =
+  /(?<!\p{L})(?:(?:E[DM]|PD|Progress|Erst(?:diagnose|manifestation)|[Dd]x|[Dd]iagnos\p{L}+|[Ss]eit|[Ss]ince|[Dd]epuis|[Dd]esde|[Zz]uletzt|OP|[Rr]ezidiv|[Ii]m|Stand)[.:]? \(?|(?:Z\. ?n\.|St\. ?p\.|Zustand nach|[Ss]\/[Pp]|[Hh]\/o)[^\n;]{2,60}[ (]|(?:tomie|therapie|[Ii]nfarkt|[Ii]mplantation|[Rr]esektion|[Oo]peration|TEP|Radiatio|CT|MRT) \(?)$/u;
+const countedBehind =
+  /^ ?(?:m[gl]|µg|g|mm|cm|IE|Punkte?n?|Pkt|points?|LK|Lymphknoten|nodes?|packs?|Stanzen|cores?|pos\p{L}*|Tage?n?|days?)(?!\p{L})/u;
+
+/** Whether two numbers with a stroke are a month and the two figures of its year. */
+export function isMonthOfHistory({ text, language }: Subject, start: number, end: number): boolean {
+  const before = text.slice(Math.max(0, start - 70), start);
+  const behind = text.slice(end, end + 14);
+  // "2/52" is two weeks.
+  if (measure.test(before.slice(-24)) || countedBehind.test(behind) || (language === 1 && text.endsWith('/52', end)))
+    return false;
+  // German writes a day with dots, so that what begins a line of a history is a month.
+  return history.test(before) || (language === 2 && /(?:^|\n)[\s•*-]*$/u.test(before) && /^:? +\p{L}/u.test(behind));
+}
+
 export function findDaysAndMonths(whole: Subject, put: (start: number, end: number) => void): void {
   const subject = withNumbers(whole, canBeDay);
   const { text, language } = subject;
@@ -224,7 +241,8 @@ export function findDaysAndMonths(whole: Subject, put: (start: number, end: numb
     if (measure.test(before) || (isHalf.test(written) && (/\d-$/u.test(before) || behind.startsWith('-')))) return;
     const isSlashed = separator === '/';
     if (isSlashed && Number(second) > 12 && sentence.includes(`/${second}`) && score.test(sentence)) return;
-    if (written.startsWith('24/7') || (isSlashed && /^\s(?:pain|schmerz|douleur|dolor)/iu.test(behind))) return;
+    if (written.startsWith('24/7') || (isSlashed && /^\s(?:pain|schmerz|douleur|dolor|LK\b|Lymphkn)/iu.test(behind)))
+      return;
     if (isSlashed && ['7', '12', '52'].includes(second) && span.test(before)) return;
     const isJoined = (isSlashed || pair.hasDot) && (weekdayBefore.test(before) || stayBefore(before) !== '');
     const isDate =

@@ -16,16 +16,16 @@ const split = (words: string): string[] => words.split(',').map((word) => word.t
 const labelSets: Readonly<Partial<Record<IdentifierClass, LabelSet>>> = {
   'national-id': {
     strong: split(
-      "ssn, social security, nhs, nino, national insurance, national id, passport, nir, sécurité sociale, securite sociale, sécu, steuer-id, steuerid, steuer-identifikationsnummer, identifikationsnummer, idnr, sozialversicherungsnummer, rentenversicherungsnummer, vsnr, rvnr, svnr, personalausweis, ausweisnummer, reisepass, passeport, carte d’identité, carte d'identité, ahv, ahv-nr, aadhaar, bsn, dni, nie, nif, rut, nuss, curp, cédula, c.c, pasaporte, registre national, rn, personnummer, ppsn, pps, curp, c.i, s.s, nss, hcn, ramq, ohip, crn, emso, pesel, avs, niss, nas, 身份证, 身份证号, 身份证号码, 护照, 护照号",
+      "ssn, social security, nhs, nino, national insurance, national id, passport, nir, sécurité sociale, securite sociale, sécu, steuer-id, steuerid, steuer-identifikationsnummer, identifikationsnummer, idnr, sozialversicherungsnummer, rentenversicherungsnummer, vsnr, rvnr, svnr, personalausweis, ausweisnummer, reisepass, passeport, carte d’identité, carte d'identité, ahv, ahv-nr, aadhaar, bsn, dni, nie, nif, rut, nuss, nass, naf, sv-nr, svn, curp, cédula, c.c, pasaporte, registre national, rn, personnummer, ppsn, pps, curp, c.i, s.s, nss, hcn, ramq, ohip, crn, emso, pesel, avs, niss, nas, 身份证, 身份证号, 身份证号码, 护照, 护照号",
     ),
     weak: split('cc, ss, ins, taxpayer, tax, identity card, id card, seguridad social, afiliación, national'),
   },
   'record-number': {
     strong: split(
-      'mrn, mr#, ip no, uhid,  medical record, medical records, patient id, patientid, hospital number, chart number, accession, accession number, ipp, numéro de dossier, numero de dossier, n° de dossier, n° dossier, numéro patient, fallnummer, fall-nr, patientennummer, pat.-nr, pat-nr, patienten-id, patienten-nr, aufnahmenummer, nhc, hª, h.c, hc, sip, historia clínica, historia, expediente, episodio, cip, nip, iep, specimen, 病历号, 住院号, 门诊号, 病案号, 就诊号, 检查号, 登记号',
+      'mrn, mr#, ip no, uhid,  medical record, medical records, patient id, patientid, hospital number, chart number, accession, accession number, ipp, numéro de dossier, numero de dossier, n° de dossier, n° dossier, numéro patient, fallnummer, fall-nr, patientennummer, pat.-nr, pat-nr, patienten-id, patienten-nr, aufnahmenummer, nhc, hª, h.c, hc, sip, cipa, piz, pid, fid, historia clínica, historia, expediente, episodio, cip, nip, iep, specimen, 病历号, 住院号, 门诊号, 病案号, 就诊号, 检查号, 登记号',
     ),
     weak: split(
-      'record, chart, case, encounter, visit, admission, episode, specimen, sample, lab, order, patient, pat, hospital, hosp, unit, dossier, séjour, venue, fall, aufnahme, befund, proben, auftrags, histologie, journal, biopsia, muestra, ingreso, paciente, hospitalisation, biopsy, pas, case',
+      'record, chart, case, encounter, visit, admission, episode, specimen, sample, lab, order, patient, pat, hospital, hosp, unit, dossier, séjour, venue, fall, aufnahme, aufn, befund, proben, auftrags, histologie, journal, biopsia, muestra, ingreso, paciente, hospitalisation, biopsy, pas, case',
     ),
   },
   'plan-number': {
@@ -44,7 +44,7 @@ const labelSets: Readonly<Partial<Record<IdentifierClass, LabelSet>>> = {
   },
   'licence-number': {
     strong: split(
-      "npi, dea, mcrn, céd, céd. prof, cédula profesional, rpps, adeli, lanr, bsnr, gmc, goc, gdc, hcpc, nmc, licencia médica, badge, colegiado, colegiada, col, m.p, mp, m.n, cmp, siret, reg. médico, registro médico, license number, licence number, certificate number, driver license, driver's license, drivers license, driving licence, führerscheinnummer, führerschein-nr, führerschein, permis de conduire, approbationsnummer, 执业证号, 执业证书, 驾驶证号, 驾驶证, 资格证号",
+      "npi, dea, mcrn, céd, céd. prof, cédula profesional, rpps, adeli, lanr, bsnr, gmc, goc, gdc, hcpc, nmc, licencia médica, badge, colegiado, colegiada, colegiación, col, ncol, m.p, mp, m.n, cmp, siret, reg. médico, registro médico, license number, licence number, certificate number, driver license, driver's license, drivers license, driving licence, führerscheinnummer, führerschein-nr, führerschein, permis de conduire, approbationsnummer, 执业证号, 执业证书, 驾驶证号, 驾驶证, 资格证号",
     ),
     weak: split(
       'license, licence, certificate, certification, permit, registration, permis, certificat, zertifikat, zulassung, zulassungs, approbation, licencia, dienstausweis',
@@ -97,7 +97,8 @@ for (const identifierClass of Object.keys(labelSets).filter((key): key is keyof 
 for (const labels of labelsByLastCharacter.values()) labels.sort((left, right) => right.word.length - left.word.length);
 
 const reach = 48;
-const isLetter = (character: string | undefined): boolean => character !== undefined && /[\p{L}\p{N}]/u.test(character);
+const isLetter = (character: string | undefined): boolean =>
+  character !== undefined && /[^\P{L}º]|\p{N}/u.test(character);
 
 /** The class that the words before `offset` announce, or null. Several rules ask about one number: it is worked out once. */
 export function labelBefore({ text, labels }: Subject, offset: number): IdentifierClass | null {
@@ -113,7 +114,7 @@ const endings = new Set([
   ...[...labelsByLastCharacter.values()].flat().map(({ word }) => /\p{L}*$/u.exec(word)?.[0] ?? ''),
   ...'no nos nr num number id ids code nummer numéro numero número núm n is was are est ist lautet war'.split(' '),
 ]);
-const lastWord = /(?<=(\p{L}{1,40})[\s:：#.=°º"'“„«（([\-*_]{0,40})/uy;
+const lastWord = /(?<=([^\P{L}º]{1,40})[\s:：#.=°º"'“„«（([\-*_]{0,40})/uy;
 const isEnding = (word: string): boolean =>
   endings.has(word) || /(?:nummer|number|code|nr|id|[\u4e00-\u9fff])$/u.test(word);
 
@@ -127,7 +128,7 @@ function readLabel(text: string, offset: number, isLong = false): IdentifierClas
   const line = text.slice(Math.max(0, offset - reach), offset);
   const before = line.slice(line.lastIndexOf('\n') + 1).toLowerCase();
   const bare = before.replace(/[\s:：#.=°º"'“„«（([\-*_]+$/u, '');
-  const announced = /[:：#=]/u.test(before.slice(bare.length));
+  const announced = /[:：#=]/u.test(before.slice(bare.length)) || /# \p{L}+$/u.test(bare);
   const named = stripped(bare, /(?: (?:is|was|are|est|ist|lautet|war)|为|是)$/u);
   return (
     find(named, announced || isLong) ??
@@ -140,7 +141,7 @@ function readLabel(text: string, offset: number, isLong = false): IdentifierClas
         (announced ||
           /(?:no|nr|num|number|id|code|nummer|numéro|numero|número|núm|n[°º]|n|#|号码|号)\.?$/u.test(named)),
     ) ??
-    (anyNumber.test(before) || (isLong && /\p{L}{3,} no $/u.test(before)) ? 'other-code' : null)
+    (endsWithAnyNumber(before) || (isLong && /\p{L}{3} no $|nr[.:\s]+$/u.test(before)) ? 'other-code' : null)
   );
 }
 
@@ -160,7 +161,11 @@ function find(text: string, hasNumberWord: boolean): IdentifierClass | null {
 
 /** Whatever it numbers: "SOAT N.º", "Einsatznummer", "collar number". */
 const anyNumber =
-  /(?:\p{L}{3,}nummer|\p{L}{2,}[.,]?[\s-]{0,2}(?:nr\.?|n\.?[º°]|número|numéro)|\p{L}{3,} (?:no\.|number)|(?:code|código|número|numéro|n[º°]) (?:del? |d['’])(?:la |l['’])?\p{L}+)[:\s]*$/u;
+  /(?<=(?:\p{L}{3}nummer|\p{L}{2}[.,]?[\s-]{0,2}(?:nr\.?|n\.?[º°]|número|numéro)|\p{L}-nr\.?|\p{L}{3} (?:no\.|number)|\p{L}{3}(?<!gene)[ -]id|(?:code|código|número|numéro|n[º°]) (?:del? |d['’])(?:la |l['’])?\p{L}+)[:\s]*)/uy;
+const endsWithAnyNumber = (before: string): boolean => {
+  anyNumber.lastIndex = before.length;
+  return anyNumber.test(before);
+};
 
 /** French puts the number first: "n° de dossier 123", "numéro de série 123". */
 function french(text: string): IdentifierClass | null {

@@ -6,7 +6,7 @@ import { isDay, weekdayBefore } from './months.ts';
 import { matchAtNumbers, withNumbers, type Detector } from '../subject.ts';
 
 const day =
-  /(?:\d{1,2}(?:st|nd|rd|th)(?:-|–| to | and | or ))?(?:[12]\d|3[01]|0?[1-9])(?:(st|nd|rd|th|er|te[nr])(?!\p{L})|(\.)(?!\d)|(?![\p{L}\d]))/uy;
+  /(?:\d{1,2}(?:st|nd|rd|th)(?:-|–| to | and | or ))?(?:[12]\d|3[01]|0?[1-9])(?:(st|nd|rd|th|er|te[nr])(?!\p{L})|(\.)(?!\d)|(?![\p{L}\d]|,\d))/uy;
 const weekday = /(?<!\p{L})(?:mon|tues?|wed(?:nes|s)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\.?,?\s(?:the\s)?$/iu;
 const next =
   /(?<!\p{L})(?:on|next|due|by|from|until|till|since|review|back|home|approx|about|around)\s$|(?<!\p{L})(?:yesterday|today|tomorrow) \($/iu;
@@ -79,9 +79,7 @@ export const findLoneDays: Detector = (whole, add) => {
           : isDottedDay(found, before, text.slice(end, end + 40)));
     if (!isDated) return;
     const from = start - ((ordinal === undefined ? shortWeekday : weekday).exec(before)?.[0].length ?? 0);
-    // Two figures alone leave no room for a mask: the blank before them gives it.
-    const room = end - from < 3 ? 1 : 0;
-    add({ class: 'date', start: from - room, end, confidence: 0.55, detector: 'day of a month' });
+    add({ class: 'date', start: from, end, confidence: 0.55, detector: 'day of a month' });
   });
   for (const { text: word, start } of whole.keywords) {
     if (!dictatedDays.has(word.toLowerCase())) continue;

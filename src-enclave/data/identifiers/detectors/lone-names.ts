@@ -1,6 +1,7 @@
 // Names with no title, label or relative before them, told by where they stand: before an age ("Wiremu Tahana, 66."), and alone at the
 // end of a letter, where whoever wrote it signs.
 
+import { isTermNoun } from '../gazetteer/medical-words.ts';
 import { inLanguage, inList, isCompoundBit, isEponymBit, isSpelledBit, isTermBit } from '../tagger/lexicon.ts';
 import type { Detector, Word } from '../subject.ts';
 import { posts, titles } from './people-words.ts';
@@ -23,6 +24,41 @@ const mostWords = 4;
 
 const people = inList.given | inList.family;
 const things = inList.ordinary | inList.noun | inList.drug | isTermBit;
+
+/** "geb. 04.05.1961", "(* 4.5.61)", "née le 4 mai", "DOB: 5/4/61". */
+const bornBehind =
+  /,? {0,3}\(?(?:\* ?|(?:geb(?:oren)?|Geb(?:\.-?[Dd]at(?:um)?|urtsdatum)|born|D\.?[Oo]\.?B|née?|nacid[oa])[.:]{0,2} ?(?:(?:am|on|le|el):? )?)\d/uy;
+/** Whom a letter is about, before the name. */
+const roles =
+  /^(?:patient(?:e|en|in)?|pat|paciente|kind|sohn|tochter|betr|betreff|betrifft|re|objet|concerne|name|nom|nombre)$/u;
+
+/** "Fischer, Hedwig, geb. 04.05.1961": what stands before a day of birth is a name, also where its words are ordinary ones. */
+export const findNamesBeforeBirth: Detector = ({ text, words, language }, add) => {
+  for (const [last, word] of words.entries()) {
+    bornBehind.lastIndex = word.end;
+    if (!bornBehind.test(text)) continue;
+    const isPart = (one: Word | undefined): one is Word =>
+      one !== undefined && !titles.has(one.key) && !roles.test(one.key) && !isTermNoun(one.key);
+    if (!isPart(word)) continue;
+    const name = [word];
+    for (let first = last - 1; name.length < mostWords; first--) {
+      const [one, next] = [words[first], name[0]];
+      if (!isPart(one) || !/^(?:,|\.)? $/u.test(text.slice(one.end, next?.start))) break;
+      if (text[one.end] === '.' && (!one.isInitial || (one.key === 'm' && language === 3))) break;
+      // Two words are a name; more must be known as names.
+      if (name.length > 1 && (listsOf(one) & people) === 0 && (listsOf(one) & things) !== 0) break;
+      name.unshift(one);
+    }
+    if (name.length > 1 && name.some((one) => (listsOf(one) & people) !== 0 || listsOf(one) === 0))
+      add({
+        class: 'name',
+        start: name[0]?.start ?? 0,
+        end: word.end,
+        confidence: 0.92,
+        detector: 'name before a date of birth',
+      });
+  }
+};
 
 export const findLoneNames: Detector = ({ text, words, language }, add) => {
   const listed = (word: Word): number => inLanguage(listsOf(word), language);

@@ -8,13 +8,13 @@ const article = /(?<!\p{L})(?:an?|the|positive|negative|modified|standard) $/iu;
 const thingBehind =
   /^ (?:splint|brace|collar|cast|sling|bar|frame|lamp|screen|chart|space|boot|balloon|clip|bag|needle|approach|procedure|technique|method|man(?:o?eu)vre|maneuver|repair|osteotomy|incision|flap|suture|sign|test|scale|score|classification|criteria|forceps|clamp|retractor|prosthesis|anastomosis|\p{L}+(?:ectomy|plasty|stomy))s?(?!\p{L})/u;
 const thingBefore =
-  /(?<!\p{L})(?:(?:espacio|signo|aguja|maniobra|técnica|pinza|triángulo|ligamento|clasificación|escala|espace|signe|aiguille|man(?:œ|oe)uvre|technique|pince|triangle|ligament|classification|échelle) (?:\p{Ll}+ )?(?:(?:de |d['’])[\p{L}-]+ (?:y|e|et|ou|o) )?(?:de |d['’])|(?:Zeichen|(?:Haut)?schnitt|\p{L}*(?:plastik|technik|methode|klassifikation)) (?:nach|n\.) )$/iu;
+  /(?<!\p{L})(?:(?:espacio|fórmula|tablas|tubo|malla|tinción|medio|gránulos?|colgajo|formule|coloration|lambeau|signo|aguja|maniobra|técnica|pinza|triángulo|ligamento|clasificación|escala|espace|signe|aiguille|man(?:œ|oe)uvre|technique|pince|triangle|ligament|classification|échelle) (?:\p{Ll}+ )?(?:(?:de |d['’])[\p{L}-]+ (?:y|e|et|ou|o) )?(?:de |d['’])|(?:Zeichen|(?:Haut)?schnitt|\p{L}*(?:plastik|technik|methode|klassifikation)) (?:nach|n\.) )$/iu;
 /** What is called after somebody and never somebody's own, so that no article need stand before the name: "Cook balloon". */
 const termBehind =
   /^(?: |-|['’]s )(?:signs?|forceps|balloon|spots?|syndromes?|disease|classification|criteria|triage|hallucinations?|retractor|clamp|manoeuvre|maneuver|Klassifikation|Kriterien|Zeichen|Syndrom|Krankheit|Triage|Ballon|Zange|Schema)(?!\p{L})/u;
 /** What a patient may have as well: "Zi. 3 Müller Katheter gezogen", "Ross tube feeding". */
 const thingOrTermBehind =
-  /^(?: |-)(?:grades?|scores?|catheter|cannula|stages?|staging|scale|index|needle|tube|Grad|Stadium|Typ|Score|Skala|Katheter|Drainage|Nadel|Sonde|grado|estadio|stade|type|tipo|[IVX]{2,4}[a-c]?)(?!\p{L})/u;
+  /^(?: |-)(?:grades?|scores?|catheter|cannula|stages?|staging|scale|index|needle|tube|Grad|Stadium|Typ|Score|Skala|Katheter|Drainage|Nadel|Sonde|grado|estadio|stade|type|tipo|[IVX]{2,4}[a-cA-C]?)(?!\p{L})/u;
 /** "Bed 4: Hughes", "Zi. 3 Wolf": whoever lies there. */
 const bedBefore =
   /(?:Zi|Zimmer|Bett|[Bb]ed|[Rr]oom|Bay|[Ll]it|Ch|[Cc]hambre|[Cc]ama|Hab|[Hh]abitación|Box)\.? ?\d{1,4}[a-z]?[:,.]? $/u;

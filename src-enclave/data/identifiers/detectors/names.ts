@@ -9,6 +9,7 @@ import { findChineseNames } from './chinese-names.ts';
 import { isNamedThing } from './named-things.ts';
 import { greetings, posts, relatives, smallOnes, titles } from './people-words.ts';
 import { listsOf } from './tagged.ts';
+import { isMorbus, isShapedLikeTerm, isLatin } from './term-shapes.ts';
 
 const particle =
   /^ (?:(?:von|van|de|du|des|der|den|da|di|del|la|le|zu|zum|ten|ter|bin|al|el|dos|st\.?)[ ]){1,2}$|^ (?:d['’])$/iu;
@@ -17,7 +18,8 @@ const label =
   /(?:^|[^\p{L}])(?:patient(?:in|e)?(?:[ ]?name)?|pat|pt|name(?: of patient)?|full name|last name|first name|surname|given name|maiden name|versicherter?|mother|father|next of kin|emergency contact|guardian|attending(?: physician)?|physician|provider|referring (?:physician|doctor|provider)|gp|pcp|surgeon|author|nurse|witness|cc|nom(?: du patient)?|nom de naissance|prénom|médecin(?: traitant)?|mère|père|nachname|vorname|familienname|geburtsname|hausarzt|hausärztin|arzt|ärztin|oberarzt|ansprechpartner|angehörige|paciente|nombre(?: y apellidos)?|apellidos(?: y nombre)?|médico(?: responsable)?|enfermera|firmado|fdo|herr ?\/ ?frau|m\.? ?\/ ?mme|sr\.? ?\/ ?sra|mr ?\/ ?mrs)\.?\s?(?:\([^)]{1,12}\))?\s?[:：]\s{0,3}$|(?:^|[^\p{L}])(?:signed(?: electronically)? by|dictated by|reviewed by|seen by|referred by|accompanied by|reported by|authored by|gezeichnet|gez\.|signé(?: par)?|adressée? par|née|geb\.|geborene)\s$/iu;
 const labelEndings = new Set('by par née geb gez geborene signé adressé adressée'.split(' '));
 /** "Aïssata DIALLO épouse CARPENTIER": one more surname. */
-const marriedName = /\p{Lu}[\p{L}'’-]+,? (?:épouse|ép\.|veuve|vve\.?|divorcée) $/u;
+const married = new Set(['épouse', 'ép', 'veuve', 'vve', 'divorcée']);
+const marriedName = /\p{Lu}[\p{L}'’-]+,? (?:ép\.|vve\.|\p{L}{3,}) $/u;
 /** Bounds what is read again for each word of a chain: a text of capitals only must not take quadratic time. */
 const longestChain = 16;
 
@@ -37,15 +39,19 @@ function chainsOf({ text, words }: Subject): Word[][] {
   return chains;
 }
 
+/** "K.", "Chr." */
+const isShortened = (word: Word): boolean => word.isInitial || /^(?:Chr?|Th|Ph)$/u.test(word.text);
+
 function joins(text: string, previous: Word, word: Word): boolean {
   const distance = word.start - previous.end;
   if (distance > 12) return false;
   const gap = text.slice(previous.end, word.start);
-  if (gap === ' ' || gap === '\u00a0' || gap === '  ') return true;
-  if (/^\.-?\s{0,2}$/u.test(gap)) return previous.isInitial || titles.has(previous.key) || titleLike.test(previous.key);
+  if (gap === ' ' || gap === '  ') return true;
+  if (/^\.-?\s{0,2}$/u.test(gap))
+    return isShortened(previous) || titles.has(previous.key) || titleLike.test(previous.key);
   return (
     particle.test(titles.has(previous.key) ? gap.replace('.', '') : gap) ||
-    /^\. ?(?:med|dent|rer|phil)\.(?: ?habil\.| ?univ\.)? ?$/u.test(gap)
+    /^\.(?:in | ?(?:med|dent|rer|phil)\.(?: ?habil\.| ?univ\.)? ?)$/u.test(gap)
   );
 }
 
@@ -71,7 +77,10 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
   for (let index = 0; index < chain.length; index++) {
     const word = chain[index];
     if (word === undefined) continue;
-    if (isTitleAt(subject, chain, index)) {
+    const next = chain[index + 1];
+    if (word.key === 'm' && next !== undefined && isMorbus(subject, next.start, next.key)) index++;
+    else if (word.isInitial && next !== undefined && isLatin(next)) index++;
+    else if (isTitleAt(subject, chain, index)) {
       const first = skipTitles(chain, index + 1);
       const last = titledEnd(subject, chain, first);
       if (last >= first) put(first, last, 0.95, 'name by title');
@@ -90,13 +99,13 @@ function readChain(subject: Subject, chain: readonly Word[], add: Parameters<Det
         detector: 'name by label',
       });
       index = chain.length;
-    } else if (isFullName(subject, word, chain[index + 1])) {
+    } else if (isFullName(subject, word, next) || isCapitalisedAsName(subject, word, next)) {
       let last = index + 1;
       while (isFamilyBehind(chain[last], chain[last + 1])) last++;
       if (!isNamedThing(text, word.start, chain[last]?.end ?? word.end, inList.given))
         put(index, last, 0.75, 'given name and surname');
       index = last;
-    } else if (isInitialled(subject, word, chain[index + 1])) {
+    } else if (isInitialled(subject, word, next)) {
       put(index, index + 1, 0.6, 'initial and surname');
       index++;
     } else if (isOfFamily(subject, word)) {
@@ -130,12 +139,15 @@ function isInitialled({ text, language }: Subject, word: Word, next: Word | unde
   if (
     /^[ivx]$/u.test(word.key) ||
     classBefore.test(before) ||
-    /(?<!\p{L})o\. ?$/u.test(before) ||
+    /(?<!\p{L})o\. ?$|[/º°] ?$/u.test(before) ||
     (word.key === 'j' && /\d $/u.test(before))
   )
     return false;
   const listed = inLanguage(listsOf(next), language) & ~isCompoundBit;
-  return text.slice(word.end, next.start) === '. ' && (listed & ~inList.family) === 0;
+  // Alone in its line or column it signs, whatever else the surname means: "J. Sommer".
+  const signs =
+    isFamily(next) && /(?:\n|\t|  )$/u.test(before) && /^(?:\n|\t|  |$)/u.test(text.slice(next.end, next.end + 2));
+  return text.slice(word.end, next.start) === '. ' && (signs || (listed & ~inList.family) === 0);
 }
 
 const surely = /^ (?:van (?:der?|den)|von der|vom|ten|ter|de la|de las|de los) $/iu;
@@ -164,10 +176,25 @@ function isFullName({ text, language }: Subject, word: Word, next: Word | undefi
   );
 }
 
+/**
+ * "A man with heart failure, Jack Turner, who", "seen with Frank G. today": inside a sentence only German gives ordinary words a capital, so that
+ * a given name before a surname or an initial is a person whatever else the words mean.
+ */
+function isCapitalisedAsName({ text, language }: Subject, word: Word, next: Word | undefined): boolean {
+  if (language === 2 || next?.start !== word.end + 1 || word.isUpper || next.isUpper || word.key.length < 3)
+    return false;
+  if (!isGiven(word) || isTerm(word) || monthNames.has(word.key) || classBefore.test(`${word.key} `)) return false;
+  const [before, behind] = [text.slice(Math.max(0, word.start - 4), word.start), text.slice(next.end, next.end + 3)];
+  if (next.isInitial) return /[\p{L}\d],? $/u.test(before) && /^\.(?:[,?;)]| \p{Ll})/u.test(behind);
+  return /\p{L}, $/u.test(before) && behind.startsWith(',') && isFamily(next) && !isTermNoun(next.key);
+}
+
 /** Whoever is called a relative and by a given name, or by a word that no list has. */
-function isOfFamily({ text, language }: Subject, word: Word): boolean {
+function isOfFamily(subject: Subject, word: Word): boolean {
+  const { text, language } = subject;
   const isSmall = smallOnes.has(word.before);
   if ((!isSmall && !relatives.has(word.before)) || word.isUpper || word.isInitial || isTerm(word)) return false;
+  if (isShapedLikeTerm(subject, word, listsOf(word))) return false;
   // Not behind a full stop: "Er ist Betreuer. Sie wohnt dort."
   if (!/\p{L}[,:]? $/u.test(text.slice(Math.max(0, word.start - 3), word.start))) return false;
   if (isSmall) return isGiven(word) && !isCommon(word);
@@ -183,6 +210,7 @@ const endsGreeting = /^(?: \p{Lu}[\p{L}'’-]+){0,2} ?[,:;!\n]/u;
 function isTitleAt({ text, language }: Subject, chain: readonly Word[], index: number): boolean {
   const [word, next] = [chain[index], chain[index + 1]];
   if (word === undefined || next === undefined) return false;
+  if (!word.isInitial && !titles.has(word.key) && !posts.has(word.key)) return false;
   if (/[\d-]\s?$/u.test(text.slice(Math.max(0, word.start - 2), word.start))) return false;
   const hasDot = text[word.end] === '.';
   if (word.key === 'm') {
@@ -227,7 +255,8 @@ function canBeNamed(word: Word): boolean {
 }
 
 function isLabelled(text: string, { start, before }: Word): boolean {
-  if (greetings.has(before) || marriedName.test(text.slice(Math.max(0, start - 40), start))) return true;
+  if (greetings.has(before)) return true;
+  if (married.has(before) && marriedName.test(text.slice(Math.max(0, start - 40), start))) return true;
   const announced = labelEndings.has(before) || /[:：]/u.test(text.slice(Math.max(0, start - 4), start));
   return announced && label.test(text.slice(Math.max(0, start - 40), start));
 }
@@ -248,10 +277,12 @@ function skipTitles(chain: readonly Word[], from: number): number {
 
 const isOnlyGiven = (word: Word | undefined): boolean => word !== undefined && isGiven(word) && !isCommon(word);
 
+const academic = /^(?:dr|dres|prof|med|pd|oa)$/u;
+
 const capitalParticles = new Set('le la de du des van von der den el al ben bin da di dos mac st'.split(' '));
 
 /** Behind a title the first word is a name whatever it is; later ones unless they are ordinary words. */
-function titledEnd({ language }: Subject, chain: readonly Word[], first: number): number {
+function titledEnd({ text, language }: Subject, chain: readonly Word[], first: number): number {
   let last = first - 1;
   for (let index = first; index < Math.min(chain.length, first + 5); index++) {
     const word = chain[index];
@@ -260,7 +291,12 @@ function titledEnd({ language }: Subject, chain: readonly Word[], first: number)
     // Behind a particle stands a name: "Anna von Hohenberg".
     const hasParticle = index > first && word.start - (chain[index - 1]?.end ?? word.start) > 2;
     // "Professeur Ayodélé Finance": German alone has a capital for things too.
-    const isSurname = language !== 2 && index === first + 1 && isOnlyGiven(chain[first]) && !isTermNoun(word.key);
+    // There it is the surname where the name ends with it, and everywhere behind initials: "Dr. Peter Licht,", "Prof. H.-J. Kranich".
+    const endsName = language !== 2 || /^(?:[,;)\n\t]|  |$)/u.test(text.slice(word.end, word.end + 2));
+    const isBehindInitials =
+      first > 0 && academic.test(chain[first - 1]?.key ?? '') && chain.slice(first, index).every(isShortened);
+    const isSurname =
+      !isTermNoun(word.key) && (isBehindInitials || (endsName && index === first + 1 && isOnlyGiven(chain[first])));
     const isWord = !hasParticle && !isSurname && (isTermNoun(word.key) || (isCommon(word) && !isFamily(word)));
     if (index > first && !word.isInitial && !isGiven(word) && isWord) break;
     last = index;

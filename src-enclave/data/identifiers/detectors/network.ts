@@ -8,8 +8,12 @@ const links = new LinkifyIt({ fuzzyLink: false, fuzzyEmail: true, fuzzyIP: false
 const looseUrl =
   /(?<![\p{L}\d@./-])(?:www\.[\p{L}\d-]+(?:\.[\p{L}\d-]+)+|(?:[a-z\d-]{2,}\.){1,4}(?:com|org|net|edu|gov|info|io|eu|uk|de|fr|cn|ch|at|be|ca|us|nhs)(?:\/[^\s<>"'，。；）)]*)?)(?:\/[^\s<>"'，。；）)]*)?(?![\p{Ll}@])/gu;
 
-const plainMail =
-  /(?<![A-Za-z\d._%+-])[A-Za-z\d][A-Za-z\d._%+-]{0,63}@[A-Za-z\d][A-Za-z\d-]{0,62}(?:\.[A-Za-z\d-]{2,63}){1,6}/g;
+/** With accents too (RFC 6531). */
+const latin = String.raw`\p{Script=Latin}\d`;
+const plainMail = new RegExp(
+  String.raw`(?<![${latin}._%+-])[${latin}][${latin}._%+'-]{0,63}@[${latin}][${latin}-]{0,62}(?:\.[${latin}-]{2,63}){1,6}`,
+  'gu',
+);
 
 export const findAddresses: Detector = ({ addresses }, add) => {
   for (const { text, start: offset } of addresses) {
@@ -17,7 +21,7 @@ export const findAddresses: Detector = ({ addresses }, add) => {
       add({ class: name, start: offset + start, end: offset + end, confidence, detector: detectorOf[name] });
     // linkify wants a blank or a sign of its own list before an address; "邮箱：" is none.
     if (text.includes('@'))
-      for (const { 0: found, index } of matchesOf(plainMail, text)) put('email', index, index + found.length, 0.96);
+      for (const { 0: found, index } of matchesOf(plainMail, text)) put('email', index, index + found.length, 0.98);
     if (text.includes('@') || text.includes('//'))
       for (const { schema, url, index, lastIndex } of links.match(text) ?? [])
         put(

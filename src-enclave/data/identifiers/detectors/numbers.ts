@@ -1,11 +1,12 @@
-// Numbers that carry their own proof (a check digit, a rigid form) or stand behind a word that says what they are.
+// Numbers that carry their own proof (a check digit, a rigid form); those behind a label are ./labelled-codes.ts.
 // National numbers of several countries are checked by ../national-numbers.ts, the rest by ./checksums.ts.
 
 import type { IdentifierClass } from '../identifier-class.ts';
 import { isNational } from '../national-numbers.ts';
-import { matchAtNumbers, matchesOf, type Detector, type Subject } from '../subject.ts';
+import { matchAtNumbers, matchesOf, type Detector } from '../subject.ts';
 import { isDeaNumber, isIban, isKvnr, isLuhn, isMedicareNumber, isNhsNumber, isNpi, isVin } from './checksums.ts';
-import { labelBefore, labelBeforeLong } from './labels.ts';
+import { measured, publicCode } from './labelled-codes.ts';
+import { labelBefore } from './labels.ts';
 
 type NumberRule = {
   readonly name: string;
@@ -123,6 +124,14 @@ const rules: readonly NumberRule[] = [
     class: 'national-id',
     pattern: ruled(String.raw`[XYZ]?\d{7,8}-?[A-HJ-NP-TV-Z]`),
     isValid: (text) => isNational('dni')(text) || isNational('nie')(text),
+    confidence: 0.8,
+  },
+  {
+    name: 'es-social-security',
+    digits: 11,
+    class: 'national-id',
+    pattern: ruled(String.raw`\d{2}[ /-]\d{7,8}[ /-]\d{2}`),
+    isValid: always,
     confidence: 0.8,
   },
   {
@@ -270,31 +279,6 @@ export const findFormedNumbers: Detector = ({ numbers, ...rest }, add) => {
     });
 };
 
-const codeToken = /(?<![A-Za-zÀ-ÖØ-öø-ɏ\d])[A-Za-zÀ-ÖØ-öø-ɏ\d]+(?:[-/._][A-Za-zÀ-ÖØ-öø-ɏ\d]+)*/uy;
-/** Publication, trial and gene registers: codes of works and genes, not of people. */
-const publicCode = /^(?:NCT|PMC|PMID|ISRCTN|DRKS|rs|NM_|NP_|ENS|OMIM|GSE|chr|CD\d{1,3}$|IL-|HLA)/u;
-const measured = /^\s?(?:%|mg|µg|mcg|ml|mL|mmol|g\/|kg|cm|mm|bpm|years?|yrs?|patients|cases)/u;
-
-/** Codes behind a word that says what they are: "MRN 00412", "Fallnummer: A-2231", "住院号：0034567". */
-export const findLabelledCodes: Detector = (subject, add) => {
-  matchAtNumbers(subject, 3, codeToken, (match, start) => {
-    // "Dossier PV 339417": letters by themselves are a part of the code before figures.
-    const isPrefix = /^(?!ID$|NO$|NR$)[A-Z]{1,5}$/u.test(match[0]) && labelBeforeLong(subject, start) !== null;
-    if (!isPrefix && !/\d/.test(match[0])) return;
-    const end = extendedEnd(subject, start + match[0].length);
-    const token = subject.text.slice(start, end);
-    if (token.length < 4 || !/\d.*\d.*\d/u.test(token) || /^(?:19|20)\d\d$/u.test(token)) return;
-    const isLong = token.replaceAll(/\D/gu, '').length > 5;
-    const identifierClass = isLong ? labelBeforeLong(subject, start) : labelBefore(subject, start);
-    if (identifierClass === null || publicCode.test(token)) return;
-    // A lot of a few figures is one of a drug, not of an implant.
-    const lot = /(?<!\p{L})(?:lot|lote|charge)[.:]? $/iu.exec(subject.text.slice(Math.max(0, start - 8), start));
-    if (measured.test(subject.text.slice(end, end + 10)) || (lot !== null && token.length < 7)) return;
-    const detector = `${identifierClass} by label`;
-    add({ class: identifierClass, start: start - (lot?.[0].length ?? 0), end, confidence: 0.91, detector });
-  });
-};
-
 /** A code by its form: capitals and five digits or more ("RX4471902", "GJ-4471990"), where nothing says what it is. */
 const bareCode =
   /(?<![\p{L}\d./-])(?=[A-Z\d-]*\d[A-Z\d-]*\d[A-Z\d-]*\d[A-Z\d-]*\d[A-Z\d/-]*\d)[A-Z]{1,4}-?\d[\dA-Z-]{1,18}(?:\/\d{2,6})?(?![\p{L}\d]|[./]\d)/uy;
@@ -331,15 +315,6 @@ export const findBareCodes: Detector = (subject, add) => {
     add({ class: 'other-code', start, end: start + found.length, confidence: 0.55, detector: 'code by its form' });
   });
 };
-
-/** A labelled number may go on in groups: "NHS no. 943 476 5919". */
-function extendedEnd(subject: Subject, end: number): number {
-  const groups =
-    /^(?:[ -](?!\d{1,2}[./]\d{1,2}[./])(?:[A-Z]{0,2}\d{1,12}(?:[/.-]\d{1,12}){0,2}[A-Z]{0,2}(?![\p{L}\d]|[.,]\d)|[A-Z]{1,2}(?= ?\d)))+/u.exec(
-      subject.text.slice(end, end + 40),
-    );
-  return end + (groups?.[0].length ?? 0);
-}
 
 const chinesePlate =
   /[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][A-Z][·• ]?(?=[A-Z]*\d)[A-Z\d]{5,6}(?![A-Z\d])/gu;

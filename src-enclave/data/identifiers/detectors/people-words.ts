@@ -4,7 +4,7 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/u
 
 /** What people are addressed by: whatever follows with a capital is a name, unless it is a term. */
 export const titles = setOf(`
-dr dra dre dres dresse mr mrs ms miss mx prof professor doctor sir dame rev reverend mme mlle melle monsieur madame mademoiselle docteur
+dr drs dra dre dres dresse mr mrs ms miss mx prof professor doctor sir dame rev reverend mme mlle melle monsieur madame mademoiselle docteur
 professeur herr herrn frau hr fr pd priv-doz pr née nurse schwester pfleger kollege kollegin oberarzt oa sr sra srta señor señora don
 doña smt shri sgt cpl capt lieutenant sergeant constable inspector coach pastor father pater frater abbé maître confrère consœur
 hebamme oberschwester primar primaria lic licda dipl mag

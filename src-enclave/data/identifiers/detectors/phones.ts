@@ -43,7 +43,7 @@ const forms: readonly PhoneForm[] = [
 ];
 
 const phoneWord =
-  /(?:tel|telephone|phone|ph|mobile?|cell|handy|telefon|téléphone|tél|portable|call|pager|hotline|rufnummer|mobil|contact|tfno|tlf|tfn|teléfono|telefono|móvil|movil|tél|joignable au|appeler le|cb|reached on|电话|手机|联系方式|座机)(?:\s?(?:no|nr|number|nummer|号码|号))?[\s.:：()#n°-]*$/iu;
+  /(?:tel|telephone|phone|ph|mobile?|cell|handy|telefon|téléphone|tél|portable|call|pager|hotline|rufnummer|mobil|contact|tfnos?|tlf|tfn|telfs?|teléfonos?|telefono|móvil|movil|tél|joignable au|appeler le|cb|reached on|电话|手机|联系方式|座机)(?:\s?(?:no|nr|number|nummer|号码|号))?(?: (?:is|ist|lautet|est|es))?[\s.:：()#n°-]*$/iu;
 const faxWord =
   /(?:fax|telefax|télécopie|télécopieur|téléc|传真|fax\.)(?:\s?(?:no|nr|number|nummer|号码|号))?[\s.:：()#n°-]*$/iu;
 const labelled = new RegExp(

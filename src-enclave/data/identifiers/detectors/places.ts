@@ -1,9 +1,11 @@
-// Postcodes with their town, and hospitals by name. Streets are ./streets.ts; towns in the middle of a sentence are told by
+// Postcodes with their town. Streets are ./streets.ts, hospitals ./institutions.ts; towns in the middle of a sentence are told by
 // ./tagged.ts. Countries, states, Länder, regions and provinces are no findings; a Chinese 市 below a province is.
 
-import { inList, isSpelledBit } from '../tagger/lexicon.ts';
-import { hospitalWords, matchAtNumbers, matchesOf, type Detector, type Subject, type Word } from '../subject.ts';
+import { isProvince, isRegion } from '../gazetteer/regions.ts';
+import { inList, isEponymBit, isSpelledBit } from '../tagger/lexicon.ts';
+import { matchAtNumbers, matchesOf, type Detector, type Subject, type Word } from '../subject.ts';
 import { isDosageForm, isNamedThing } from './named-things.ts';
+import { streetBeforePostcode } from './streets.ts';
 import { isGrade, isTitle, isTown, listsOf } from './tagged.ts';
 
 const state =
@@ -18,7 +20,7 @@ const zipCode = new RegExp(
 const labelledPostcode =
   /(?<=(?:[Zz][Ii][Pp](?: [Cc]ode)?|[Pp]ostcode|[Pp]ostal code|PLZ|Postleitzahl|[Cc]ode postal|[Cc]ódigo postal|C\.?P\.?|邮编|邮政编码)[:：\s]{0,3})(?:\d{6}|\d{5}(?:-\d{4})?|\d{4})(?!\d)/uy;
 const postcodeAndTown = new RegExp(
-  String.raw`(?<![\p{L}\d./-]|\d,)(?:(?:D|F|A|B|E|L|CH)-)?\d{4,5} (${cap}(?:[ -](?:am|an der|im|sur|sous|les|lès|la|le|en|de|del|de la|${cap}))*)(?:\/${cap}\.?| ?(?:o\. ?d\. ?T\.|a\. ?d\. ?\p{Lu}\p{L}*\.?|a\. ?M\.|i\. ?\p{Lu}\p{Ll}{0,4}\.|\(\p{Lu}\p{L}+\)))?`,
+  String.raw`(?<![\p{L}\d./-]|\d,)(?:(?:D|F|A|B|E|L|CH)-)?\d{4,5} (?:(?:L[aeo]s?|El|A) )?(${cap}(?:[ -](?:am|an der|im|sur|sous|les|lès|la|le|en|de|del|de la|${cap}))*)(?:\/${cap}\.?| ?(?:o\. ?d\. ?T\.|a\. ?d\. ?\p{Lu}\p{L}*\.?|a\. ?M\.|i\. ?\p{Lu}\p{Ll}{0,4}\.|\(\p{Lu}\p{L}+\)))?`,
   'yu',
 );
 const britishPostcode = /(?<![\p{L}\d-])[A-Z]{1,2}\d[A-Z\d]? ?\d[ABD-HJLNP-UW-Z]{2}(?![\p{L}\d-])/uy;
@@ -44,24 +46,8 @@ const townAndState =
 const county =
   /(?<!\p{L})(?:Co\.?|County) (?:Antrim|Armagh|Carlow|Cavan|Clare|Cork|Derry|Donegal|Down|Dublin|Durham|Fermanagh|Galway|Kerry|Kildare|Kilkenny|Laois|Leitrim|Limerick|Londonderry|Longford|Louth|Mayo|Meath|Monaghan|Offaly|Roscommon|Sligo|Tipperary|Tyrone|Waterford|Westmeath|Wexford|Wicklow)(?! (?:Hospital|Council|Clinic))(?!\p{L})/gu;
 
-const hospital = new RegExp(
-  String.raw`(?<![\p{L}\d])(?:(?:St\.? )?${cap}(?: (?:of|and|&) )?[ ]?){1,4}(?:Hospital|Clinic|Medical Cent(?:er|re)|Infirmary|Hospice|Health Cent(?:er|re)|Klinikum|Krankenhaus|Spital)(?![\p{L}])|(?<![\p{L}\d])(?:Universitäts)?(?:[Kk]linikum|[Kk]rankenhaus|[Kk]linik) ${cap}|(?<!\p{L})(?:CHU|CHR|CH|[Hh]ôpital|[Cc]linique|[Cc]entre hospitalier)(?: (?:universitaire|régional))?(?: (?:de|du|des|d['’])(?: la)?)? ?${cap}(?:-${cap})*`,
-  'gu',
-);
-/** As letterheads have it: "ST. SWITHIN'S HOSPITAL", "HOSPITAL PROVINCIAL DE TERUEL"; not "HOSPITAL COURSE". */
-const hospitalInCapitals = new RegExp(
-  String.raw`(?<!\p{L})(?:(?:HÔPITAL|CLINIQUE|CLÍNICA|KLINIKUM|KRANKENHAUS|CENTRE HOSPITALIER|HOSPITAL(?= [\p{Lu} ]*(?:DE|DEL|SAN|SANTA|LA|UNIVERSITARIO) ))(?:[ -]\p{Lu}[\p{Lu}'’-]*){1,6}|(?:ST\. ?)?(?:\p{Lu}[\p{Lu}'’-]+ ){1,3}(?:HOSPITAL|INFIRMARY|HOSPICE))(?!\p{L})`,
-  'gu',
-);
-
-/** "hospital" without a capital is none by name; "hôpital Necker" is. */
-const isNamedHospital = (word: string): boolean =>
-  hospitalWords.has(word.toLowerCase()) && !/^(?:hosp(?:ital|ice)|clinic|cent|infirmary)$/u.test(word);
-const genericHospital =
-  /^(?:(?:The|A|An|This|Our|General|University|Community|Regional|County|City|Children|Children's|Children’s|Teaching|Referral|Veterans|Affairs|Veteran|State|National|Public|Private|District|Central|Memorial|Outpatient|Pain|Eye|Heart|Cancer|Local|Day|VA|SETTING|Multi|Mental|Health|Family|Women's|Academic|Major|Academic|Walk-in|Urgent|Care|In|At|And|Of|Administration|Emergency|Your|Specialty|Psychiatric|Rehabilitation|Travel|Sleep|Primary|Medical) ?)+(?:Hospital|Clinic|Medical Cent(?:er|re)|Infirmary|Hospice|Health Cent(?:er|re))$/u;
-
 export const findPlaces: Detector = (subject, add) => {
-  const { text, keywords } = subject;
+  const { text, language } = subject;
   const put = (start: number, end: number, confidence: number, detector: string): void =>
     add({ class: 'place', start, end, confidence, detector });
   for (const { digits, pattern, confidence, name } of numbered)
@@ -71,14 +57,25 @@ export const findPlaces: Detector = (subject, add) => {
   matchAtNumbers(subject, 4, postcodeAndTown, ({ 0: found, 1: town = '' }, start) => {
     // "15000 Leukozyten" counts something; behind a comma or at the beginning of a line stands an address.
     const isAddress = /(?:^|[\n,;:–·|(] ?)$/u.test(text.slice(Math.max(0, start - 2), start));
-    if (/^[A-Z]{1,2}-/u.test(found) || isTownOf(town, isAddress))
-      put(start, start + found.length, 0.91, 'postcode and town');
+    if (!/^[A-Z]{1,2}-/u.test(found) && !isTownOf(town, isAddress)) return;
+    // "En febrero de 2003 Hay".
+    if (
+      !isAddress &&
+      /^(?:19|20)\d\d /u.test(found) &&
+      /(?<!\p{L})\p{Ll}{2,4} $/u.test(text.slice(Math.max(0, start - 6), start))
+    )
+      return;
+    put(start, start + found.length, 0.91, 'postcode and town');
+    const street = streetBeforePostcode(text, start);
+    if (street !== null) put(street.start, street.end, 0.89, 'house before a town');
   });
   findTownPhrases(subject, add);
   for (const { key, start, end } of subject.words)
-    if (
-      isOnlyTown(key) &&
+    if (language === 4 && isProvince(key)) put(start, end, 0.5, 'town');
+    else if (
+      isOnlyTown(key, language) &&
       toTown.test(text.slice(Math.max(0, start - 20), start)) &&
+      !isRegion(key) &&
       !isNamedThing(text, start, end, listsOf({ key }))
     )
       put(start, end, 0.7, 'town');
@@ -87,27 +84,8 @@ export const findPlaces: Detector = (subject, add) => {
   if (subject.language < 2 && /, [A-Z]{2}/.test(text))
     for (const { 0: found, index: start } of matchesOf(townAndState, text))
       put(start, start + found.length, 0.7, 'town and state');
-  if (keywords.some((keyword) => isNamedHospital(keyword.text)))
-    for (const { 0: found, index: start } of matchesOf(hospital, text))
-      if (!genericHospital.test(found) && !isTermOnly(found)) put(start, start + found.length, 0.91, 'hospital');
-  if (
-    keywords.some(
-      ({ text: word }) => word.length > 4 && word === word.toUpperCase() && hospitalWords.has(word.toLowerCase()),
-    )
-  )
-    for (const { 0: found, index: start } of matchesOf(hospitalInCapitals, text))
-      if (!isTermOnly(found)) put(start, start + found.length, 0.91, 'hospital');
 };
 
-/** "Rapid Access Chest Pain Clinic" and "Evangelisches Krankenhaus" name no place. */
-const isTermOnly = (text: string): boolean =>
-  text
-    .split(/[ .-]+/u)
-    .filter(
-      (word) =>
-        word.length > 2 && !hospitalWords.has(word.toLowerCase()) && /^\p{Lu}/u.test(word) && !/^[IVX]+$/.test(word),
-    )
-    .every((word) => isOrdinary(word.toLowerCase()) || /(?:isches|liches)$/u.test(word));
 const isOrdinary = (key: string): boolean =>
   (listsOf({ key }) & (inList.ordinary | inList.noun | isSpelledBit)) !== 0 &&
   (listsOf({ key }) & (inList.town | inList.village)) === 0;
@@ -115,8 +93,12 @@ const isOrdinary = (key: string): boolean =>
 /** Towns that no list has, as they are words or scales too. */
 const towns = new Set(['bath', 'bristol', 'galway', 'hull', 'lima', 'nice', 'tours', 'vitoria']);
 /** A town or a village, and no other word: also where people and diseases are called so. */
-const isOnlyTown = (key: string): boolean =>
+const isOnlyTown = (key: string, language: number): boolean =>
   towns.has(key) ||
+  isProvince(key) ||
+  // Only German writes other words with a capital: "vive en Granada".
+  (language !== 2 &&
+    (listsOf({ key }) & (inList.town | inList.ordinary | inList.noun | isEponymBit)) === inList.town) ||
   ((listsOf({ key }) & (inList.town | inList.village)) !== 0 &&
     (listsOf({ key }) & (inList.ordinary | inList.noun | isSpelledBit)) === 0);
 
@@ -125,7 +107,7 @@ const joining = /^(?: |-| (?:de|del|de la|de los|de las|la|le|les|sur|sous|en|am
 const where = new Set('in at from near to aus nach bei à de vers en a desde'.split(' '));
 /** Before a town and nothing else: "transfert vers Lyon", "viene de Tolosa", "Jugendamt Pirna". */
 const toTown =
-  /(?<!\p{L})(?:from|near|nach|aus|[Uu]mzug von|vers|desde|hacia|(?:vient|venue?|originaire|arrive|habite) (?:de|à|aux?)|(?:viene|venid[oa]|natural|vecin[oa]|llega) de|vive en|lives in|lebt in|wohnt in|born in|[Jj]ugendamt|[Gg]esundheitsamt|\p{L}*[Gg]ericht|[Pp]olizei|[Rr]athaus|[Gg]emeinde|[Mm]airie de|[Aa]yuntamiento de|[Jj]uzgados? de|[Tt]ribunal de|[Ww]erk|[Uu]sine de|[Pp]lanta de|[Cc]ouncil of|(?:[Cc]linic|[Ss]ervice|[Tt]eam|[Uu]nit|[Hh]ospital|[Cc]ent(?:re|er)|[Ss]urgery|[Pp]ractice|[Ll]ab(?:oratory)?) in|(?:[Kk]linik|[Pp]raxis|[Zz]entrum|[Aa]mbulanz|[Hh]eim|[Ll]abor) in|(?:[Cc]abinet|[Cc]linique|[Ss]ervice|[Cc]entre|[Hh]ôpital|[Mm]aternité|[Ll]aboratoire) à|(?:[Cc]onsulta|[Cc]línica|[Hh]ospital|[Cc]entro|[Ss]ervicio|[Rr]esidencia|[Ll]aboratorio) en)\s$/u;
+  /(?<!\p{L})(?:from|near|nach|aus|[Uu]mzug von|vers|desde|hacia|(?:vient|venue?|originaire|arrive|habite) (?:de|à|aux?)|(?:viene|venid[oa]|natural|vecin[oa]|llega|procedente|originari[oa]) de|(?:[Vv]ive|[Rr]eside(?:nte)?|[Nn]acid[oa]) en|(?:[Ll]iv|[Rr]esid)(?:es|ing) in|[Rr]esident of|(?:[Ll]ebt|[Ww]ohn(?:haf)?t) in|born in|[Jj]ugendamt|[Gg]esundheitsamt|\p{L}*[Gg]ericht|[Pp]olizei|[Rr]athaus|[Gg]emeinde|[Mm]airie de|[Aa]yuntamiento de|[Jj]uzgados? de|[Tt]ribunal de|[Ww]erk|[Uu]sine de|[Pp]lanta de|[Cc]ouncil of|(?:[Cc]linic|[Ss]ervice|[Tt]eam|[Uu]nit|[Hh]ospital|[Cc]ent(?:re|er)|[Ss]urgery|[Pp]ractice|[Ll]ab(?:oratory)?) in|(?:[Kk]linik|[Pp]raxis|[Zz]entrum|[Aa]mbulanz|[Hh]eim|[Ll]abor) in|(?:[Cc]abinet|[Cc]linique|[Ss]ervice|[Cc]entre|[Hh]ôpital|[Mm]aternité|[Ll]aboratoire) à|(?:[Cc]onsulta|[Cc]línica|[Hh]ospital|[Cc]entro|[Ss]ervicio|[Rr]esidencia|[Ll]aboratorio) en)\s$/u;
 const [longestPhrase, longestJoint] = [4, 10];
 const isShort = ({ key, isUpper }: Word): boolean => isUpper || (key.length < 3 && !/^(?:el|la|le)$/.test(key));
 
@@ -162,5 +144,5 @@ function isTownOf(name: string, isAddress: boolean): boolean {
   const key = name.toLowerCase();
   const [first = ''] = key.split(/[ -]/u);
   const isListed = ((listsOf({ key }) | listsOf({ key: first })) & (inList.town | inList.village)) !== 0;
-  return isListed || (isAddress && !isOrdinary(first));
+  return isListed || isProvince(key) || (isAddress && !isOrdinary(first));
 }

@@ -3,6 +3,8 @@
 import { isNameOfTerms } from '../gazetteer/named-terms.ts';
 import { inList, isTermBit } from '../tagger/lexicon.ts';
 import { withNumbers, matchAtNumbers, matchesOf, streetWords, type Detector, type Subject } from '../subject.ts';
+import { monthNames } from './months.ts';
+import { nameWord, shortened } from './proper-names.ts';
 import { listsOf } from './tagged.ts';
 
 const cap = String.raw`\p{Lu}[\p{L}'’-]+`;
@@ -19,22 +21,46 @@ const flat = /(?:Flat|Apt|Apartment|Unit|Room|Suite)\.? ?[\w/]{1,5},? $/u;
 const germanTypes =
   'straße|strasse|str\\.|weg|platz|allee|gasse|damm|ufer|graben|ring|markt|steig|stieg|pfad|wall|chaussee|hof|kamp|promenade';
 const germanStreet = new RegExp(
-  String.raw`(?<=((?<![\p{L}\d])(?:(?:Am|An der|An den|Im|In der|In den|Auf der|Auf dem|Auf den|Zum|Zur|Beim|Hinter dem|Hinter der|Hinterm|Unterm|Vorm|Überm|Unter den|Vor dem|Neben dem) ${cap}|\p{Lu}[\p{L}-]*(?:${germanTypes})|${cap}(?:er|-)[ -]?(?:Straße|Strasse|Str\.|Weg|Platz|Allee|Ring|Damm|Ufer|Markt)) ?))(?<!Im Jahre? )\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}(?![\p{L}\d%]|\.\d)`,
+  String.raw`(?<=((?<![\p{L}\d])(?:(?:Am|An der|An den|Im|In der|In den|Auf der|Auf dem|Auf den|Zum|Zur|Beim|Hinter dem|Hinter der|Hinterm|Unterm|Vorm|Überm|Unter den|Vor dem|Neben dem) ${cap}|${cap}er (?:Land|Heer|Haupt)str(?:aße|asse|\.)|(?:(?:Alte|Neue|Obere|Untere|Große|Kleine|Hintere|Äußere|Innere)r? )?\p{Lu}[\p{L}-]*(?:${germanTypes})|${cap}(?:er|sche|-)[ -]?(?:Straße|Strasse|Str\.|Weg|Platz|Allee|Ring|Damm|Ufer|Markt)) ?))(?<!Im Jahre? )\d{1,4}(?: ?[a-h])?(?:[/–-]\d{1,3}){0,3}(?![\p{L}\d%]|\.\d)`,
   'yu',
 );
 
-/** What may follow a house: a stair, a floor, a door. */
-const door = String.raw`(?:,? ?(?:\d{1,2}\.? ?[ºª°o]\.?|bât(?:iment|\.)?|esc(?:\.|alera)?|piso|puerta|apto\.?|appt?\.?|étage|bajo|izda\.?|dcha\.?|izq\.?)(?: ?(?:[A-Z]|izda|dcha|izq|der)(?![\p{L}])\.?| ?\d{1,3})?|, ?[Cc]ol\. ${cap}(?: ${cap})*){0,3}`;
 const small =
   "de la |de l['’]|de los |de las |de |du |des |del |do |da |dos |das |d['’]|l['’]|la |le |les |los |las |el ";
+const streetWord = String.raw`(?:${shortened}|(?=\p{Lu}\p{L}|\p{Lu}['’])${nameWord})`;
+const notLiving = '(?!(?:Wohnhaft|Wohnt|Lebt|Anschrift|Adresse|Address|Lives|Habite|Vive|Reside|Domicilio) )';
+const streetName = String.raw`(?<![\p{L}\d])${notLiving}${cap}(?: (?:${small}|[iy] )?${cap}){0,3}`;
+const house = String.raw`(?:(?:[Nn](?:\.? ?[º°]|o|úm(?:ero)?)\.? ?)?\d{1,4}(?!\d|[./]\d)(?: ?(?:bis|ter)|[A-Za-z](?!\p{L})| [A-Z](?![\p{L}-]))?|[Ss]\/[Nn])`;
 /** French and Spanish streets begin with their kind. Sticky: read where such a word stands. */
 const kindFirst = new RegExp(
-  String.raw`(?:[Cc]\/|[Ll]ieu-dit|\p{L}+\.?) ?(?:${small})?${cap}(?:[ -](?:${small}|(?:y|et|i|à|au|aux|en|sur|sous) )?${cap}){0,4}(?:,? (?:n\.?[º°] ?)?\d{1,4}(?!\d|\.\d)(?: ?(?:bis|ter|[A-Za-z](?!\p{L})))?)?${door}`,
+  String.raw`(?:[Cc]\/\.?|[Ll]ieu-dit|\p{L}+\.?) ?(?:${small})?(?:[AO] (?=\p{Lu}))?${streetWord}(?:(?:[ -]|(?<=\.))(?:${small}|(?:y|et|i|à|au|aux|en|sur|sous) )?${streetWord}){0,5}(?:,? ?${house})?`,
   'yu',
 );
+/** Without capitals, its house tells a street: "calle almendros 14", "12 rue des lilas". Not "en la calle hace 3 días". */
+const smallWords = String.raw`(?: (?!(?:hace|desde|durante|con|por|a|en|y|unos|unas|tras|que|depuis|pendant|avec|et|à|vers|il)(?!\p{L}))[\p{L}'’-]+\.?){1,5}`;
+const inLowerCase = new RegExp(
+  String.raw`(?:[Cc]alle|[Aa]venida|[Aa]vda?\.?|Av\.|[Pp]laza|[Pp]aseo|[Cc]\/)${smallWords}?,? ${house}(?= ?[,.;)\n]| [\d\p{Lu}]|$)|(?<=\d,? )(?:rue|avenue|boulevard|impasse|allée|chemin)${smallWords}?(?=[,.;)\n]| \d{5}| à |$)`,
+  'yu',
+);
+/** "Hermanos Falcó, s/n": a house without a number. */
+const withoutNumber = new RegExp(String.raw`(?<=(${streetName},? ))s\/n(?!\p{L})`, 'gu');
+const beforePostcode = new RegExp(
+  String.raw`(?<=(${streetName},? (?:${house})(?:[ ,/-]{1,3}\d{1,3}\.? ?[ºª°o]? ?\p{Lu}?){0,2})([ ,.·|–-]{1,3}|,? ?\n))`,
+  'yu',
+);
+
+/** Whatever has a house and stands before a postcode with its town is a street: "Irunlarrea, 3 31008 Pamplona". */
+export function streetBeforePostcode(
+  text: string,
+  postcode: number,
+): { readonly start: number; readonly end: number } | null {
+  beforePostcode.lastIndex = postcode;
+  const [, street, gap = ''] = beforePostcode.exec(text) ?? [];
+  return street === undefined ? null : { start: postcode - gap.length - street.length, end: postcode - gap.length };
+}
 /** Colombia's streets have numbers: "carrera 76 # 33-12". */
 const numberedStreet =
-  /(?:carrera|calle|cra|cll|kr|avenida|transversal|diagonal)\.? \d{1,3}[a-z]? ?(?:#|n[º°.]{1,2}) ?\d{1,3}[a-z]?(?: ?- ?\d{1,3})?/iuy;
+  /(?:carrera|calle|cra|cll|kr|avenida|transversal|diagonal)\.? \d{1,3}[a-z]? ?(?:#|n[º°.o]{1,2}|n[úu]mero) ?\d{1,3}[a-z]?(?: ?- ?\d{1,3})?/iuy;
 const houseNumber = /(?<![\p{L}\d])\d{1,4}(?: ?bis| ?ter)?,? $/u;
 
 /** What follows a street in an address: "Toowoomba QLD 4350", "29900 Concarneau", "Ilkley". */
@@ -62,12 +88,12 @@ const beforeTown = new RegExp(
 
 /** "Neuer Wall 3, 21682 Stade", "Gran Vía 58, Bilbao": a street without its kind before its house, told by the town behind it. */
 const houseBeforeTown = new RegExp(
-  String.raw`(?=\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}, ?(?:\d{4,5} )?\p{Lu})(?<=((?:(?<=(?:^|[,:;·|(\n]|(?<!\p{L})(?:de|en|in|at|à))\s?)|(?<=\s\s))(?!(?:Wohnhaft|Wohnt|Lebt|Anschrift|Adresse|Address|Lives|Habite|Vive|Reside|Domicilio) )${cap}(?:[ -](?:${small})?${cap}){0,3},? ))\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}`,
+  String.raw`(?=\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}, ?(?:\d{4,5} )?\p{Lu})(?<=((?:(?<=(?:^|[,:;·|(\n]|(?<!\p{L})(?:de|en|in|at|à))\s?)|(?<=\s\s))${notLiving}${cap}(?:[ -](?:${small})?${cap}){0,3},? ))\d{1,4} ?[a-h]?(?:[/–-]\d{1,3}){0,3}`,
   'yu',
 );
 /** What has a number too, and is no street. */
 const numberedThing =
-  /^(?:score|échelle|escala|índice|indice|test|skala|index) |(?:^|[ -])(?:station|ward|bett|bed|zimmer|room|raum|tag|day|jour|día|grad|grade|typ|type|stadium|stage|stade|fall|case|seite|page|nr|haus|klasse|class|phase|saal|salle|sala|cama|lit|chambre|habitación|box|pavillon|unit|unité|unidad|level|ebene|bay)$/u;
+  /^(?:score|échelle|escala|índice|indice|test|skala|index) |(?:^|[ -])(?:station|ward|bett|bed|zimmer|room|raum|tag|day|jour|día|grad|grade|typ|type|stadium|stage|stade|fall|case|seite|page|nr|haus|klasse|class|phase|saal|salle|sala|cama|lit|chambre|habitación|box|pavillon|unit|unité|unidad|level|ebene|bay|block)$/u;
 
 /** "She was struck on Station Road", "in der Bahnhofstraße": a street without a number, behind where something is. */
 const onStreet = new RegExp(
@@ -84,7 +110,7 @@ const unnumbered = new RegExp(
 /** Behind "Address:" the whole address stands, whatever its form: to the end of the line or the sentence, or to what comes next. */
 const addressWords = new Set('address adresse anschrift domicilio dirección'.split(' '));
 const labelledAddress =
-  /^(?:\s?:\s{0,3}|\s(?=\d))(?=[^\n]{0,60}\d)[\p{Lu}\d][^\n;|]{4,100}?(?=\s\s|\n|[;|]|(?<!(?<!\p{L})(?:St|Av|No|Nr|[Ss]tr|\p{Lu}))\.\s|\.?$|[,.]?\s(?:[Tt][eé]l|[Pp]hone|[Tt]fno|[Mm]obile|[Ff]ax|[Ee]-?[Mm]ail|DOB|[Gg]eb|NHS))/u;
+  /^(?:\s?:\s{0,3}|\s(?=\d))(?=[^\n]{0,60}\d)[\p{Lu}\d][^\n;|]{4,100}?(?=\s\s|\n|[;|]|(?<!(?<!\p{L})(?:St[aeo]?|Av(?:da)?|Ctra|Dra?|Gral|Col|bât|esc|No|Nr|[Ss]tr|\p{Lu}))\.\s|\.?$|[,.]?\s(?:[Tt][eé]l|[Pp]hone|[Tt]fno|[Mm]obile|[Ff]ax|[Ee]-?[Mm]ail|DOB|[Gg]eb|NHS))/u;
 const longestAddress = 110;
 
 export const findStreets: Detector = (subject, add) => {
@@ -119,9 +145,11 @@ export const findStreets: Detector = (subject, add) => {
   matchAtNumbers(houses, 1, beforeFloor, ({ 0: found, 1: before = '' }, start) =>
     put(start - before.length, start + found.length, 'calle'),
   );
-  matchAtNumbers(houses, 1, germanStreet, ({ 0: found, 1: before = '' }, start) =>
-    put(start - before.length, start + found.length, 'Straße'),
-  );
+  matchAtNumbers(houses, 1, germanStreet, ({ 0: found, 1: before = '' }, start) => {
+    // "Im März 21".
+    if (!monthNames.has(before.slice(3).trim().toLowerCase()))
+      put(start - before.length, start + found.length, 'Straße');
+  });
   if (/(?:Lane|Road|Street|Avenue|Close|Terrace|Crescent|Drive|Gardens|stra(?:ß|ss)e|gasse|allee)/.test(text))
     for (const pattern of [unnumbered, onStreet])
       for (const { 0: found, index: start } of matchesOf(pattern, text)) put(start, start + found.length, 'street');
@@ -129,27 +157,36 @@ export const findStreets: Detector = (subject, add) => {
     // "AV OD 10/10" is an eye's acuity, "Passage IDE 8h" a nurse's visit, "en place. Hallucinations" two sentences.
     if (
       !streetWords.has(word.toLowerCase()) ||
-      /^(?:AV O[DGIS]|Passages? (?:IDE|AS|HAD)|\p{L}{5,}\. )/u.test(text.slice(start, start + 16))
+      /(?<!\p{L})(?:en place|[Aa]u cours|[Ee]n cours) $/u.test(text.slice(Math.max(0, start - 4), start + 6)) ||
+      /^(?:AV (?:del? )?O[DGIS]|Passages? (?:IDE|AS|HAD)|(?!Avenida|Calle|Paseo)\p{L}{5,}\. )/u.test(
+        text.slice(start, start + 16),
+      )
     )
       continue;
-    numberedStreet.lastIndex = start;
-    kindFirst.lastIndex = start;
-    const street = numberedStreet.exec(text)?.[0] ?? kindFirst.exec(text)?.[0];
+    const street = streetAt(text, start);
     if (street === undefined) continue;
     const number = houseNumber.exec(text.slice(Math.max(0, start - 12), start))?.[0] ?? '';
     // Without a number or an article, "place" and "route" are English words.
     if (
       number !== '' ||
-      (/^(?:rue|calle|avda|urb|passeig|plaça|muelle|barrio|urbanización|résidence|lieu|hameau|lotissement|jirón|rúa|carrer|colonia)\.?[ -]| (?:de|du|des|del|d['’])/iu.test(
+      (/^(?:rue|calle|avda|avenida|ctra|carretera|travesía|paraje|urb|passeig|plaça|muelle|barrio|urbanización|résidence|lieu|hameau|lotissement|jirón|rúa|carrer|colonia)\.?[ -]| (?:de|du|des|del|d['’])/iu.test(
         street,
       ) &&
         !/^(?:cité|clos|cour|quartier) /iu.test(street)) ||
-      /\d/.test(street)
+      /\d|s\/n/iu.test(street)
     )
       put(start - number.length, start + street.length, 'rue');
   }
   addCalle(subject, put);
 };
+
+function streetAt(text: string, start: number): string | undefined {
+  const [numbered, named = '', plain = ''] = [numberedStreet, kindFirst, inLowerCase].map((pattern) => {
+    pattern.lastIndex = start;
+    return pattern.exec(text)?.[0];
+  });
+  return numbered ?? ((plain.length > named.length ? plain : named) || undefined);
+}
 
 /** "BMI 38, Epworth 17", "CDD 1b, Hansen-Stock IIa": scores in a row. */
 const valueBehind = /^ \d{1,3}(?!\d)/u;
@@ -185,14 +222,15 @@ function townLength(text: string, from: number, isSure = false): number {
   return isTown || !isOther || /\d{4}/.test(found) ? found.length : 0;
 }
 
-const calle = /(?<![\p{L}\d/])[Cc]\/ ?(?=\p{Lu})/gu;
+const calle = /(?<![\p{L}\d/])[Cc]\/(?=\.? ?\p{L}{2}|\.? ?\p{Lu})/gu;
 
 function addCalle({ text, language }: Subject, put: (start: number, end: number, detector: string) => void): void {
   if (language !== 4 && language !== 0) return;
+  if (text.includes('s/n'))
+    for (const { 1: name = '', index } of matchesOf(withoutNumber, text)) put(index - name.length, index + 3, 'calle');
   if (!text.includes('C/') && !text.includes('c/')) return;
   for (const { index: start } of matchesOf(calle, text)) {
-    kindFirst.lastIndex = start;
-    const street = kindFirst.exec(text)?.[0];
+    const street = streetAt(text, start);
     if (street !== undefined) put(start, start + street.length, 'rue');
   }
 }

@@ -10,6 +10,7 @@ import { inList, isCompoundBit, isSpelledBit, isTermBit } from '../tagger/lexico
 import { Tagger, type Scored } from '../tagger/tagger.ts';
 import { isDosageForm, isNamedThing } from './named-things.ts';
 import { titles } from './people-words.ts';
+import { isMorbus, isShapedLikeTerm, isLatin } from './term-shapes.ts';
 
 let shipped: Tagger | null = null;
 const tagger = (): Tagger => (shipped ??= Tagger.shipped());
@@ -26,7 +27,7 @@ const sureAtBeginning = 2;
 export const findTagged: Detector = (subject, add) => {
   if (subject.words.length === 0) return;
   const scored = tagger().score(subject);
-  const tags = taggedAgain(subject.words, scored);
+  const tags = taggedAgain(subject, scored);
   completeNames(subject, scored, tags);
   const people = peopleIn(subject, tags);
   for (let index = 0; index < tags.length; index++) {
@@ -126,44 +127,53 @@ export const isGrade = (text: string, end: number): boolean =>
   /^ (?:(?:Grad|[Gg]rade|[Gg]rado|[Ss]tade) [A-D](?!\p{L})|[A-D](?![\p{L}.'’-]))/u.test(text.slice(end, end + 9));
 
 /** A pressure, a degree or a stage: "T.A. 18/11", "Ruth Ellery, M.D.", "Graf Ib". */
-const abbreviated = /^(?:[TP]\.A|B\.P|R\.R|M\.D|[IVX]+[a-d])$/u;
+const abbreviated = /^(?:[TP]\.A|B\.P|R\.R|M\.D|T\.A\.C|R\.[MT]\.[NU]|E\.[CEM]\.G|P\.A\.A\.F|[IVX]+[a-d])$/u;
 
 /** Of a birthday or a postcode: "D.O.B. 03/09/1952", "F.N.: 19/07/1958", "C.P. 37160". */
 const labelInInitials = /^(?:D\.O\.B|F\.N\.?:? *\d{1,2}[/.-]\d{1,2}[/.-]|C\.P\.?:? *\d{5})/u;
 
 /** Behind a town: "Duluth, MN". */
-const state = /^, [A-Z]{2}(?![\p{L}\d])/u;
+const state = /^, (?!II|IV)[A-Z]{2}(?![\p{L}\d])/u;
 
-function taggedAgain(words: readonly Word[], scored: readonly Scored[]): Tag[] {
+function taggedAgain(subject: Subject, scored: readonly Scored[]): Tag[] {
+  const { words } = subject;
   const known = new Map<string, Tag>();
   for (const [index, word] of words.entries()) {
     const { tag, name, place } = scored[index] ?? { tag: noTag, name: 0, place: 0 };
     if (tag !== noTag && !word.isInitial && word.key.length > 2 && Math.max(name, place) >= sure)
       known.set(word.key, known.get(word.key) === nameTag ? nameTag : tag);
   }
-  /** Capitals that no list of names has, or that medicine uses, are an abbreviation, unless they stand beside a name. */
-  const isAbbreviation = (index: number): boolean => {
-    const word = words[index];
-    const isBeside = (other: number): boolean => scored[other]?.tag === nameTag && (words[other]?.text.length ?? 0) > 1;
+  const isTerm = (index: number, word: Word): boolean => {
+    const isBeside = (other: number): boolean => {
+      const [one, two] = other < index ? [words[other], word] : [word, words[other]];
+      const isNear = one !== undefined && two !== undefined && two.start - one.end < 12;
+      return (
+        isNear &&
+        scored[other]?.tag === nameTag &&
+        (words[other]?.text.length ?? 0) > 1 &&
+        !isAbbreviatedTerm(words[other]?.text ?? '')
+      );
+    };
     return (
-      word?.isUpper === true &&
-      word.key.length < 8 &&
-      ((listsOf(word) & (inList.given | inList.family | inList.town | inList.village)) === 0 ||
-        isAbbreviatedTerm(word.text)) &&
-      !isBeside(index - 1) &&
-      !isBeside(index + 1)
+      isLatin(word) ||
+      (word.isInitial && isLatin(words[index + 1])) ||
+      isMorbus(subject, word.start, word.key) ||
+      (word.key === 'm' && isMorbus(subject, words[index + 1]?.start ?? 0, words[index + 1]?.key ?? '')) ||
+      (!isBeside(index - 1) && !isBeside(index + 1) && isShapedLikeTerm(subject, word, listsOf(word)))
     );
   };
   const tags = words.map((word, index) => {
     const { tag, name, place } = scored[index] ?? { tag: noTag, name: 0, place: 0 };
-    if (never.test(word.text) || isDosageForm(word.key) || isNoName(word.key) || isAbbreviation(index)) return noTag;
     const before = known.get(word.key);
+    if (tag === noTag && before === undefined) return noTag;
+    if (never.test(word.text) || isDosageForm(word.key) || isNoName(word.key) || isTerm(index, word)) return noTag;
     if (tag !== noTag || before === undefined) return tag;
     return (before === nameTag ? name : place) >= enoughAgain ? before : noTag;
   });
   return tags.map((tag, index) => {
+    if (tag === noTag && tags[index + 1] !== nameTag && (index === 0 || tags[index - 1] !== nameTag)) return tag;
     const word = words[index];
-    if (word === undefined || never.test(word.text)) return tag;
+    if (word === undefined) return tag;
     const next = words[index + 1];
     const isBeforeName = tags[index + 1] === nameTag && next !== undefined && next.start - word.end < 3;
     // "SOARES DA COSTA" holds small words; "Le docteur" begins with one.
@@ -173,7 +183,7 @@ function taggedAgain(words: readonly Word[], scored: readonly Scored[]): Tag[] {
       const isLast = !word.isInitial && tags[index - 1] === nameTag && (scored[index]?.name ?? 0) >= sure;
       return isWithin || isLast ? nameTag : noTag;
     }
-    return tag === noTag && isBeforeName && isSurnameBefore(word, words[index + 1]) ? nameTag : tag;
+    return tag === noTag && isBeforeName && isSurnameBefore(word, next) && !never.test(word.text) ? nameTag : tag;
   });
 }
 
@@ -190,14 +200,15 @@ const endsName = /^( \p{Lu}[\p{L}'’-]+)?(?:[.,;)\n]| \(|$)/u;
 /** The words before and behind a name that belong to it: "Thi Mai Hoang", "Samuel David Hincapié Londoño". */
 function completeNames({ text, words, language }: Subject, scored: readonly Scored[], tags: Tag[]): void {
   const isBeside = (index: number, other: number): boolean => {
+    if (tags[index] !== noTag || tags[other] !== nameTag) return false;
     const [word, named] = [words[index], words[other]];
-    if (word === undefined || named === undefined || tags[index] !== noTag || tags[other] !== nameTag) return false;
+    if (word === undefined || named === undefined) return false;
     if (word.isInitial || named.isInitial || word.isUpper !== named.isUpper) return false;
     if (isTitle(word.text) || titles.has(word.key) || isDosageForm(word.key)) return false;
     return text.slice(Math.min(word.end, named.end), Math.max(word.start, named.start)) === ' ';
   };
   for (const [index, word] of words.entries()) {
-    if (!isBeside(index, index - 1)) continue;
+    if (index === 0 || !isBeside(index, index - 1)) continue;
     // "Marie Petit Bilan": a second surname is Spanish.
     const isWhole =
       language !== spanish && tags[index - 2] === nameTag && words[index - 2]?.key === words[index - 1]?.before;
@@ -222,7 +233,7 @@ function isSurnameBefore(word: Word, next: Word | undefined): boolean {
 
 /** Figures of grades, titles, days of the week, what wards abbreviate, and diseases that look like names. */
 const never =
-  /^(?:[IVX]{2,4}[a-c]?|Rev|Mag|MUDr|Dra?|Drs|Mrs?|Ms|Miss|Prof|Herrn?|Frau|Hr|Mme|Mlle|Monsieur|Madame|Sra?|Srta|Dña|Atte|Tfno|Jg|MN|MP|RM|Réf|Reha|MoCA|Ank|Cannabis|Cath|Koro|Mts|Vista|Dat|Eco|EAP|Hép|Krea|Nadir|UCI|Urin|Hämophilie|Kaverne|Lumbago|Manie|Melaena|Rheuma|Scharlach|Struma|Urtikaria|Easter|Christmas|(?:Mon|Tues?|Wed|Thu(?:rs)?|Fri|Sat)(?:-(?:Tues?|Wed|Thu(?:rs)?|Fri|Sat|Sun))?)$/u;
+  /^(?:[IVX]{2,4}[a-c]?|Rev|Mag|MUDr|Dra?|Drs|Mrs?|Ms|Miss|Prof|Herrn?|Frau|Hr|Mme|Mlle|Monsieur|Madame|Sra?|Srta|Dña|Atte|Tfno|Jg|MN|MP|RM|Réf|Reha|MoCA|Ank|Cannabis|Cath|Koro|Mts|Vista|Dat|Eco|EAP|Hép|Krea|Nadir|UCI|Urin|Hämophilie|Kaverne|Lig|Vena|Lumbago|Manie|Melaena|Rheuma|Scharlach|Struma|Urtikaria|Easter|Christmas|(?:Mon|Tues?|Wed|Thu(?:rs)?|Fri|Sat)(?:-(?:Tues?|Wed|Thu(?:rs)?|Fri|Sat|Sun))?)$/u;
 export const isTitle = (word: string): boolean => never.test(word);
 const small = new Set(
   'da de del della den der di do dos du la las le les los van von y e i el al freiherr freifrau graf gräfin baron'.split(

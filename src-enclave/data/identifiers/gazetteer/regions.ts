@@ -30,3 +30,18 @@ const regions: ReadonlySet<string> = new Set(
 
 /** Lower case. */
 export const isRegion = (name: string): boolean => regions.has(name);
+
+/** Spain's provinces and autonomous cities are smaller than a state, and many are ordinary words that lists of towns leave out. */
+const provinces: ReadonlySet<string> = new Set(
+  'álava albacete alicante almería ávila badajoz barcelona bizkaia burgos cáceres cádiz castellón ceuta córdoba coruña cuenca gipuzkoa girona gerona granada guadalajara guipúzcoa huelva huesca jaén león lleida lérida lugo madrid málaga melilla murcia ourense orense palencia pontevedra salamanca segovia sevilla soria tarragona tenerife teruel toledo valencia valladolid vizcaya zamora zaragoza'
+    .split(' ')
+    .flatMap((name) => [name, name.normalize('NFD').replaceAll(/\p{M}/gu, '')]),
+);
+
+/** Lower case. */
+export const isProvince = (name: string): boolean => provinces.has(name);
+
+const countryNames: ReadonlySet<string> = new Set([...countries, 'UK', 'USA'].map((name) => name.toLowerCase()));
+
+/** Lower case. */
+export const isCountry = (name: string): boolean => countryNames.has(name);

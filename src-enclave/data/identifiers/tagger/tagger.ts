@@ -30,7 +30,8 @@ export const weightStep = 1 / 24;
 export class Tagger {
   readonly #weights: Int8Array;
   readonly #lexicon: Pick<Lexicon, 'listsOf' | 'isTown'>;
-  readonly #known = new Map<string, Known>();
+  /** By language. */
+  readonly #known: Map<string, Known>[] = [];
   readonly #features = new Int32Array(contextSize);
 
   /** @param weights Of names, then of places; `tableSize` each. */
@@ -49,6 +50,7 @@ export class Tagger {
   score(subject: Subject): readonly Scored[] {
     const { words, text, language } = subject;
     const scored: Scored[] = [];
+    const [weights, features] = [this.#weights, this.#features];
     let previous: Beside | null = null;
     for (const [index, word] of words.entries()) {
       const known = this.#wordOf(word, language);
@@ -56,12 +58,12 @@ export class Tagger {
       const following = next !== undefined && next.start - word.end < 4 ? this.#wordOf(next, language) : null;
       const last = words[index - 1];
       const beside: Beside | null = last !== undefined && word.start - last.end < 4 ? previous : null;
-      const count = contextFeatures(text, word, known.listed, language, beside, following, this.#features);
-      let [name, place] = [known.name, known.place];
+      const count = contextFeatures(text, word, known.listed, language, beside, following, features);
+      let { name, place } = known;
       for (let at = 0; at < count; at++) {
-        const feature = this.#features[at] ?? 0;
-        name += this.#weights[feature] ?? 0;
-        place += this.#weights[feature + tableSize] ?? 0;
+        const feature = features[at] ?? 0;
+        name += weights[feature] ?? 0;
+        place += weights[feature + tableSize] ?? 0;
       }
       const limit = leastOf(known.listed);
       const tag: Tag = name <= limit && place <= limit ? noTag : name >= place ? nameTag : placeTag;
@@ -87,8 +89,8 @@ export class Tagger {
 
   /** What is the same wherever the word stands, worked out once. */
   #wordOf(word: Word, language: LanguageNumber): Known {
-    const key = `${language}${word.text}`;
-    const before = this.#known.get(key);
+    const words = (this.#known[language] ??= new Map<string, Known>());
+    const before = words.get(word.text);
     if (before !== undefined) return before;
     const listed = inLanguage(this.listsOf(word.key), language);
     let [name, place] = [0, 0];
@@ -97,8 +99,8 @@ export class Tagger {
       place += this.#weights[feature + tableSize] ?? 0;
     }
     const known: Known = { listed, shape: shapeOf(word), name, place };
-    if (this.#known.size >= mostKnown) this.#known.clear();
-    this.#known.set(key, known);
+    if (words.size >= mostKnown) words.clear();
+    words.set(word.text, known);
     return known;
   }
 }
