@@ -63,6 +63,14 @@ export const dataScenarios: readonly Scenario[] = [
     state: () => withData({ vault: { state: 'absent', protection: null, isKeystoreAvailable: false } }),
   },
   { name: 'import-source', place: atPage('source'), state: () => withData({ imports: [importView({}, {})] }) },
+  {
+    name: 'import-hidden-rows',
+    place: atPage('source'),
+    state: () => {
+      const notes = [{ code: 'hidden-rows', message: '', args: { count: 212 } }];
+      return withData({ imports: [importView({}, { reading: { ...reading, notes } })] });
+    },
+  },
   { name: 'import-fields', place: atPage('fields'), state: () => withData({ imports: [importView(answered, {})] }) },
   {
     name: 'import-reading',

@@ -5,16 +5,19 @@ import { maximumJsonDepth } from './limits.ts';
 type ParsedJson =
   { readonly kind: 'value'; readonly value: unknown } | { readonly kind: 'not-json' } | { readonly kind: 'too-deep' };
 
-/** Whole numbers that a float64 would round are given as their digits: ids of 64 bits. */
-function keepDigits(_: string, value: unknown, { source = '' }: { readonly source?: string } = {}): unknown {
-  if (typeof value !== 'number' || Number.isSafeInteger(value)) return value;
-  return /^(-?\d+)(?:\.0+)?$/.exec(source)?.[1] ?? value;
-}
+/** Whole numbers that a float64 may round, such as ids of 64 bits, as texts. */
+const withDigitsKept = (text: string): string =>
+  /[:,[]\s*-?\d{16}/.test(text)
+    ? text.replaceAll(
+        /"[^"\\]*(?:\\.[^"\\]*)*"?|(?<![\w.+-])(-?\d{16,})(?:\.0+)?(?![\w.])/g,
+        (found, digits?: string) => (digits === undefined ? found : `"${digits}"`),
+      )
+    : text;
 
 export function parseJson(text: string): ParsedJson {
   if (isTooDeep(text)) return { kind: 'too-deep' };
   try {
-    return { kind: 'value', value: /[:,[]\s*-?\d{16}/.test(text) ? JSON.parse(text, keepDigits) : JSON.parse(text) };
+    return { kind: 'value', value: JSON.parse(withDigitsKept(text)) };
   } catch {
     const repaired = withoutNan(text);
     // The cause would quote the text.

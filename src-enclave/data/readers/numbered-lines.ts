@@ -101,9 +101,8 @@ function judge(line: string, columns: readonly string[], sample: readonly Source
   const width = Math.max(...sample.map((row) => valueIn(row, text.name).length));
   const isFixed = seams.filter(({ before }) => before.length === width).length > Math.max(1, seams.length / 2);
   const lines = { ...found, width, isFixed };
-  // Of a large table in no order, the beginning holds hardly two pieces of one text.
-  if (texts.length === 0)
-    return ids.length > 0 && /LINE|line./.test(line) && sample.length >= 400 && numbers.includes(2) ? lines : null;
+  // Of a large table in another order, the beginning holds hardly two pieces of one text.
+  if (texts.length === 0) return ids.length > 0 && /LINE|line./.test(line) && sample.length >= 400 ? lines : null;
   // Without an id of texts, the numbers may be those of diagnoses or therapies: the texts must show that they were cut.
   const cut = seams.filter(({ before, after }) => /\s$/.test(before) || /^[\s\p{Ll}]/u.test(after));
   if (ids.length === 0) return isFixed || (width >= 60 && cut.length >= seams.length * 0.3) ? lines : null;

@@ -75,7 +75,7 @@ function shownBy(given: Readonly<Record<string, string>>, text: string): readonl
   // A decimal comma is the computer's, not the cell's; a key with an exponent is none.
   const isPlain =
     text.replace(',', '.') === number || /^#+$|\dE\+0*(?:9|[1-9]\d)$/i.test(text) || /^\d{16,}$/.test(value);
-  return isPlain ? [number.padStart(/^0\d+$/.test(text) ? text.length : 0, '0'), null] : [text, number];
+  return isPlain ? [number.padStart(/^0\d+$/.test(text) ? text.length : 0, '0'), null] : [text.trim(), number];
 }
 
 class TableReader implements XmlHandler {

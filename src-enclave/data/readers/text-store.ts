@@ -13,6 +13,7 @@ import { asFailure } from '../../base/failure.ts';
 const inMemory = 4_000_000;
 const writtenTogether = 1_000_000;
 const readTogether = 256 * 1024;
+const readApart = 4096;
 const blockBytes = 16;
 const algorithm = 'aes-256-ctr';
 
@@ -135,7 +136,11 @@ class EncryptedFile {
 
   async read(start: number, end: number): Promise<string> {
     const from = start - (start % blockBytes);
-    const bytes = Buffer.alloc(Math.min(this.#size, Math.max(end, from + readTogether)) - from);
+    // Only who reads on from a piece at hand is likely to want what follows.
+    const isNext = this.#windows.some(
+      (held) => start >= held.start && start <= held.start + held.bytes.length + readApart,
+    );
+    const bytes = Buffer.alloc(Math.min(this.#size, Math.max(end, from + (isNext ? readTogether : readApart))) - from);
     for (let filled = 0; filled < bytes.length;) {
       const { bytesRead } = await this.#handle.read(bytes, filled, bytes.length - filled, from + filled);
       if (bytesRead === 0) throw new TypeError('a temporary file is shorter than it was written');
