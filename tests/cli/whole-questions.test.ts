@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { planSchema } from '../../src-enclave/protocol/run-events.ts';
+import { termsSchema } from '../../src-enclave/protocol/study.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';
 import { goldenJson } from '../support/golden.ts';
@@ -86,6 +87,23 @@ it('refuses a question that the model has no room for', async () => {
 it('cuts nothing that fits a chosen length, though the question takes more than half', async () => {
   await runHere(['train', ...data('letters.jsonl'), ...briefly, '--max-tokens', '224', '--out', 'fits'], folder);
   expect(planOf('fits')).toMatchObject({ maxTokens: 224, truncated: 0 });
+});
+
+it.each([
+  ['steps', 'simulate --hospitals 2 --no-local --together steps --rounds 1'],
+  ['split', 'simulate --hospitals 2 --no-local --method split --rounds 1'],
+  ['noise', 'train --epsilon 8'],
+])('reads them whole with %s too, at a limit that tells nothing of the rows', async (out, words) => {
+  resultOf(await runHere([...words.split(' '), ...data('letters.jsonl'), ...briefly, '--out', out], folder));
+  expect(planOf(out)).toMatchObject({ maxTokens: positions, whole: true, truncated: 0 });
+});
+
+it('fixes the limit in the terms of a study', async () => {
+  const about = '--title T --office O --purpose P --hospitals ash,birch --server ws://127.0.0.1:7443 --simulated';
+  const words = `study pilot ${about} --task generation --model tiny --licence MIT`.split(' ');
+  expect((await cliHere(words, folder, join(folder, 'store'))).exitCode).toBe(0);
+  const terms = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'pilot', 'study.json'), 'utf8')));
+  expect(terms.recipe).toMatchObject({ maxTokens: positions, whole: true });
 });
 
 it('refuses to learn from rows that would nearly all be cut, unless a person chose the length', async () => {

@@ -27,7 +27,7 @@ export const app: Texts<typeof english> = {
     office: 'Studie, die Sie leiten',
     run: 'Lauf {{run}}',
     compare: 'Läufe vergleichen',
-    'new-simulation': 'Neue Simulation',
+    'new-simulation': 'Neuer Lauf',
     trial: 'Probelauf mit eigener Datei',
     'import-trial': 'Neuer Datensatz',
     withdraw: 'Widerrufen',

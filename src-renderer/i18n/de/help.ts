@@ -30,7 +30,7 @@ export const help: Texts<typeof english> = {
       watch:
         'Die Startseite sagt in einem Satz, wie es geht und ob es im Zeitplan ist. Sie können inzwischen die anderen Orte benutzen oder das Fenster schließen.',
       result: 'Wenn er fertig ist, drücken Sie „Ergebnis ansehen“.',
-      vary: '„Neue Simulation …“ im Menü „Lauf“ lässt Sie Krankenhäuser, die Verschiedenheit ihrer Daten, Runden, Basismodell und Adapter wählen.',
+      vary: '„Neue Simulation …“ im Menü „Lauf“ lässt Sie Krankenhäuser, die Verschiedenheit ihrer Daten, Runden, Basismodell und Adapter wählen. Mit einem eigenen Datensatz wird hier trainiert, ohne virtuelle Krankenhäuser, wenn Sie sie nicht wählen.',
     },
     result: {
       title: 'Ein Ergebnis lesen',

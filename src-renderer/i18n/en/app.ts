@@ -26,7 +26,7 @@ export const app = defineTexts({
     office: 'Study that you run',
     run: 'Run {{run}}',
     compare: 'Compare runs',
-    'new-simulation': 'New simulation',
+    'new-simulation': 'New run',
     trial: 'Trial on my own file',
     'import-trial': 'New dataset',
     withdraw: 'Withdraw',

@@ -30,7 +30,7 @@ export const help = defineTexts({
       watch:
         'Home says in one sentence how it goes, and whether it is on time. You can use the other places meanwhile, or close the window.',
       result: 'When it has finished, press “See result”.',
-      vary: '“New simulation…” in the Run menu lets you choose hospitals, how different their data are, rounds, base model and adapter.',
+      vary: '“New simulation…” in the Run menu lets you choose hospitals, how different their data are, rounds, base model and adapter. With a dataset of your own it trains here, without virtual hospitals, unless you choose them.',
     },
     result: {
       title: 'Reading a result',
