@@ -7,15 +7,13 @@ import { parentPort } from 'node:worker_threads';
 import { Failure } from '../../base/failure.ts';
 import { maximumDocumentBytes } from './document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from './document-reader.ts';
-import { textOfOffice } from './documents/office-text.ts';
 import type { Shown } from './documents/page.ts';
-import { textOfRtf } from './documents/rtf-text.ts';
 import { damagedDocument } from './xml.ts';
 
 /** Of letters within letters. */
 const deepestLetter = 3;
 
-/** Readers that most letters do not need are loaded for the first that does. */
+/** Each reader is loaded for the first letter that needs it. */
 async function textOf(
   request: DocumentRequest,
   allowance = { bytes: maximumDocumentBytes },
@@ -25,10 +23,11 @@ async function textOf(
   const bytes = Buffer.from(request.bytes.buffer, request.bytes.byteOffset, request.bytes.length);
   if (kind === 'pdf') return await (await import('./documents/pdf-text.ts')).textOfPdf(name, bytes);
   if (kind === 'rtf') {
-    const shown = textOfRtf(bytes);
+    const shown = (await import('./documents/rtf-text.ts')).textOfRtf(bytes);
     if (shown.remarks.has('text-cut')) throw damagedDocument(name);
     return shown;
   }
+  const { textOfOffice } = await import('./documents/office-text.ts');
   return await textOfOffice(name, bytes, allowance, async (part, inserted) => {
     if (depth === deepestLetter) return null;
     const { textOfDocument } = await import('./documents/document-text.ts');

@@ -2,6 +2,7 @@
 // and ids are understood, also within one another; a rule that hides by another selector, or that adds words, is remarked.
 
 import type { Remark } from './page.ts';
+import { shiftBy } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 import { symbolFontOf } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
@@ -67,10 +68,8 @@ export function formatOfCss(declarations: string): CssFormat {
   return format;
 }
 
-function shiftOf(distance: string): Shift | null {
-  const points = Number.parseFloat(distance) * (/e[mx]$/.test(distance) ? 10 : distance.endsWith('%') ? 0.1 : 1);
-  return points >= 2 ? 'up' : points <= -2 ? 'down' : null;
-}
+const shiftOf = (distance: string): Shift | null =>
+  shiftBy(Number.parseFloat(distance) * (/e[mx]$/.test(distance) ? 10 : distance.endsWith('%') ? 0.1 : 1));
 
 /** An element as selectors name it: `p`, `.note`, `#hint`. */
 export type Names = readonly string[];

@@ -2,6 +2,9 @@
 
 export type Shift = 'up' | 'down';
 
+/** Of text that is moved by hand. Less than two points is typesetting. */
+export const shiftBy = (points: number): Shift | null => (points >= 2 ? 'up' : points <= -2 ? 'down' : null);
+
 const figures = '0123456789+-−–=()';
 const shiftedFigures: Readonly<Record<Shift, string>> = { up: '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁼⁽⁾', down: '₀₁₂₃₄₅₆₇₈₉₊₋₋₋₌₍₎' };
 /** Raised for their looks alone, in English and French. */

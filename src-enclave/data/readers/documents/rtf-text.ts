@@ -4,11 +4,11 @@
 import { tellingLabel } from './list-labels.ts';
 import { Page } from './page.ts';
 import type { Look, Remark, Shown } from './page.ts';
+import { shiftBy } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 import { RtfFonts } from './rtf-fonts.ts';
 import { endField, formulaPart, newField } from './word-fields.ts';
 import type { Field } from './word-fields.ts';
-import { shiftBy } from './word-styles.ts';
 
 /** Where the text of a group goes. `wrapper`: nowhere, but groups within it may hold words; `nothing`: nor do they. */
 type Destination = 'page' | 'fonts' | 'instruction' | 'entry' | 'head' | 'wrapper' | 'nothing';
@@ -52,6 +52,8 @@ const signs: ReadonlyMap<string, string> = new Map([
   ...all('pmartabql pmartabqc pmartabqr pindtabql pindtabqc pindtabqr', '\t'),
 ]);
 
+const lineEnds = new Set(['par', 'line', 'sect', 'page', 'column', '\r', '\n']);
+
 type Group = {
   destination: Destination;
   page: Page;
@@ -81,6 +83,19 @@ export function textOfRtf(source: Buffer | string): Shown {
   return new RtfReader(typeof source === 'string').read(
     typeof source === 'string' ? source : source.toString('latin1'),
   );
+}
+
+/** The place of the brace that ends the group. Most of a file is tables and pictures that are passed over so. */
+function endOfGroup(source: string, from: number): number {
+  const marks = /[{}]|\\[\\{}]|\\bin(\d{1,10}) ?/g;
+  marks.lastIndex = from;
+  let depth = 0;
+  for (let mark = marks.exec(source); mark !== null && depth <= maximumDepth; mark = marks.exec(source)) {
+    if (mark[0] === '{') depth++;
+    else if (mark[0] === '}' && depth-- === 0) return mark.index;
+    else marks.lastIndex += Number(mark[1] ?? 0);
+  }
+  return source.length;
 }
 
 class RtfReader {
@@ -113,8 +128,8 @@ class RtfReader {
           this.#group = { ...this.#group, end: null };
         } else if (brace === '}') this.#endGroup();
         else if (this.#toSkip > 0) this.#toSkip--;
-        else if (this.#group.destination !== 'nothing')
-          this.#takeWord(word ?? sign ?? '', digits === undefined ? null : Number(digits));
+        else this.#takeWord(word ?? sign ?? '', digits === undefined ? null : Number(digits));
+        if (this.#group.destination === 'nothing') tokens.lastIndex = endOfGroup(source, tokens.lastIndex);
         if (brace !== undefined) this.#toSkip = 0;
         if (brace === '}' && this.#groups.length === 0 && !this.#goesOn(source, tokens)) break;
       }
@@ -151,7 +166,7 @@ class RtfReader {
   #takeText(text: string, isDecoded: boolean): void {
     const skipped = Math.min(this.#toSkip, text.length);
     this.#toSkip -= skipped;
-    if (this.#group.destination === 'nothing' || this.#groups.length === 0) return;
+    if (this.#groups.length === 0) return;
     if (!isDecoded || !/[^\0-~]/.test(text)) this.#bytes += text.slice(skipped);
     else {
       this.#flush();
@@ -247,7 +262,7 @@ class RtfReader {
         break;
       case 'up':
       case 'dn':
-        group.shift = shiftBy((number ?? 6) * (word === 'up' ? 1 : -1));
+        group.shift = shiftBy((number ?? 6) * (word === 'up' ? 0.5 : -0.5));
         break;
       case 'uc':
         group.uc = Math.max(0, number ?? 1);
@@ -290,7 +305,7 @@ class RtfReader {
     else if (destination !== 'page') return;
     else if (word === 'cell' || word === 'nestcell') page.endCell();
     else if (word === 'row' || word === 'nestrow' || word === 'trowd') page.row();
-    else if (/^(?:par|line|sect|page|column|\r|\n)$/.test(word)) {
+    else if (lineEnds.has(word)) {
       page.label('');
       if (v || deleted) page.flow(' ');
       else page.endLine();

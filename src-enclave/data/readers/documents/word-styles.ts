@@ -2,6 +2,7 @@
 // Symbol by its style alone, and the numbers of a list stand in no paragraph.
 
 import { numberAs, tellingLabel } from './list-labels.ts';
+import { shiftBy } from './raised-text.ts';
 import type { Shift } from './raised-text.ts';
 import { inFont, symbolFontOf } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
@@ -24,9 +25,6 @@ export type Format = {
 
 export const isOn = (attributes: Attributes): boolean => !/^(?:0|false|off)$/.test(attribute(attributes, 'val') ?? '');
 
-/** In half points. Less than two points is typesetting. */
-export const shiftBy = (distance: number): Shift | null => (distance >= 4 ? 'up' : distance <= -4 ? 'down' : null);
-
 /** Takes an element of `rPr` or `pPr` into `format`. */
 export function takeFormat(format: Format, name: string, attributes: Attributes): void {
   const value = (): string => attribute(attributes, 'val') ?? '';
@@ -46,7 +44,7 @@ export function takeFormat(format: Format, name: string, attributes: Attributes)
       format.vertAlign = value() === 'superscript' ? 'up' : value() === 'subscript' ? 'down' : null;
       return;
     case 'position':
-      format.position = shiftBy(Number.parseFloat(value()) * (value().endsWith('pt') ? 2 : 1));
+      format.position = shiftBy(Number.parseFloat(value()) / (value().endsWith('pt') ? 1 : 2));
       return;
     case 'vanish':
     case 'strike':
