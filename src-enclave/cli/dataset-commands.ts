@@ -46,6 +46,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
               : `May not be used in ${study}: ${permission.reason}`,
           ),
           ...(permissions.length === 0 ? ['May not be used yet: this version has no consent.'] : []),
+          ...describeMisreading(view),
         ]);
         return exitCodes.ok;
       }
@@ -79,7 +80,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
   });
 }
 
-function describeLine({ card, state, withdrawn, rowsLeft }: DatasetView): string {
+function describeLine({ card, state, withdrawn, rowsLeft, misread }: DatasetView): string {
   const parts = [
     `${card.dataset} version ${card.version}`,
     card.title,
@@ -87,6 +88,7 @@ function describeLine({ card, state, withdrawn, rowsLeft }: DatasetView): string
     `${card.columns.filter(({ use }) => use !== 'leave-out').length} of ${card.columns.length} columns`,
     ...(withdrawn > 0 ? [`${formatCount(withdrawn)} withdrawn`] : []),
     ...(state === 'ready' ? [] : [state]),
+    ...(misread.length === 0 ? [] : [`may be misread: cloister dataset show ${card.dataset}`]),
   ];
   return parts.join('  ');
 }
@@ -112,6 +114,17 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       ({ run, kind, study, firstRound, lastRound }) =>
         `Used in     ${run} (${kind}, ${study}), rounds ${firstRound ?? 'none yet'} to ${lastRound ?? 'none yet'}`,
     ),
+  ];
+}
+
+function describeMisreading({ card, misread }: DatasetView): readonly string[] {
+  if (misread.length === 0) return [];
+  return [
+    '',
+    'An older Cloister imported it, which misread some files without saying so. What may be wrong:',
+    ...misread.map(({ message }) => `  - ${message}`),
+    `Import ${card.source.fileName} again with cloister import, and call it ${card.dataset}: that makes version ${card.version + 1}, which needs its own consent.`,
+    'People who were taken out stay out. Models that learned from this version keep what they learned: train them again.',
   ];
 }
 

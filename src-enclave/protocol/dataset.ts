@@ -2,6 +2,7 @@
 // Counts of groups under ten rows are not told (null): see `smallestCell`.
 
 import { z } from 'zod';
+import { dataNoteSchema } from './note-words.ts';
 import { taskSchema } from './run-events.ts';
 
 const count = z.int().nonnegative();
@@ -11,7 +12,7 @@ const line = z.string().trim().min(1).max(300);
 /** Groups smaller than this are never counted out. */
 export const smallestCell = 10;
 
-/** Goes up when the readers give something else for the same file. */
+/** Goes up when the readers give something else for the same file; registry/misreadings.ts says what was wrong before. */
 export const readersVersion = 2;
 
 /** Also the name of its folder, and what commands call it. */
@@ -200,6 +201,7 @@ export const datasetGrantSchema = z.strictObject({
   card: datasetCardSchema.pick({
     dataset: true,
     version: true,
+    source: true,
     title: true,
     task: true,
     identifiers: true,
@@ -247,5 +249,7 @@ export const datasetViewSchema = z.object({
   /** Those of the card without them. */
   rowsLeft: datasetCardSchema.shape.rows,
   uses: z.array(datasetUseSchema),
+  /** What may be wrong in it, since the readers that read it had faults. */
+  misread: z.array(dataNoteSchema),
 });
 export type DatasetView = z.infer<typeof datasetViewSchema>;

@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { documentNoteWords } from './document-note-words.ts';
+import { misreadingWords } from './misreading-words.ts';
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { sourceKindNames } from './source-kinds.ts';
@@ -24,6 +25,7 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
   en: {
     ...tableNoteWords.en,
     ...documentNoteWords.en,
+    ...misreadingWords.en,
     'encoding-guessed': 'The file is not UTF-8 and does not say what it is. It looks like {encoding}.',
     'no-header': 'The first row looks like data, not names. The columns are called 1, 2, 3…',
     'title-rows': 'The table begins in line {line}; what is above is left out.',
@@ -138,6 +140,7 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
   de: {
     ...tableNoteWords.de,
     ...documentNoteWords.de,
+    ...misreadingWords.de,
     'encoding-guessed': 'Die Datei ist kein UTF-8 und sagt nicht, was sie ist. Sie sieht aus wie {encoding}.',
     'no-header': 'Die erste Zeile sieht nach Daten aus, nicht nach Namen. Die Spalten heißen 1, 2, 3…',
     'title-rows': 'Die Tabelle beginnt in Zeile {line}; was darüber steht, wird weggelassen.',

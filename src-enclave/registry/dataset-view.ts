@@ -6,6 +6,7 @@ import type { DatasetView } from '../protocol/dataset.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { leftOutOf } from './left-out.ts';
+import { misreadingsOf } from './misreadings.ts';
 
 type Registry = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
 type Left = Pick<DatasetView, 'withdrawn' | 'rowsLeft'>;
@@ -15,7 +16,8 @@ const leftRow = z.object({ people: z.number(), train: z.number(), validation: z.
 /** @throws Failure dataset-missing. */
 export async function datasetView(dataset: string, registry: Registry): Promise<DatasetView> {
   const version = registry.datasets.version(dataset, null);
-  return { ...version, ...(await leftOf(version, registry)), uses: [...registry.datasets.usesOf(dataset)] };
+  const misread = version.state === 'removed' ? [] : misreadingsOf(version.card);
+  return { ...version, ...(await leftOf(version, registry)), uses: [...registry.datasets.usesOf(dataset)], misread };
 }
 
 /** Reads the rows once after each withdrawal. */

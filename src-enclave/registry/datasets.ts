@@ -22,6 +22,7 @@ import { retrainingSchema, type Retraining } from '../protocol/records.ts';
 import { countedAs } from '../storage/person-key.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';
+import { misreadWarning } from './misreadings.ts';
 import { rowsOf } from './card-facts.ts';
 
 const versionRow = z.object({ state: datasetStateSchema, card: z.string() });
@@ -170,11 +171,11 @@ export class DatasetRegistry {
 
   /** What a process of its own needs to read one version, and nothing else of the store. */
   async grantOf(
-    { dataset, version, title, task, labels, contentSha256, identifiers }: DatasetCard,
+    { dataset, version, source, title, task, labels, contentSha256, identifiers }: DatasetCard,
     leftOut: ReadonlySet<string>,
   ): Promise<DatasetGrant> {
     const { path, fileKey } = await this.#vault.content.grantOf(contentSha256);
-    const card = { dataset, version, title, task, labels, contentSha256, identifiers };
+    const card = { dataset, version, source, title, task, labels, contentSha256, identifiers };
     return { path, fileKey: Buffer.from(fileKey).toString('base64'), card, leftOut: [...leftOut] };
   }
 
@@ -366,7 +367,7 @@ async function taskDatasetOf(
     examples,
     partitions: new Map(),
     rowsDropped: { withoutText: 0, withoutLabel: 0, outsideSplit: 0 },
-    notes: [],
+    notes: misreadWarning(card),
     masking: maskingOfReport(card.identifiers),
   };
 }

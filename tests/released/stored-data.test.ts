@@ -24,6 +24,7 @@ const permitted = `--dataset pairs --study pilot ${opened}`;
 
 it.each([
   [`dataset list ${opened}`, { datasets: [{ state: 'ready', card: { dataset: 'pairs', version: 1 } }] }],
+  [`dataset show pairs ${opened}`, { misread: [{ code: 'misread-markup' }, { code: 'misread-exports' }] }],
   [`dataset verify pairs ${opened}`, { isWhole: true }],
   [`consent check ${permitted}`, { permission: { kind: 'permitted', consent: 'pairs-v1-pilot' } }],
   ['audit verify --head audit-head.json', { verdict: 'intact', deposited: 'contained' }],

@@ -310,6 +310,7 @@ export function datasetEntry(change: Partial<DatasetEntry> = {}): DatasetEntry {
       ],
     },
     state: 'ready',
+    misread: [],
     withdrawn: 37,
     rowsLeft: { train: 14_383, validation: 1803, test: 1803 },
     uses: [

@@ -1,5 +1,6 @@
 // Screens of stored data in their states: an import at each of its pages, datasets, the door, withdrawal, the audit log.
 
+import { misreadingsOf } from '../../src-enclave/registry/misreadings.ts';
 import type { FindingsPage, ImportAnswers } from '../../src-main/contract/index.ts';
 import { pictureNowMs, type Scenario } from './app-double.ts';
 import {
@@ -38,6 +39,8 @@ const finding = (row: number): FindingsPage['findings'][number] => ({
 
 const sample = { of: '0123456789abcdef01234567', texts: reading.rows };
 
+const misread = misreadingsOf({ source: { ...datasetEntry().card.source, kind: 'workbook' } });
+
 export const dataScenarios: readonly Scenario[] = [
   { name: 'data-registered', place: '#/data', state: () => withData({ registered: [datasetEntry(), expired()] }) },
   {
@@ -55,6 +58,12 @@ export const dataScenarios: readonly Scenario[] = [
     place: '#/data/discharge-letters-2021-24',
     state: () => withData({ registered: [datasetEntry()] }),
   },
+  {
+    name: 'dataset-misread',
+    place: '#/data/discharge-letters-2021-24',
+    state: () => withData({ registered: [datasetEntry({ misread })] }),
+  },
+  { name: 'data-misread', place: '#/data', state: () => withData({ registered: [datasetEntry({ misread })] }) },
   { name: 'dataset-missing', place: '#/data/none', state: () => withData({}) },
   { name: 'import-choose', place: '#/import', state: () => withData({}) },
   {

@@ -19,6 +19,7 @@ import { Loading } from '../frame/loading.tsx';
 import { AnswersCard, FactsCard } from './dataset-card.tsx';
 import { GivePermission } from './give-permission.tsx';
 import { LineageCard, VersionsCard } from './lineage-card.tsx';
+import { MisreadNote } from './misread-note.tsx';
 import { PermissionLine, usePermissionWords } from './permission-verdict.tsx';
 import { PrivacyCard } from './privacy-card.tsx';
 import { VaultDoor } from './vault-door.tsx';
@@ -89,6 +90,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
           {t('data.card.damaged')}
         </Note>
       ) : null}
+      <MisreadNote entry={entry} />
       <KeyFigures
         label={t('data.card.figures')}
         figures={(['train', 'validation', 'test'] as const).map((part) => ({

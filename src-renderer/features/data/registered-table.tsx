@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react';
 import type { DatasetEntry } from '../../../src-main/contract/index.ts';
 import { DataTable } from '../../components/data-table.tsx';
+import { Tag } from '../../components/tag.tsx';
 import { go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { keptIdentifiers, rowsIn, trainingColumns } from './dataset-facts.ts';
@@ -25,10 +26,11 @@ export function RegisteredTable({ datasets }: { readonly datasets: readonly Data
           isRowHeader: true,
           isWrapping: true,
           sortBy: ({ card }) => card.title,
-          cell: ({ card }) => (
+          cell: ({ card, misread }) => (
             <>
               <span className="med">{card.title}</span>{' '}
-              <span className="t2 sm">{t('data.list.version', { version: format.count(card.version) })}</span>
+              <span className="t2 sm">{t('data.list.version', { version: format.count(card.version) })}</span>{' '}
+              {misread.length === 0 ? null : <Tag tone="caution">{t('data.list.misread')}</Tag>}
             </>
           ),
         },

@@ -44,6 +44,7 @@ export const data: Texts<typeof english> = {
   registeredEmptyText: 'Dateien, die Sie importieren, werden auf diesem Computer gelesen und bleiben auf ihm.',
   sampleTable: 'Kommt mit Cloister',
   list: {
+    misread: 'Vielleicht falsch gelesen',
     version: 'Version {{version}}',
     identifiers: 'Kennzeichen',
     identifiersValue: '{{found}} gefunden, {{kept}} behalten',
@@ -91,6 +92,9 @@ export const data: Texts<typeof english> = {
     damaged:
       'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme. Sie wird nicht benutzt. Importieren Sie sie noch einmal, oder spielen Sie eine Sicherung ein.',
     permitted: 'Erlaubnis',
+    misread: 'Ein älteres Cloister hat dies importiert und vielleicht falsch gelesen.',
+    misreadRemedy:
+      'Importieren Sie {{file}} als neue Version und erteilen Sie die Erlaubnis erneut. Wer herausgenommen wurde, bleibt draußen. Modelle behalten, was sie gelernt haben, bis sie neu trainiert werden.',
     permittedHelp: 'welche Studien ihn benutzen dürfen, und bis wann',
     noConsent: 'Noch darf keine Studie diese Version benutzen.',
     figures: 'Was darin ist',

@@ -39,6 +39,7 @@ export const data = defineTexts({
   registeredEmptyText: 'Files you import are read on this computer and stay on it.',
   sampleTable: 'Comes with Cloister',
   list: {
+    misread: 'May be misread',
     version: 'version {{version}}',
     identifiers: 'Identifiers',
     identifiersValue: '{{found}} found, {{kept}} kept',
@@ -83,6 +84,9 @@ export const data = defineTexts({
     verify: 'Check the stored copy',
     whole: 'The stored rows are those that were signed.',
     damaged: 'The stored copy does not match its checksum. It is not used. Import it again, or restore a backup.',
+    misread: 'An older Cloister imported this, and may have misread it.',
+    misreadRemedy:
+      'Import {{file}} again as a new version, and give its permission again. People who were taken out stay out. Models keep what they learned until they are trained again.',
     permitted: 'Permission',
     permittedHelp: 'which studies may use it, and until when',
     noConsent: 'No study may use this version yet.',

@@ -1,0 +1,45 @@
+// What may be wrong in a stored dataset, by the readers that read it and the kind of its source. Its rows were signed and are never
+// changed, and the source is not kept: only a new import mends it.
+
+import type { DatasetCard } from '../protocol/dataset.ts';
+import type { misreadingWords } from '../protocol/misreading-words.ts';
+import { noteInWords, type DataNote } from '../protocol/note-words.ts';
+import type { SourceKind } from '../protocol/source-kinds.ts';
+
+type Fault = {
+  readonly code: keyof typeof misreadingWords.en;
+  /** The first `readersVersion` without it. */
+  readonly mendedIn: number;
+  readonly kinds: readonly SourceKind[];
+};
+
+const tables = ['csv', 'json-lines', 'parquet', 'workbook', 'omop', 'table-folder'] as const;
+
+const faults: readonly Fault[] = [
+  { code: 'misread-documents', mendedIn: 2, kinds: ['text-folder', 'fhir-ndjson'] },
+  { code: 'misread-attachments', mendedIn: 2, kinds: ['fhir-ndjson'] },
+  { code: 'misread-hidden-rows', mendedIn: 2, kinds: ['workbook', 'table-folder'] },
+  { code: 'misread-cells', mendedIn: 2, kinds: ['workbook', 'table-folder'] },
+  { code: 'misread-numbers', mendedIn: 2, kinds: ['json-lines', 'parquet', 'table-folder'] },
+  { code: 'misread-markup', mendedIn: 2, kinds: [...tables, 'text-folder', 'fhir-ndjson'] },
+  { code: 'misread-exports', mendedIn: 2, kinds: tables },
+];
+
+const noteOf = (code: Fault['code'], args: DataNote['args'] = {}): DataNote => ({
+  code,
+  args,
+  message: noteInWords({ code, args }, 'en') ?? code,
+});
+
+/** Empty where no fault is known. */
+export function misreadingsOf({ source }: Pick<DatasetCard, 'source'>): DataNote[] {
+  const { kind, readers = 1 } = source;
+  return faults
+    .filter(({ mendedIn, kinds }) => readers < mendedIn && kinds.some((one) => one === kind))
+    .map(({ code }) => noteOf(code));
+}
+
+/** For whoever learns from it or tests on it: one note, or none. */
+export function misreadWarning(card: Pick<DatasetCard, 'source' | 'dataset'>): readonly DataNote[] {
+  return misreadingsOf(card).length === 0 ? [] : [noteOf('misread', { dataset: card.dataset })];
+}
