@@ -11,13 +11,31 @@ import {
   formatScore,
   plural,
 } from '../report/format.ts';
-import { sayFinding } from '../protocol/finding-words.ts';
-import { findingOf } from '../protocol/run-finding.ts';
+import { rareFinding } from '../protocol/case-figures.ts';
+import { figureRows } from '../protocol/case-words.ts';
+import { findingLines } from '../protocol/finding-words.ts';
+import { formatIn } from '../protocol/number-format.ts';
+import { findingOf, mainMetrics } from '../protocol/run-finding.ts';
 import { en } from '../report/words/en.ts';
 import { printable } from './asked.ts';
 import { settingTitle } from './describe-event.ts';
 
-type Column = { readonly title: string; readonly cell: (metrics: Metrics) => string | null };
+type Figures = Partial<Metrics>;
+type Column = { readonly title: string; readonly cell: (metrics: Figures) => string | null };
+
+/** A mean over hospitals is no whole number. */
+const counted = (value: number): string => formatIn('en').number(value, Number.isInteger(value) ? 0 : 1);
+
+/** In place of accuracy, where a finding is rare. */
+const caseColumns: readonly Column[] = [
+  {
+    title: 'cases found',
+    cell: ({ finding }) => (finding ? `${counted(finding.found)} of ${counted(finding.cases)}` : null),
+  },
+  { title: 'false alarms', cell: ({ finding }) => optional(finding?.falseAlarms, counted) },
+  { title: 'F1', cell: ({ finding }) => optional(finding?.f1, formatPercent) },
+  { title: 'AUROC', cell: ({ auroc }) => optional(auroc ?? undefined, formatScore) },
+];
 
 const columns: readonly Column[] = [
   { title: 'accuracy', cell: (metrics) => optional(metrics.accuracy, formatPercent) },
@@ -26,23 +44,36 @@ const columns: readonly Column[] = [
   { title: 'ROUGE-L', cell: (metrics) => optional(metrics.rougeL, formatPercent) },
   { title: 'exact match', cell: (metrics) => optional(metrics.exactMatch, formatPercent) },
   { title: 'answers', cell: (metrics) => optional(metrics.answers, formatCount) },
-  { title: 'loss', cell: (metrics) => formatScore(metrics.loss) },
-  { title: 'examples', cell: (metrics) => formatCount(metrics.examples) },
+  { title: 'loss', cell: (metrics) => optional(metrics.loss, formatScore) },
+  { title: 'examples', cell: (metrics) => optional(metrics.examples, formatCount) },
 ];
 
 export function closingTable(result: RunResult): string {
   const settings = (['federated', 'localOnly', 'centralised'] as const).map(
     (setting) => [settingTitle(setting), result[setting]] as const,
   );
-  const rows = [...settings, ['Test', result.test] as const].flatMap(([title, metrics]) =>
-    metrics ? [{ title, metrics }] : [],
+  const main = mainMetrics(result);
+  const words = main?.baseline && { ...main.baseline, examples: main.examples };
+  const models = [...settings, ['Test', result.test] as const, ['Counting words', words] as const].flatMap(
+    ([title, metrics]) => (metrics ? [{ title, metrics }] : []),
   );
-  const shown = columns.filter((column) => rows.some((row) => column.cell(row.metrics) !== null));
+  const isRare = rareFinding(main) !== null;
+  const shown = (isRare ? [...caseColumns, ...columns.slice(2)] : columns).filter((column) =>
+    models.some((row) => column.cell(row.metrics) !== null),
+  );
   const cells = [
     ['', ...shown.map((column) => column.title)],
-    ...rows.map((row) => [row.title, ...shown.map((column) => column.cell(row.metrics) ?? '–')]),
+    ...models.map((row) => [row.title, ...shown.map((column) => column.cell(row.metrics) ?? '–')]),
   ];
-  return ['', ...alignColumns(cells).map((line) => `  ${line}`), '', ...closingLines(result), ''].join('\n');
+  const tables = [...alignColumns(cells), ...(isRare && main !== null ? ['', ...figureLines(main)] : [])];
+  return ['', ...tables.map((line) => `  ${line}`.trimEnd()), '', ...closingLines(result), ''].join('\n');
+}
+
+function figureLines(metrics: Metrics): readonly string[] {
+  const figures = figureRows(metrics, 'en');
+  const lines = alignColumns(figures.map(({ name, value, interval }) => [name, value, interval]));
+  const width = Math.max(...lines.map(({ length }) => length));
+  return lines.map((line, index) => `${line.padEnd(width)}  ${figures[index]?.meaning ?? ''}`);
 }
 
 /** The first column to the left, the others to the right, two spaces between. */
@@ -59,9 +90,8 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 }
 
 function closingLines(result: RunResult): readonly string[] {
-  const lines = [];
-  const verdict = verdictLine(result);
-  if (verdict !== null) lines.push(verdict);
+  const tested = result.command === 'evaluate' ? 'chosen' : 'heldOut';
+  const lines = findingLines(findingOf(result), 'en', 'each', tested).map(printable);
   if (result.hiding !== undefined && result.localOnly !== undefined) lines.push(en.hospitals.besideNoise.trim());
   lines.push(
     `${formatDuration(result.seconds)} on ${plural(result.environment.threads, 'thread', 'threads')}, ` +
@@ -74,11 +104,6 @@ function closingLines(result: RunResult): readonly string[] {
     );
   }
   return lines;
-}
-
-function verdictLine(result: RunResult): string | null {
-  const said = sayFinding(findingOf(result), 'en', 'each', result.command === 'evaluate' ? 'chosen' : 'heldOut');
-  return said === null ? null : `${said.sentence}\n${said.detail}`;
 }
 
 function optional(value: number | undefined, format: (value: number) => string): string | null {

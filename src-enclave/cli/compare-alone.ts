@@ -1,5 +1,7 @@
 // cloister join --alone: what a hospital got from a study that is over, beside what it reaches with its own rows alone.
 
+import { rareFinding } from '../protocol/case-figures.ts';
+import { sayCases } from '../protocol/case-words.ts';
 import { resultNumbers, sayFinding } from '../protocol/finding-words.ts';
 import type { HospitalEvent } from '../protocol/hospital-events.ts';
 import { accuracyOf, findingOf } from '../protocol/run-finding.ts';
@@ -14,8 +16,9 @@ export function describeCompared({ together, alone, hiding }: Compared): string 
   if (said === null) return 'There is no result to compare.';
   const own = accuracyOf(alone);
   // What is said of the shared model first leaves the other out.
-  const beside =
-    'alone' in found || own === null ? '' : ` Trained on these rows alone: ${resultNumbers('en').rightOf(own)} right.`;
+  const cases = rareFinding(alone);
+  const reached = cases === null ? own && `${resultNumbers('en').rightOf(own)} right` : sayCases(cases, 'en');
+  const beside = 'alone' in found || reached === null ? '' : ` Trained on these rows alone: ${reached}.`;
   return `${said.sentence}${beside} ${said.detail}`;
 }
 

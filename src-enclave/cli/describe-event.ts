@@ -5,9 +5,11 @@ import { adapterWithTargets } from '../report/adapter-name.ts';
 import { describeCombining } from '../report/describe-combining.ts';
 import { describeNoiseCost, describePrivacy } from '../report/describe-privacy.ts';
 import { integerBits, type Metrics, type RunEvent, type RunPlan, type Setting } from '../protocol/run-events.ts';
+import { rareFinding } from '../protocol/case-figures.ts';
+import { sayCases } from '../protocol/case-words.ts';
 import { areTooFewToTell } from '../protocol/certainty.ts';
 import { combiningNames } from '../protocol/combining.ts';
-import { findingOf, isGuessing } from '../protocol/run-finding.ts';
+import { findingOf, isGuessing, onlyLabelOf } from '../protocol/run-finding.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
 import { en } from '../report/words/en.ts';
 import { toldLoss } from '../protocol/personal-privacy.ts';
@@ -68,6 +70,13 @@ export function describeMetrics(metrics: Metrics): string {
     return `perplexity ${formatPerplexity(metrics.perplexity)}, loss ${formatScore(metrics.loss)}${vain}`;
   }
   const parts = [`loss ${formatScore(metrics.loss)}`];
+  const only = onlyLabelOf(metrics);
+  if (only !== null) parts.push(`says “${only}” to all`);
+  const cases = rareFinding(metrics);
+  if (cases !== null) {
+    const area = typeof metrics.auroc === 'number' ? [`AUROC ${formatScore(metrics.auroc)}`] : [];
+    return [`“${cases.label}” ${sayCases(cases, 'en')}`, ...area, ...parts].join(', ');
+  }
   if (metrics.macroF1 !== undefined) parts.unshift(`macro-F1 ${formatPercent(metrics.macroF1)}`);
   const { accuracy, commonest, examples } = metrics;
   if (accuracy === undefined) return parts.join(', ');

@@ -46,6 +46,7 @@ import type { Asked } from './asked.ts';
 import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';
 import { reportError } from './report-error.ts';
 import { studyCommands } from './study-program.ts';
+import { thresholdExamples, thresholdFlags } from './threshold-flags.ts';
 
 /**
  * Runs one command line (`argv` without node and script) and returns the exit code. Never throws: everything that goes
@@ -220,6 +221,14 @@ const commands: readonly CommandText[] = [
     flags: predictFlags,
     examples: predictExamples,
     run: async (asked) => await (await import('./predict-command.ts')).runPredict(asked),
+  },
+  {
+    name: 'threshold',
+    summary: 'show or move the threshold of a finding',
+    description: 'Shows or moves the probability from which an adapter of two labels gives its finding.',
+    flags: thresholdFlags,
+    examples: thresholdExamples,
+    run: async (asked) => await (await import('./threshold-command.ts')).runThreshold(asked),
   },
   {
     name: 'generate',

@@ -10,6 +10,20 @@ const probability = z.number().min(0).max(1);
 export const operatingPointSchema = z.object({ threshold: probability, found: count, falseAlarms: count });
 export type OperatingPoint = z.infer<typeof operatingPointSchema>;
 
+/** A threshold can be moved to find so many of 100 cases. */
+export const fewestToFind = 50;
+export const toFindSchema = z.int().min(fewestToFind).max(100);
+export const usualToFind: readonly number[] = [50, 60, 70, 80, 90, 95, 99, 100];
+
+/** Of points with falling thresholds, the first that finds so many of 100 cases. */
+export function pointToFind<Point extends Pick<OperatingPoint, 'found'>>(
+  points: readonly Point[],
+  cases: number,
+  find: number,
+): Point | undefined {
+  return points.find(({ found }) => 100 * found >= find * cases);
+}
+
 export const decisionSchema = z.object({
   schema: z.literal(1),
   /** Logits are multiplied by it: the inverse of a temperature. */
@@ -25,8 +39,10 @@ export const decisionSchema = z.object({
       shift: z.number(),
       /** It is given where its probability is at least this. */
       threshold: probability,
-      /** The threshold that training chose: `threshold` differs where a person has moved it. */
+      /** The threshold that training chose. */
       fitted: probability,
+      /** A person has moved it, to find so many of 100 cases. */
+      movedToFind: toFindSchema.optional(),
       /** Among the held-out rows. */
       cases: count,
       /** Where the threshold can be moved to, on the held-out rows: the highest first. */
@@ -35,6 +51,13 @@ export const decisionSchema = z.object({
     .nullable(),
 });
 export type Decision = z.infer<typeof decisionSchema>;
+
+/** With the threshold that training chose, where a person has moved it. */
+export function asTrained(decision: Decision | null): Decision | null {
+  if (decision === null || decision.finding === null) return decision;
+  const { movedToFind: _moved, ...finding } = decision.finding;
+  return { ...decision, finding: { ...finding, threshold: finding.fitted } };
+}
 
 /** Below this share of the rows a label is rare: always giving the other one would look like skill. */
 export const rareBelow = 0.4;

@@ -1,9 +1,11 @@
 // What a run found, in the words that the app, the report and the terminal share: one sentence, and one on how sure it is or what to
 // do about it. Never stronger than the numbers; nothing is claimed about patients or care.
 
+import { sayScore } from './case-words.ts';
 import { areTooFewToTell, intervalOf } from './certainty.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, type Comparison, type Finding } from './run-finding.ts';
+import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -69,19 +71,19 @@ const texts: Readonly<Record<ResultLanguage, Words>> = {
       detail: `More test rows may tell. ${texts.en.advice}`,
     }),
     ranked: ({ right, share, commonest, ranked }) => ({
-      sentence: `It hardly gives a rare answer: ${right} test rows right (${share}), where always giving the commonest answer is right on ${commonest}.`,
-      detail: `It has learned something: of two rows, one with an answer and one without it, it tells which is which in ${ranked} of pairs. Go by its probabilities, or train on more rows with the rare answers.`,
+      sentence: `Its answers are not clearly better than the commonest one: ${right} test rows right (${share}), where always giving the commonest answer is right on ${commonest}.`,
+      detail: `It has learned something: of two rows, one with an answer and one without it, it tells which is which in ${ranked} of pairs. Go by its probabilities.`,
     }),
     gain: (values) => ({
-      sentence: `Joining helped: ${values['together']} right together, ${values['alone']} ${values['who']}.`,
+      sentence: `Joining helped: ${values['together']} together, ${values['alone']} ${values['who']}.`,
       detail: `On the same ${values['rows']} test rows. The difference is ${values['difference']} points (95% interval ${values['between']}).`,
     }),
     noGain: (values) => ({
-      sentence: `Joining made no clear difference: ${values['together']} right together, ${values['alone']} ${values['who']}.`,
+      sentence: `Joining made no clear difference: ${values['together']} together, ${values['alone']} ${values['who']}.`,
       detail: `On ${values['rows']} test rows. The difference is ${values['difference']} points, and may be anything from ${values['between']}.`,
     }),
     worse: (values) => ({
-      sentence: `Joining made it worse: ${values['together']} right together, ${values['alone']} ${values['who']}.`,
+      sentence: `Joining made it worse: ${values['together']} together, ${values['alone']} ${values['who']}.`,
       detail: `On the same ${values['rows']} test rows. The difference is ${values['difference']} points (95% interval ${values['between']}). ${values['advice']}`,
     }),
     measured: ({ right, share, interval, heldOut }) => ({
@@ -142,19 +144,19 @@ const texts: Readonly<Record<ResultLanguage, Words>> = {
       detail: `Mehr Testzeilen können es zeigen. ${texts.de.advice}`,
     }),
     ranked: ({ right, share, commonest, ranked }) => ({
-      sentence: `Seltene Antworten gibt es kaum: ${right} Testzeilen richtig (${share}); immer die häufigste Antwort zu geben, trifft ${commonest}.`,
-      detail: `Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei ${ranked} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten, oder trainieren Sie mit mehr Zeilen der seltenen Antworten.`,
+      sentence: `Seine Antworten sind nicht klar besser als die häufigste: ${right} Testzeilen richtig (${share}); immer die häufigste Antwort zu geben, trifft ${commonest}.`,
+      detail: `Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei ${ranked} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten.`,
     }),
     gain: (values) => ({
-      sentence: `Gemeinsam wurde es besser: ${values['together']} richtig gemeinsam, ${values['alone']} ${values['who']}.`,
+      sentence: `Gemeinsam wurde es besser: ${values['together']} gemeinsam, ${values['alone']} ${values['who']}.`,
       detail: `Auf denselben ${values['rows']} Testzeilen. Der Unterschied beträgt ${values['difference']} Punkte (95-%-Intervall ${values['between']}).`,
     }),
     noGain: (values) => ({
-      sentence: `Gemeinsam macht keinen klaren Unterschied: ${values['together']} richtig gemeinsam, ${values['alone']} ${values['who']}.`,
+      sentence: `Gemeinsam macht keinen klaren Unterschied: ${values['together']} gemeinsam, ${values['alone']} ${values['who']}.`,
       detail: `Auf ${values['rows']} Testzeilen. Der Unterschied beträgt ${values['difference']} Punkte und kann alles von ${values['between']} sein.`,
     }),
     worse: (values) => ({
-      sentence: `Gemeinsam wurde es schlechter: ${values['together']} richtig gemeinsam, ${values['alone']} ${values['who']}.`,
+      sentence: `Gemeinsam wurde es schlechter: ${values['together']} gemeinsam, ${values['alone']} ${values['who']}.`,
       detail: `Auf denselben ${values['rows']} Testzeilen. Der Unterschied beträgt ${values['difference']} Punkte (95-%-Intervall ${values['between']}). ${values['advice']}`,
     }),
     measured: ({ right, share, interval, heldOut }) => ({
@@ -180,10 +182,10 @@ const texts: Readonly<Record<ResultLanguage, Words>> = {
   },
 };
 
-function comparisonValues({ together, alone, difference }: Comparison, language: ResultLanguage): Values {
+function comparisonValues({ measure, together, alone, difference }: Comparison, language: ResultLanguage): Values {
   const { percent, count, points, pointsBetween } = resultNumbers(language);
   return {
-    together: percent(together.share),
+    together: sayScore(measure ?? 'accuracy', together.share, language),
     alone: percent(alone.share),
     rows: count(alone.examples),
     difference: points(difference.difference),
@@ -191,17 +193,71 @@ function comparisonValues({ together, alone, difference }: Comparison, language:
   };
 }
 
+/** From this share on, what was not read may well be why a model is poor. */
+const muchUnread = 0.05;
+
 /** Null where nothing was found yet. @param whose Training alone, where the finding has one beside the shared model. */
-export function sayFinding(
+export function sayFinding(...given: Parameters<typeof findingLines>): Said | null {
+  const [sentence, ...rest] = findingLines(...given);
+  return sentence === undefined ? null : { sentence, detail: rest.join(' ') };
+}
+
+/** The same, a line for each subject; the first is the headline. */
+export function findingLines(
   finding: Finding,
   language: ResultLanguage,
   whose: Whose = 'each',
   rows: Rows = 'heldOut',
-): Said | null {
+): readonly string[] {
   const said = sayWithoutReason(finding, language, whose, rows);
+  if (said === null) return [];
+  const { count, percent } = resultNumbers(language);
+  const words = verdictWords[language];
+  const { baseline, folds, unread, movedToFind } = finding;
   const isVain = finding.kind === 'guessing' || finding.kind === 'unlearned';
-  if (said === null || !isVain || finding.isNoisy !== true) return said;
-  return { ...said, detail: `${texts[language].besideNoise.advice} ${said.detail}` };
+  const isBeaten = baseline !== undefined && verdictOnBaseline(baseline.paired, baseline.examples) === 'worse';
+  const missesMost = finding.cases !== undefined && 2 * finding.cases.found < finding.cases.cases;
+  const isSuspect = unread !== undefined && unread >= muchUnread && (isVain || isBeaten || missesMost);
+  // Less than is written would be said as none.
+  const share = percent(Math.max(0.001, unread ?? 0));
+  const [sentence = '', ...details] = sayAnswers(finding, said, language, rows);
+  const { advice, besideNoise } = texts[language];
+  const noise = isVain && finding.isNoisy === true ? `${besideNoise.advice} ` : '';
+  return [
+    sentence,
+    ...(isSuspect ? [words.suspect(share)] : []),
+    // With such a suspect, more rows are not the advice.
+    ...details
+      .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
+      .filter((detail) => detail !== ''),
+    ...(baseline === undefined ? [] : [sayBaseline(baseline.paired, baseline.examples, language)]),
+    ...(folds === undefined ? [] : [words.folds(count(folds))]),
+    ...(movedToFind === undefined ? [] : [words.moved(count(movedToFind))]),
+    ...(unread === undefined || isSuspect ? [] : [words.unread(share)]),
+  ];
+}
+
+/** Cases found and false alarms, or the one label that all rows got, take the place of how many rows were right. */
+function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows: Rows): readonly string[] {
+  const words = verdictWords[language];
+  const { cases } = finding;
+  const found = cases === undefined ? null : sayFound(cases, language);
+  if (finding.kind === 'guessing') {
+    const { only, measured, ranked } = finding;
+    const { testRows } = resultNumbers(language);
+    const reason = ranked === null ? texts[language].advice : said.detail;
+    if (only !== undefined)
+      return [`${words.only(only, testRows(measured.examples))}.${found === null ? '' : ` ${found}`}`, reason];
+    if (found !== null) return [found, `${words.chance} ${reason}`];
+  }
+  if (cases === undefined || found === null) return [said.sentence, said.detail];
+  const isFew = finding.kind === 'few';
+  const sure = [
+    ...(isFew ? [words.fewCases] : []),
+    ...sayExpected(cases, language),
+    ...(rows === 'chosen' ? [texts[language].chosen.trim()] : []),
+  ].join(' ');
+  return [found, sure, ...('difference' in finding ? [`${said.sentence} ${said.detail}`] : [])];
 }
 
 function sayWithoutReason(finding: Finding, language: ResultLanguage, whose: Whose, rows: Rows): Said | null {

@@ -132,6 +132,10 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
       'All rows to train on have the answer {answer}. Other hospitals have the others, so this one can take part.',
     'text-is-answer':
       'In {same} of {rows} rows the text is the answer itself, so the result says nothing about other texts.',
+    'cases-few': [
+      'The test rows have {count} case of “{label}”, too few to say how well it is found. Cross-validation tests on all {all}.',
+      'The test rows have {count} cases of “{label}”, too few to say how well it is found. Cross-validation tests on all {all}.',
+    ],
     'last-layer-left-out':
       'The model came with a last layer that does not sort texts into classes. It is left out, and a new one begins.',
     'classifier-left-out':
@@ -256,6 +260,10 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
       'Alle Zeilen zum Trainieren haben die Antwort {answer}. Andere Krankenhäuser haben die übrigen, also kann dieses teilnehmen.',
     'text-is-answer':
       'In {same} von {rows} Zeilen ist der Text selbst die Antwort, also sagt das Ergebnis nichts über andere Texte.',
+    'cases-few': [
+      'Die Testzeilen haben {count} Fall mit „{label}“, zu wenig, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {all}.',
+      'Die Testzeilen haben {count} Fälle mit „{label}“, zu wenige, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {all}.',
+    ],
     'last-layer-left-out':
       'Das Modell kam mit einer letzten Schicht, die keine Texte einordnet. Sie wird weggelassen, und eine neue beginnt.',
     'classifier-left-out':

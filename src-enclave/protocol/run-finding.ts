@@ -1,6 +1,7 @@
 // What the numbers of a run show, decided once for the terminal, the report and the app: whether there are enough test rows to say
 // anything, whether the model learned anything at all, and what joining brought. Pure; the words are in finding-words.ts.
 
+import { fewCases, rareFinding, withConfusion } from './case-figures.ts';
 import {
   areTooFewToTell,
   differenceOf,
@@ -11,12 +12,14 @@ import {
   type Difference,
   type MeasuredShare,
 } from './certainty.ts';
-import type { Metrics, RunResult } from './run-events.ts';
+import type { CaseFigures, Confusion, Measure, Metrics, Paired } from './metrics.ts';
 
 /** Smaller differences of perplexities are none. */
 const clearShare = 0.01;
+/** Fewer rows may all get one label by chance. */
+const fewestAlike = 10;
 
-type Measured = Pick<Metrics, 'accuracy' | 'examples' | 'commonest' | 'besideShared'>;
+type Measured = Pick<Metrics, 'accuracy' | 'examples' | 'commonest' | 'besideShared' | 'finding'>;
 
 /** A share of some metrics, or null where they have no accuracy (generation). */
 export function accuracyOf(metrics: Measured | null | undefined): MeasuredShare | null {
@@ -24,10 +27,17 @@ export function accuracyOf(metrics: Measured | null | undefined): MeasuredShare 
 }
 
 /**
- * Whether these metrics show no more than always giving the commonest answer of the same rows would. False where that is not
- * known: text generation, and runs of versions that did not write it down.
+ * Whether these metrics show no more than always giving the commonest answer of the same rows would; of a rare finding, whether its
+ * cases raise the alarm no more often than other rows. False where that is not known:
+ * text generation, and runs of versions that did not write it down.
  */
 export function isGuessing(metrics: Measured | null | undefined): boolean {
+  const finding = rareFinding(metrics);
+  if (finding !== null) {
+    const { found, cases, falseAlarms, others } = finding;
+    const [ofCases, ofOthers] = [found / Math.max(1, cases), falseAlarms / others];
+    return differenceOf({ share: ofCases, examples: cases }, { share: ofOthers, examples: others }).low <= 0;
+  }
   const measured = accuracyOf(metrics);
   if (measured === null || metrics?.commonest === undefined) return false;
   return intervalOf(measured).low <= metrics.commonest;
@@ -35,6 +45,8 @@ export function isGuessing(metrics: Measured | null | undefined): boolean {
 
 /** The shared model beside one that was trained alone, both on the same rows where that was written down. */
 export type Comparison = {
+  /** What the shares are; absent: accuracy. */
+  readonly measure?: Measure;
   readonly together: MeasuredShare;
   readonly alone: MeasuredShare;
   readonly difference: Difference;
@@ -48,7 +60,12 @@ export function compareWithAlone(
   const [together, alone] = [accuracyOf(shared), accuracyOf(local)];
   if (together === null || alone === null) return null;
   if (local?.besideShared === undefined) return { together, alone, difference: differenceOf(together, alone) };
-  const { onlyThis, onlyShared } = local.besideShared;
+  const { onlyThis, onlyShared, paired } = local.besideShared;
+  if (paired !== undefined) {
+    const { measure, score, ...difference } = paired;
+    const of = (share: number): MeasuredShare => ({ share, examples: alone.examples });
+    return { measure, together: of(score + difference.difference), alone: of(score), difference };
+  }
   const pairs = { onlyFirst: onlyShared, onlySecond: onlyThis, examples: alone.examples };
   const difference = pairedDifference(pairs, alone.share);
   return { together: { share: alone.share + difference.difference, examples: alone.examples }, alone, difference };
@@ -64,9 +81,18 @@ export function verdictOn({ together, alone, difference }: Comparison): 'few' | 
 /** It learned with noise that hides people; a model that was trained alone, beside it, never did. */
 type Noisy = { readonly isNoisy?: true };
 
-export type Finding =
+/** What is said with any verdict, each where there is one. `cases`: of a rare finding, which they are the headline of. */
+type Beside = Pick<Metrics, 'folds' | 'unread'> & {
+  readonly cases?: CaseFigures;
+  readonly baseline?: { readonly paired: Paired; readonly examples: number };
+  readonly movedToFind?: number;
+};
+
+export type Finding = Verdict & Beside;
+
+type Verdict =
   | { readonly kind: 'none' }
-  /** Too few test rows for any verdict. */
+  /** Too few test rows, or cases, for any verdict. */
   | { readonly kind: 'few'; readonly measured: MeasuredShare }
   /**
    * No better than always giving the commonest answer: whatever else the run shows, this is said first. `ranked`: of pairs of a row with
@@ -77,6 +103,8 @@ export type Finding =
       readonly measured: MeasuredShare;
       readonly commonest: number;
       readonly ranked: number | null;
+      /** The label that it gave to every row. */
+      readonly only?: string;
     } & Noisy)
   | ({ readonly kind: 'gain' | 'noGain' | 'worse' } & Comparison & Noisy)
   | { readonly kind: 'measured'; readonly measured: MeasuredShare }
@@ -99,7 +127,9 @@ export type Finding =
 /** Whatever else it shows, the model learned nothing. Right on more rows than the commonest answer, it may have learned something. */
 export function hasLearnedNothing(finding: Finding): boolean {
   if (finding.kind !== 'guessing') return finding.kind === 'unlearned';
-  return finding.ranked === null && finding.measured.share <= finding.commonest;
+  const { ranked, measured, commonest, cases } = finding;
+  if (cases === undefined) return ranked === null && measured.share <= commonest;
+  return ranked === null && cases.found * cases.others <= cases.falseAlarms * cases.cases;
 }
 
 /** There were enough rows to see that it learned something. */
@@ -115,7 +145,10 @@ export function isNoSuccess({ kind }: Pick<Finding, 'kind'>): boolean {
 }
 
 /** The metrics of a result, as its event and its summary have them. */
-type RunMetrics = { readonly [Field in 'federated' | 'localOnly' | 'test']?: RunResult[Field] | null } & {
+type RunMetrics = {
+  readonly [Field in 'federated' | 'localOnly' | 'test']?:
+    (Metrics & { readonly confusion?: Confusion | null }) | null | undefined;
+} & {
   /** Share of the commonest answer among training rows: stands in where metrics of an older version lack that of their own. */
   readonly guessing?: number | null;
   /** Noise that hid people while it learned; nothing: none did. */
@@ -124,13 +157,14 @@ type RunMetrics = { readonly [Field in 'federated' | 'localOnly' | 'test']?: Run
 
 /** The metrics on test rows of the model that the run is about. */
 export function mainMetrics({ federated, test, guessing }: Omit<RunMetrics, 'localOnly'>): Metrics | null {
-  const metrics = federated ?? test ?? null;
+  const given = federated ?? test ?? null;
+  const metrics = given && withConfusion(given, given.confusion);
   if (metrics?.accuracy === undefined || metrics.commonest !== undefined || typeof guessing !== 'number')
     return metrics;
   return { ...metrics, commonest: guessing };
 }
 
-function findingOfWriter({ perplexity, besideUntrained, examples }: Metrics, alone: number | null): Finding {
+function findingOfWriter({ perplexity, besideUntrained, examples }: Metrics, alone: number | null): Verdict {
   if (perplexity === undefined) return { kind: 'none' };
   if (besideUntrained !== undefined && !(besideUntrained.trained < (1 - clearShare) * besideUntrained.untrained))
     return { kind: 'unlearned', perplexity: besideUntrained.trained, untrained: besideUntrained.untrained, examples };
@@ -139,28 +173,54 @@ function findingOfWriter({ perplexity, besideUntrained, examples }: Metrics, alo
   return { kind, perplexity, alone, before: besideUntrained ?? null, examples };
 }
 
-/** A rare answer is given to hardly any row, and may still be likelier where it belongs. */
+/** Whatever labels it gives, each may still be likelier where it belongs. */
 function rankedBy({ auroc, examples, commonest = 0 }: Metrics): number | null {
   if (auroc === undefined || auroc === null) return null;
   return isClearArea(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
 }
 
+function besideOf(metrics: Metrics | null): Beside {
+  if (metrics === null) return {};
+  const { folds, unread, baseline, finding, examples } = metrics;
+  const cases = rareFinding(metrics);
+  return {
+    ...(cases === null ? {} : { cases }),
+    ...(baseline === undefined ? {} : { baseline: { paired: baseline.paired, examples } }),
+    ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
+    ...(folds === undefined ? {} : { folds }),
+    ...(unread === undefined ? {} : { unread }),
+  };
+}
+
+/** The label that it gave to all of some rows which have several; null where it gave more than one. */
+export function onlyLabelOf({ mostGiven, examples, commonest }: Metrics): string | null {
+  return mostGiven?.examples === examples && examples >= fewestAlike && commonest !== 1 ? mostGiven.label : null;
+}
+
 export function findingOf(run: RunMetrics): Finding {
-  const found = findingWithout(run);
+  const found = { ...findingWithout(run), ...besideOf(mainMetrics(run)) };
   const hasNoise = run.hiding !== undefined && run.hiding !== null;
   if (!hasNoise || found.kind === 'none' || found.kind === 'few' || found.kind === 'measured') return found;
   return { ...found, isNoisy: true };
 }
 
 /** Whatever was trained with noise. */
-function findingWithout(run: RunMetrics): Finding {
+function findingWithout(run: RunMetrics): Verdict {
   const metrics = mainMetrics(run);
   const measured = accuracyOf(metrics);
   if (metrics === null) return { kind: 'none' };
   if (measured === null) return findingOfWriter(metrics, run.localOnly?.perplexity ?? null);
-  if (areTooFewToTell(measured.examples)) return { kind: 'few', measured };
-  if (isGuessing(metrics))
-    return { kind: 'guessing', measured, commonest: metrics.commonest ?? 0, ranked: rankedBy(metrics) };
+  const guessing = {
+    kind: 'guessing',
+    measured,
+    commonest: metrics.commonest ?? 0,
+    ranked: rankedBy(metrics),
+  } as const;
+  const only = onlyLabelOf(metrics);
+  if (only !== null) return { ...guessing, only };
+  const hasFewCases = (rareFinding(metrics)?.cases ?? Infinity) < fewCases;
+  if (hasFewCases || areTooFewToTell(measured.examples)) return { kind: 'few', measured };
+  if (isGuessing(metrics)) return guessing;
   const comparison = compareWithAlone(metrics, run.localOnly);
   if (comparison === null) return { kind: 'measured', measured };
   const kinds = { few: 'noGain', same: 'noGain', better: 'gain', worse: 'worse' } as const;

@@ -1,6 +1,7 @@
 // What a hospital's process has told, as where the study stands: for its page in the app and for `cloister status`. Pure. Events of
 // earlier processes tell of rounds alone: that a server was verified an hour ago says nothing of a connection now.
 
+import { withConfusion } from './case-figures.ts';
 import type { TimedEvent } from './hospital-events.ts';
 import type { StudyProgress, StudyRound } from './study-record.ts';
 
@@ -88,7 +89,8 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
         publishedAtMs: time,
       });
     case 'evaluation': {
-      const { metrics, confusion } = event;
+      const { confusion } = event;
+      const metrics = withConfusion(event.metrics, confusion);
       if (!event.isShared) return withRound(progress, event.round, { own: metrics });
       return event.split === 'test'
         ? { ...progress, test: metrics, confusion }
@@ -100,7 +102,8 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
       return { ...progress, leftToldAtMs: atMs };
     case 'compared': {
       const { kind: _kind, ...compared } = event;
-      return { ...progress, compared, aloneStep: null };
+      const together = withConfusion(compared.together, progress.confusion);
+      return { ...progress, compared: { ...compared, together }, aloneStep: null };
     }
     case 'warning':
       return { ...progress, warnings: [...progress.warnings, { code: event.code, atMs }].slice(-mostWarnings) };

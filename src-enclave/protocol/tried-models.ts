@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { invoke } from './contract.ts';
+import { toFindSchema } from './decision.ts';
 import type { Reading } from './reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from './result-numbers.ts';
@@ -88,5 +89,10 @@ export const tryingCalls = {
   decidingWords: invoke(typedCaseSchema, decidingWordsSchema.nullable()),
   /** Of the test rows: masked texts of patients pass here, for a person who asked to read them. Logged as a count. */
   mistakes: invoke(triedModelSchema, mistakesSchema),
+  /** To find so many of 100 cases; null: back to what training chose. The run or study tells its new result by itself. */
+  moveThreshold: invoke(
+    triedModelSchema.extend({ find: toFindSchema.nullable() }),
+    z.object({ threshold: z.number() }),
+  ),
   stopTrying: invoke(z.void(), z.void()),
 } as const;

@@ -1,6 +1,7 @@
 // What the run showed, in one figure and one sentence that its numbers support (protocol/run-finding.ts decides which); nothing is
 // claimed about patients or care.
 
+import { caseWords, largeFigures } from '../protocol/case-words.ts';
 import { sayFinding } from '../protocol/finding-words.ts';
 import { findingOf, type Finding as Found } from '../protocol/run-finding.ts';
 import { mainTest, scoreOf, type RunView } from './run-view.ts';
@@ -15,7 +16,7 @@ export type Finding = {
 
 function figureOf(
   found: Exclude<Found, { kind: 'none' }>,
-  { say: { findings: say }, numbers }: RunView,
+  { say: { findings: say }, numbers, language }: RunView,
 ): Pick<Finding, 'verdict' | 'figure' | 'figureLabel'> {
   switch (found.kind) {
     case 'few':
@@ -33,7 +34,7 @@ function figureOf(
       return {
         verdict: found.kind,
         figure: say.points(numbers.points(100 * found.difference.difference)),
-        figureLabel: say.gain,
+        figureLabel: found.measure === undefined ? say.gain : say.gainBy(caseWords[language].measures[found.measure]),
       };
     case 'perplexity':
     case 'worsePerplexity':
@@ -62,5 +63,10 @@ export function findMain(view: RunView): Finding {
   const found = findingOf({ test: main.metrics, localOnly, guessing: main.guessing, hiding: view.plan.privacy });
   const said = sayFinding(found, view.language);
   if (found.kind === 'none' || said === null) throw new TypeError('a measured run has a finding');
-  return { ...figureOf(found, view), ...said };
+  const [large] = largeFigures(main.metrics, view.language) ?? [];
+  const figure = figureOf(found, view);
+  // A gain of a rare finding stands behind the cases that were found.
+  if (large === undefined || ('difference' in found && found.cases === undefined)) return { ...figure, ...said };
+  const written = large.unit === undefined ? large.figure : `${large.figure} ${large.unit}`;
+  return { verdict: figure.verdict, figure: written, figureLabel: large.label, ...said };
 }

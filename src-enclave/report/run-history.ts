@@ -2,6 +2,7 @@
 // place counts. Steps are most of a run, and are not kept.
 
 import { isDeepStrictEqual } from 'node:util';
+import { withConfusion } from '../protocol/case-figures.ts';
 import type { RunEvent, RunPlan, RunResult } from '../protocol/run-events.ts';
 
 export type EventOf<Kind extends RunEvent['kind']> = Extract<RunEvent, { kind: Kind }>;
@@ -44,7 +45,8 @@ export class RunHistory {
         return;
       case 'evaluation': {
         const afterStep = event.setting === 'train' ? this.#step : 0;
-        return this.#keep(this.evaluations, placeOf(event, afterStep), { ...event, afterStep });
+        const metrics = withConfusion(event.metrics, event.confusion);
+        return this.#keep(this.evaluations, placeOf(event, afterStep), { ...event, metrics, afterStep });
       }
       case 'contribution': {
         const ofRound = this.contributions.get(event.round) ?? new Map<string, typeof event>();
@@ -57,7 +59,7 @@ export class RunHistory {
       case 'warning':
         return this.#keep(this.warnings, JSON.stringify([event.code, event.message]), event);
       case 'result':
-        this.result = event;
+        this.result = this.#withConfusions(event);
         this.isResumed ||= event.resumed === true;
         return;
       case 'states':
@@ -71,6 +73,18 @@ export class RunHistory {
     const isMain = ({ setting, hospital, split }: EvaluationEvent): boolean =>
       (setting === 'federated' || setting === 'train') && hospital === null && split === 'test';
     return [...this.evaluations.values()].findLast(isMain) ?? null;
+  }
+
+  /** Results of older versions lack what follows from the confusion matrices, which their evaluations have. */
+  #withConfusions(result: RunResult): RunResult {
+    const pooled = [...this.evaluations.values()].findLast(({ setting }) => setting === 'centralised');
+    const { federated, test, centralised } = result;
+    return {
+      ...result,
+      ...(federated && { federated: withConfusion(federated, this.test?.confusion) }),
+      ...(test && { test: withConfusion(test, this.test?.confusion) }),
+      ...(centralised && { centralised: withConfusion(centralised, pooled?.confusion) }),
+    };
   }
 
   isMeasured(place: Place): boolean {

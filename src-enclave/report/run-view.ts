@@ -1,7 +1,9 @@
 // A run as the report draws it, in one language. Holds no markup.
 
 import { Failure } from '../base/failure.ts';
+import { measureOf, scoreBy } from '../protocol/case-figures.ts';
 import { combiningNames } from '../protocol/combining.ts';
+import type { Measure } from '../protocol/metrics.ts';
 import { formatIn, type Format } from '../protocol/number-format.ts';
 import type { ResultLanguage } from '../protocol/result-numbers.ts';
 import type { Confusion, Exchanged, Metrics, RunEvent, RunPlan, RunResult } from '../protocol/run-events.ts';
@@ -132,8 +134,13 @@ function guessingShare(confusion: Confusion | null): number | null {
   return total > 0 ? Math.max(...rows) / total : null;
 }
 
-/** The number by which models of this run are compared, as drawn: accuracy, or perplexity where text is generated. */
-export function scoreOf(view: RunView, metrics: Metrics): number | null {
-  const score = view.plan.data.task === 'generation' ? metrics.perplexity : metrics.accuracy;
-  return score !== undefined && Number.isFinite(score) ? score : null;
+/** What the classifiers of this run are judged by: it goes by the test rows, and before them by the last that were measured. */
+export function measureIn(view: RunView): Measure {
+  return measureOf(mainTest(view)?.metrics ?? view.evaluations.findLast(({ hospital }) => hospital === null)?.metrics);
+}
+
+/** The number by which models of this run are compared, as drawn: that measure, or perplexity where text is generated. */
+export function scoreOf(view: RunView, metrics: Metrics, measure = measureIn(view)): number | null {
+  const score = view.plan.data.task === 'generation' ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
+  return Number.isFinite(score) ? score : null;
 }

@@ -11,7 +11,7 @@ import type { RunEvent } from '../protocol/run-events.ts';
 import type { EvaluateOptions } from '../protocol/run-options.ts';
 import { samples } from '../protocol/samples.ts';
 import { scoreWriting } from '../training/answers.ts';
-import { evaluateModel, evenlySpread } from '../training/evaluation.ts';
+import { evenlySpread, judgeModel } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { environment } from './environment.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
@@ -103,7 +103,7 @@ export async function* evaluate(
     });
     const flat = flatParameters(definition.layout, parameters);
     const session = new ModelSession(definition, executor);
-    const evaluation = await evaluateModel(
+    const evaluation = await judgeModel(
       session,
       texts,
       dataset.labels,
@@ -114,13 +114,14 @@ export async function* evaluate(
       decision,
     );
     if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
+    const { confusion } = evaluation;
     const asked = dataset.task === 'generation' ? evenlySpread(examples, options.answers) : [];
     const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
     const written = asked.length === 0 ? {} : await scoreWriting(writer, asked, options.batch, signal);
     const metrics = { ...evaluation.metrics, ...written };
     const split = options.part === 'validation' ? 'validation' : 'test';
     hasResult = true;
-    yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, ...evaluation, metrics };
+    yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, metrics, confusion };
     yield {
       kind: 'result',
       command: 'evaluate',

@@ -27,7 +27,7 @@ import { splitBeside } from './run-data.ts';
 import { newestRun, readRunOptions, RunFolder } from './run-folder.ts';
 import { RunJudge, type Judged, type Split } from './run-judge.ts';
 import { initialRunState, type RunState } from './run-state.ts';
-import { earlyWarning, remaskedWarning, warningsOf, type RunWarning } from './run-warnings.ts';
+import { earlyWarning, fewCasesWarnings, remaskedWarning, warningsOf, type RunWarning } from './run-warnings.ts';
 import { seenWarnings } from './seen-rows.ts';
 
 const runsFolder = 'runs';
@@ -238,8 +238,9 @@ export class RunContext {
     if (this.state.eventsBytes > 0) yield event;
     else {
       yield* this.emit(event);
-      for (const warning of [...warningsOf(this.prepared), ...seenWarnings(this.prepared.texts), ...warnings])
-        yield* this.emit({ kind: 'warning', ...warning });
+      const { prepared } = this;
+      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...seenWarnings(prepared.texts)];
+      for (const warning of [...known, ...warnings]) yield* this.emit({ kind: 'warning', ...warning });
     }
     if (this.#isRemasked && !this.state.isFinished) yield* this.emit({ kind: 'warning', ...remaskedWarning });
   }
@@ -332,7 +333,7 @@ export class RunContext {
     return (await this.judge(parameters, split, limit)).evaluation;
   }
 
-  /** The same, with whether each row got its true answer. */
+  /** The same, with the label that each row was given. */
   judge(parameters: Float32Array, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
     return this.#judge.judge(parameters, split, limit, decision);
   }
@@ -350,9 +351,9 @@ export class RunContext {
   async test(parameters: Float32Array, fitted?: Decision | null): Promise<Judged> {
     if (this.prepared.plan.privacy === undefined)
       this.state.decision = fitted === undefined ? await this.#judge.decisionOf(parameters) : fitted;
-    const { evaluation, right } = await this.judge(parameters, 'test', Infinity, this.state.decision);
+    const { evaluation, said } = await this.#judge.test(parameters, this.state.decision);
     const metrics = await this.besideUntrained(evaluation.metrics, parameters, 'test');
-    return { evaluation: { ...evaluation, metrics }, right };
+    return { evaluation: { ...evaluation, metrics }, said };
   }
 
   /** Saves the adapter, writes the report around the result and ends the run. */

@@ -118,6 +118,33 @@ export class RunFolder {
     return { folder: await RunFolder.#open(path, lock, state.eventsBytes), state, isRemasked };
   }
 
+  /**
+   * Appends events to a run that has ended, and writes its report anew. Returns them.
+   * @throws Failure run-invalid for one that has not; data-folder-in-use, no-permission, disk-full.
+   */
+  static async amend(
+    path: string,
+    more: (events: readonly RunEvent[]) => Promise<readonly RunEvent[]>,
+  ): Promise<readonly RunEvent[]> {
+    const { folder, state } = await takeRun(path, async (lock) => {
+      const entry = await (await openJournal(path, 'state')).read();
+      const ended = entry && decodeRunState(entry.bytes);
+      if (ended?.isFinished !== true)
+        throw new Failure('run-invalid', `The run in ${path} has not ended. Continue it with --resume first.`);
+      await asRunFailure(path, truncate(join(path, 'metrics.jsonl'), ended.eventsBytes));
+      return { folder: await RunFolder.#open(path, lock, ended.eventsBytes), state: ended };
+    });
+    try {
+      const events = await more(await folder.events());
+      for (const event of events) await folder.append(event);
+      await folder.journal(state);
+      await folder.writeReport();
+      return events;
+    } finally {
+      await folder.close();
+    }
+  }
+
   async append(event: RunEvent): Promise<void> {
     const line = Buffer.from(`${JSON.stringify(event)}\n`);
     await asRunFailure(this.path, this.#metrics.appendFile(line));

@@ -1,15 +1,17 @@
 // How the models of a run are measured: on validation rows as they are, on test rows with what was fitted on held-out rows.
 
 import { isDeepStrictEqual } from 'node:util';
+import { briefly } from '../protocol/case-figures.ts';
+import { withBaseline } from '../training/baseline.ts';
 import { fitDecision, type Decision } from '../training/decision.ts';
-import { evenlySpread, judgeModel, rightOn, type Evaluation, type Judgement } from '../training/evaluation.ts';
+import { evenlySpread, judgeModel, type Evaluation, type Judgement } from '../training/evaluation.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import type { PreparedRun } from './prepare-run.ts';
 
 export type Split = 'validation' | 'test';
 
-/** With whether each row got its true answer. */
-export type Judged = { readonly evaluation: Evaluation; readonly right: readonly boolean[] };
+/** With the label that each row was given. */
+export type Judged = { readonly evaluation: Evaluation; readonly said: readonly number[] };
 
 export class RunJudge {
   readonly #prepared: PreparedRun;
@@ -41,10 +43,18 @@ export class RunJudge {
 
   /** On a split, or on at most `limit` of its rows, evenly spread. */
   async judge(parameters: Float32Array, split: Split, limit: number, decision: Decision | null): Promise<Judged> {
-    const judgement = await this.#judgement(parameters, split, limit, decision);
-    const { metrics, confusion } = judgement;
-    const right = rightOn(judgement, evenlySpread(this.#prepared.texts[split], limit));
-    return { evaluation: { metrics, confusion }, right };
+    const { metrics, confusion, said } = await this.#judgement(parameters, split, limit, decision);
+    return { evaluation: { metrics: briefly(metrics), confusion }, said };
+  }
+
+  /** On all test rows, with curves and the baseline. */
+  async test(parameters: Float32Array, decision: Decision | null): Promise<Judged> {
+    const { texts, labels } = this.#prepared;
+    const judgement = await this.#judgement(parameters, 'test', Infinity, decision);
+    const { confusion, said } = judgement;
+    const patience = { signal: this.#signal, onSign: this.#onSign };
+    const metrics = await withBaseline(judgement, { ...texts, labels }, patience);
+    return { evaluation: { metrics, confusion }, said };
   }
 
   /** Fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */

@@ -2,10 +2,14 @@
 
 import type { Metrics, RunPlan } from '../protocol/run-events.ts';
 import { findingOf, type Finding } from '../protocol/run-finding.ts';
-import type { ToldNote } from '../protocol/note-words.ts';
+import { noteInWords, type ToldNote } from '../protocol/note-words.ts';
+import { fewCases } from '../protocol/case-figures.ts';
+import { sayCases } from '../protocol/case-words.ts';
+import { findingLabel, rareBelow } from '../protocol/decision.ts';
 import { learningAdvice } from '../protocol/finding-words.ts';
 import { formatCount, formatPercent, formatPerplexity, plural } from '../report/format.ts';
 import { Trainer } from '../training/trainer.ts';
+import { countLabels } from '../training/watch.ts';
 import { stepsOf, trainingHospitals } from './fitting-batch.ts';
 import type { PreparedRun } from './prepare-run.ts';
 
@@ -34,6 +38,18 @@ function stepsOfEach(plan: RunPlan): string {
   return least === most
     ? `Each hospital takes ${plural(most, 'step', 'steps')}`
     : `Hospitals take ${formatCount(least)} to ${plural(most, 'step', 'steps')} each`;
+}
+
+/** Before the run: the test rows have too few cases of a rare finding for any verdict. */
+export function fewCasesWarnings({ texts, labels }: Pick<PreparedRun, 'texts' | 'labels'>): readonly RunWarning[] {
+  if (labels.length !== 2) return [];
+  const rows = [...texts.train, ...texts.validation, ...texts.test];
+  const counts = countLabels(rows, 2);
+  const place = findingLabel(labels, counts);
+  const [all = 0, count = 0, label = ''] = [counts[place], countLabels(texts.test, 2)[place], labels[place]];
+  if (count >= fewCases || all >= rareBelow * rows.length) return [];
+  const note = { code: 'cases-few', args: { count, all, label } };
+  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} Use --folds 5.`, note }];
 }
 
 export function warningsOf({
@@ -90,7 +106,8 @@ function whatItShows(found: Finding): string | null {
   if (found.kind === 'unlearned')
     return `its perplexity on held-out rows is ${formatPerplexity(found.perplexity)}, and was ${formatPerplexity(found.untrained)} before training`;
   if (found.kind !== 'guessing' || found.ranked !== null) return null;
-  const { measured, commonest } = found;
+  const { measured, commonest, cases } = found;
+  if (cases !== undefined) return `on held-out rows ${sayCases(cases, 'en')}`;
   return `right on ${formatPercent(measured.share)} of ${formatCount(measured.examples)} held-out rows, where always giving the commonest answer is right on ${formatPercent(commonest)}`;
 }
 

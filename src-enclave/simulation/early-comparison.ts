@@ -14,7 +14,8 @@ export function worseThanAlone(shared: Metrics, events: readonly RunEvent[]): Ru
   );
   if (own.length === 0) return null;
   const found = findingOf({ federated: shared, localOnly: meanMetrics(own) });
-  if (found.kind !== 'worse') return null;
+  // Accuracy, which is all that these rows are compared by, says nothing of a rare finding.
+  if (found.kind !== 'worse' || found.cases !== undefined) return null;
   const [together, alone] = [found.together, found.alone].map(({ share }) => formatPercent(share));
   return {
     code: 'worse-than-alone-yet',

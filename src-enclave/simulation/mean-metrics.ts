@@ -1,11 +1,32 @@
 // What hospitals reach by themselves, as one row of a table.
 
 import { expectDefined } from '../base/expect.ts';
+import { caseFigures } from '../protocol/case-figures.ts';
 import type { Metrics } from '../protocol/run-events.ts';
+
+const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
+  const first = all[0]?.finding;
+  const each = all.flatMap(({ finding }) => (finding !== undefined && finding.label === first?.label ? [finding] : []));
+  if (first === undefined || each.length < all.length) return {};
+  const of = (name: 'found' | 'falseAlarms' | 'f1'): number => mean(each.map((one) => one[name]));
+  return {
+    finding: { ...caseFigures({ ...first, found: of('found'), falseAlarms: of('falseAlarms') }), f1: of('f1') },
+  };
+}
+
+/** The mean of the bounds is an interval of the mean that errs on the wide side. */
+function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideShared']>, 'paired'> {
+  const each = all.flatMap(({ besideShared }) => besideShared?.paired ?? []);
+  const [first] = each;
+  if (first === undefined || each.length < all.length) return {};
+  const of = (name: 'score' | 'difference' | 'low' | 'high'): number => mean(each.map((one) => one[name]));
+  return { paired: { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') } };
+}
 
 export function meanMetrics(all: readonly Metrics[]): Metrics {
   const first = expectDefined(all[0], 'metrics');
-  const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
   const names = [
     'accuracy',
     'commonest',
@@ -15,6 +36,7 @@ export function meanMetrics(all: readonly Metrics[]): Metrics {
     'expectedCalibrationError',
     'brier',
     'perplexity',
+    'unread',
   ] as const;
   const means = names.flatMap((name) => {
     const values = all.map((metrics) => metrics[name]).filter((value) => typeof value === 'number');
@@ -25,11 +47,13 @@ export function meanMetrics(all: readonly Metrics[]): Metrics {
     examples: first.examples,
     loss: mean(all.map((metrics) => metrics.loss)),
     ...Object.fromEntries(means),
+    ...meanFinding(all),
     ...(pairs.length === all.length
       ? {
           besideShared: {
             onlyThis: mean(pairs.map(({ onlyThis }) => onlyThis)),
             onlyShared: mean(pairs.map(({ onlyShared }) => onlyShared)),
+            ...meanPaired(all),
           },
         }
       : {}),

@@ -15,7 +15,7 @@ import { withinBudget } from '../runs/round-budget.ts';
 import { chosenOptions, RunContext } from '../runs/run-context.ts';
 import { evenlySpread } from '../training/evaluation.ts';
 import { linearSchedule } from '../training/schedule.ts';
-import { besideShared } from '../training/told-apart.ts';
+import { besideShared } from '../training/paired.ts';
 import { Trainer, type TrainerSnapshot } from '../training/trainer.ts';
 import { worseThanAlone } from './early-comparison.ts';
 import { asFirstLook } from './first-look.ts';
@@ -33,8 +33,8 @@ class Simulation {
   readonly #steps: number;
   /** Where each hospital stood after round 1: what it does alone begins the same way. Lost on a restart, then redone. */
   #afterRoundOne: ReadonlyMap<string, TrainerSnapshot> = new Map();
-  /** Which test rows the shared model is right on, of those that hospitals are tried on alone. */
-  #sharedRight: readonly boolean[] = [];
+  /** What the shared model says to the test rows that hospitals are tried on alone. */
+  #sharedSaid: readonly number[] = [];
 
   constructor(context: RunContext, options: SimulateOptions) {
     this.#context = context;
@@ -69,8 +69,8 @@ class Simulation {
   async *#testShared(parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
     const { state } = this.#context;
     if (state.results.federated) return;
-    const { evaluation, right } = await this.#context.test(parameters);
-    this.#sharedRight = evenlySpread(right, aloneRows);
+    const { evaluation, said } = await this.#context.test(parameters);
+    this.#sharedSaid = evenlySpread(said, aloneRows);
     const round = this.#options.rounds;
     yield* this.#context.emit(measured('federated', null, round, 'test', evaluation));
     state.results.federated = evaluation.metrics;
@@ -102,8 +102,14 @@ class Simulation {
   async *localOnly(together: Float32Array): AsyncGenerator<RunEvent, void, void> {
     const { prepared, state } = this.#context;
     // A run that was gone on with after its test has lost it.
-    if (this.#sharedRight.length === 0 && prepared.labels.length > 0)
-      this.#sharedRight = (await this.#context.judge(together, 'test', aloneRows, state.decision)).right;
+    if (this.#sharedSaid.length === 0 && prepared.labels.length > 0)
+      this.#sharedSaid = (await this.#context.judge(together, 'test', aloneRows, state.decision)).said;
+    const answers = {
+      labels: prepared.labels,
+      truth: evenlySpread(prepared.texts.test, aloneRows).map(({ label }) => label),
+      said: this.#sharedSaid,
+      metrics: expectDefined(state.results.federated, 'federated metrics'),
+    };
     for (const hospital of this.#hospitals.slice(state.results.localOnly.length)) {
       const start = this.#afterRoundOne.get(hospital.id);
       // These steps are in the events of round 1, whether they are repeated here or not. With noise they were others.
@@ -121,8 +127,8 @@ class Simulation {
             ? null
             : { kind: 'step', setting: 'localOnly', hospital: hospital.id, round: null, ...step, seconds },
       );
-      const { evaluation, right } = await this.#context.testOther(trainer.parameters, aloneRows);
-      const metrics = { ...evaluation.metrics, ...besideShared(right, this.#sharedRight) };
+      const { evaluation, said } = await this.#context.testOther(trainer.parameters, aloneRows);
+      const metrics = { ...evaluation.metrics, ...besideShared(said, answers) };
       yield* this.#context.emit(measured('localOnly', hospital.id, null, 'test', { ...evaluation, metrics }));
       state.results.localOnly.push(metrics);
       state.progress = null;

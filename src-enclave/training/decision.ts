@@ -3,7 +3,7 @@
 // for the same rows. Never fit it on rows that the model was trained on, nor on the test rows.
 
 import { expectDefined } from '../base/expect.ts';
-import { findingLabel, rareBelow, type Decision, type OperatingPoint } from '../protocol/decision.ts';
+import { fewestToFind, findingLabel, rareBelow, type Decision, type OperatingPoint } from '../protocol/decision.ts';
 import { binaryAuroc, predictedClass } from './metrics.ts';
 
 export type { Decision };
@@ -20,7 +20,6 @@ const largestScale = 100;
 /** Of a normal prior on the logarithm of the scale: few rows move it little. */
 const priorPrecision = 0.5;
 const thresholdsTried = 400;
-const mostPoints = 100;
 
 const at = (values: ArrayLike<number>, index: number): number => expectDefined(values[index], 'logit');
 const sigmoid = (x: number): number => 1 / (1 + Math.exp(-x));
@@ -118,8 +117,8 @@ function operatingPoints(rows: readonly Scored[], cases: number): OperatingPoint
   for (const [index, { score, isCase }] of sorted.entries()) {
     if (isCase) found++;
     const next = sorted[index + 1]?.score ?? score - 1;
-    const hundredths = Math.floor((mostPoints * found) / cases);
-    if (next === score || hundredths === reached) continue;
+    const hundredths = Math.floor((100 * found) / cases);
+    if (next === score || hundredths === reached || hundredths < fewestToFind) continue;
     reached = hundredths;
     points.push({ threshold: sigmoid((score + next) / 2), found, falseAlarms: index + 1 - found });
   }

@@ -2,12 +2,14 @@
 
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import type { Confusion, Metrics } from '../protocol/run-events.ts';
+import { briefly, casesIn, withConfusion } from '../protocol/case-figures.ts';
+import type { CaseFigures, Confusion, Metrics } from '../protocol/metrics.ts';
 import { fittingTexts, longestOf } from './answer-memory.ts';
 import { planEvaluation } from './batches.ts';
 import { macroF1OfOccurring } from './confusion.ts';
 import { decide, softmax, type Decision } from './decision.ts';
 import type { EncodedText } from './encode.ts';
+import { findingCurves } from './finding-curves.ts';
 import { classificationMetrics, perplexity } from './metrics.ts';
 import type { AnsweringModel } from './model-session.ts';
 import { byGroup, sureAnswers, type Answered } from './told-apart.ts';
@@ -31,17 +33,19 @@ export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] 
   );
 }
 
-export function rightOn({ said }: Judgement, texts: readonly Pick<EncodedText, 'label'>[]): readonly boolean[] {
-  return said.map((label, index) => label === texts[index]?.label);
+/** The share of tokens that were cut off; nothing where all were read. */
+function unreadOf(texts: readonly EncodedText[]): Pick<Metrics, 'unread'> {
+  const unread = texts.reduce((sum, text) => sum + (text.unread ?? 0), 0);
+  return unread === 0 ? {} : { unread: unread / texts.reduce((sum, { ids }) => sum + ids.length, unread) };
 }
 
 /**
- * Evaluates on all texts, in batches of `batchSize`.
+ * Evaluates on all texts, in batches of `batchSize`; without curves.
  * @throws Failure data-empty without texts; cancelled.
  */
 export async function evaluateModel(...given: Parameters<typeof judgeModel>): Promise<Evaluation> {
   const { metrics, confusion } = await judgeModel(...given);
-  return { metrics, confusion };
+  return { metrics: briefly(metrics), confusion };
 }
 
 /**
@@ -81,7 +85,7 @@ export async function judgeModel(
   }
   const loss = totalLoss / Math.max(1, counted);
   if (session.definition.head.kind !== 'classification') {
-    const metrics = { examples: texts.length, loss, perplexity: perplexity(totalLoss, counted) };
+    const metrics = { examples: texts.length, loss, perplexity: perplexity(totalLoss, counted), ...unreadOf(texts) };
     return { metrics, confusion: null, logits: [], probabilities: [], said: [] };
   }
   const judgement = judgeLogits(all, texts, labels, decision);
@@ -90,6 +94,18 @@ export async function judgeModel(
 
 function crossEntropy(logits: ArrayLike<number>, label: number): number {
   return -Math.log(Math.max(Number.MIN_VALUE, softmax(logits)[label] ?? 0));
+}
+
+function findingIn(
+  confusion: Confusion,
+  probabilities: readonly Float64Array[],
+  truth: readonly number[],
+  decision: Decision | null,
+): CaseFigures {
+  const figures = casesIn(confusion, decision?.finding?.label);
+  const label = confusion.labels.indexOf(figures.label);
+  const rows = probabilities.map((ofText, row) => ({ probability: ofText[label] ?? 0, isCase: truth[row] === label }));
+  return { ...figures, ...findingCurves(rows, decision) };
 }
 
 /** The same of logits that are there already, one list for each text. Throws RangeError without texts. */
@@ -115,22 +131,24 @@ export function judgeLogits(
     sure: ofText[label] ?? 0,
     group: texts[index]?.group,
   }));
-  const commonest = Math.max(...confusion.map((row) => row.reduce((sum, count) => sum + count, 0))) / texts.length;
+  const matrix = { labels: [...labels], counts: confusion.map((row) => [...row]) };
+  const metrics = {
+    examples: texts.length,
+    loss,
+    accuracy,
+    macroF1: macroF1OfOccurring(confusion),
+    matthews,
+    auroc,
+    expectedCalibrationError,
+    brier,
+    ...sureAnswers(answered),
+    ...byGroup(answered),
+    ...(labels.length === 2 ? { finding: findingIn(matrix, probabilities, truth, decision) } : {}),
+    ...unreadOf(texts),
+  };
   return {
-    metrics: {
-      examples: texts.length,
-      loss,
-      accuracy,
-      commonest,
-      macroF1: macroF1OfOccurring(confusion),
-      matthews,
-      auroc,
-      expectedCalibrationError,
-      brier,
-      ...sureAnswers(answered),
-      ...byGroup(answered),
-    },
-    confusion: { labels: [...labels], counts: confusion.map((row) => [...row]) },
+    metrics: withConfusion(metrics, matrix),
+    confusion: matrix,
     logits,
     probabilities,
     said,

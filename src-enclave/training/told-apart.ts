@@ -34,11 +34,3 @@ export function byGroup(answers: readonly Answered[]): Pick<Metrics, 'groups'> {
       .map(([group, counts]) => ({ group, ...counts })),
   };
 }
-
-/** How two models differ on the same rows; nothing where text is generated. */
-export function besideShared(own: readonly boolean[], shared: readonly boolean[]): Pick<Metrics, 'besideShared'> {
-  if (own.length === 0 || own.length !== shared.length) return {};
-  const differing = own.filter((isRight, row) => isRight !== shared[row]);
-  const onlyThis = differing.filter(Boolean).length;
-  return { besideShared: { onlyThis, onlyShared: differing.length - onlyThis } };
-}

@@ -35,7 +35,11 @@ export {
   type ChosenRun,
   type SimulationChoice,
 } from '../../src-enclave/protocol/enclave-contract.ts';
+export * from '../../src-enclave/protocol/case-figures.ts';
+export * from '../../src-enclave/protocol/case-words.ts';
+export type { CaseFigures, Measure } from '../../src-enclave/protocol/metrics.ts';
 export * from '../../src-enclave/protocol/certainty.ts';
+export { pointToFind, usualToFind } from '../../src-enclave/protocol/decision.ts';
 export { isSecure } from '../../src-enclave/protocol/combining.ts';
 export * from '../../src-enclave/protocol/finding-words.ts';
 export * from '../../src-enclave/protocol/hospital-names.ts';

@@ -180,6 +180,11 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     shielding: enclave.shielding,
     models: {
       ...enclave.models,
+      moveThreshold: async (asked) => {
+        const moved = await enclave.models.moveThreshold(asked);
+        if (asked.from === 'study') await studies.rereadResult(asked.id);
+        return moved;
+      },
       choose: ({ kind }) => picked(shell.chooseModel(kind)),
       add: ({ ticket, name }) => ({ jobId: jobs.addFile(tickets.redeem(ticket), name) }),
       addFromHub: async ({ repo, revision, file, name }) => {

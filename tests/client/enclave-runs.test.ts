@@ -364,7 +364,12 @@ describe('training here, without hospitals', () => {
 
     const saved = await second.client.runs.exportAdapter({ id, folder: out });
     expect(saved.fileName).toBe(`tiny-${id}`);
-    expect(saved.checkedAccuracy).toBeCloseTo(summary.test?.accuracy ?? Number.NaN, 6);
+    // Of a rare finding the card has the cases that the exported files find, and no accuracy is told.
+    const { found, cases, falseAlarms } = summary.test?.finding ?? {};
+    expect(saved.checkedAccuracy).toBeNull();
+    expect(readFileSync(join(out, saved.fileName, 'README.md'), 'utf8')).toContain(
+      `found ${found} of ${cases} cases of “yes”, with ${falseAlarms} false alarms`,
+    );
     expect(readFileSync(join(out, saved.fileName, 'README.md'), 'utf8')).not.toMatch(/virtual|simulated/i);
     const { html } = await second.client.runs.page({ id, title: 'Here', language: 'en' });
     expect(html).toContain('It was trained on one computer.');

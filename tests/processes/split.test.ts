@@ -26,6 +26,7 @@ import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf, runCli, type CliEnd } from '../support/cli-process.ts';
 import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
+import { withoutBaseline } from '../support/run-metrics.ts';
 import { defaultPositions, makeExecutor, runOnce } from '../support/golden-models.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -119,7 +120,7 @@ it('leaves an adapter that evaluates to the metrics of the run', async () => {
     ['evaluate', '--adapter', 'run', ...data, '--threads', '1', '--arithmetic', 'float32'],
     folder,
   );
-  expect(resultOf(evaluated).test).toEqual(resultOf(end).federated);
+  expect(resultOf(evaluated).test).toEqual(withoutBaseline(resultOf(end).federated));
 });
 
 const hasModules = (...names: readonly string[]): boolean =>

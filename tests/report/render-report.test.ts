@@ -67,6 +67,7 @@ describe('renderReport', () => {
     const page = renderReport(simulateEvents());
     expect(headings(page)).toEqual([
       'headline',
+      'cases',
       'score',
       'loss',
       'comparison',
@@ -86,6 +87,7 @@ describe('renderReport', () => {
   it('shows a training without hospitals and without the mark', () => {
     expect(headings(renderReport(trainEvents()))).toEqual([
       'headline',
+      'cases',
       'score',
       'loss',
       'confusion',
@@ -303,7 +305,7 @@ describe('findMain', () => {
 
   it('says first that a model learned nothing, with what to change', () => {
     const page = finding(0.49, 0.4);
-    expect(page).toMatchObject({ verdict: 'guessing', figure: '49.0%' });
+    expect(page).toMatchObject({ verdict: 'guessing', figure: '48.6%', figureLabel: 'Macro F1' });
     expect(page.sentence).toMatch(
       /^It does not learn: \d+ of \d+ test rows right \(49\.0%\), where always giving the commonest answer is right on /u,
     );

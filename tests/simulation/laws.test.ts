@@ -3,11 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { briefly } from '../../src-enclave/protocol/case-figures.ts';
 import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { resultOf, runCli, type CliEnd } from '../support/cli-process.ts';
 import { folderDigests } from '../support/cli-runs.ts';
 import { inFloat32 } from '../support/in-float32.ts';
+import { withoutBaseline } from '../support/run-metrics.ts';
 
 const modelFolder = join(import.meta.dirname, '../../assets/models/minilm-med');
 let folder = '';
@@ -39,13 +41,19 @@ describe('a federation of one hospital and one round', () => {
     const result = resultOf(end);
     expect(stepsOf('federated')).toHaveLength(8);
     expect(stepsOf('federated')).toEqual(stepsOf('centralised'));
-    expect(result.federated).toEqual(result.centralised);
+    expect(briefly(withoutBaseline(result.federated))).toEqual(result.centralised);
     // Beside the shared adapter, it is right on the same rows.
     const { besideShared, ...alone } = expectDefined(result.localOnly, 'alone');
     expect(besideShared).toEqual({ onlyShared: 0, onlyThis: 0 });
     // Of several hospitals it would be a mean, which has no surest answers.
-    const { sure: _sure, ...centralised } = expectDefined(result.centralised, 'centralised');
-    expect(alone).toEqual(centralised);
+    const {
+      sure: _sure,
+      mostGiven: _given,
+      finding,
+      ...centralised
+    } = expectDefined(result.centralised, 'centralised');
+    expect(alone).toMatchObject(centralised);
+    expect(finding).toMatchObject(expectDefined(alone.finding, 'finding'));
   });
 });
 
@@ -59,7 +67,7 @@ describe('training', () => {
 describe('evaluate', () => {
   it.each(['one', 'one/adapter'])('of %s gives exactly the metrics of the run', async (adapter) => {
     const evaluated = await runCli(['evaluate', '--adapter', adapter, ...data, '--threads', '1'], { folder });
-    expect(resultOf(evaluated).test).toEqual(resultOf(end).federated);
+    expect(resultOf(evaluated).test).toEqual(withoutBaseline(resultOf(end).federated));
   });
 
   it('takes every row of a file, also when all have one label', async () => {

@@ -10,7 +10,7 @@ const pair = {
 
 export const triedModels: Pick<
   Handlers<AppContract>['models'],
-  'decidingWords' | 'mistakes' | 'stopTrying' | 'fileColumns' | 'predict' | 'predictOn'
+  'decidingWords' | 'mistakes' | 'moveThreshold' | 'stopTrying' | 'fileColumns' | 'predict' | 'predictOn'
 > = {
   decidingWords: ({ text, pair: second }) => ({
     answer: 'true',
@@ -22,6 +22,7 @@ export const triedModels: Pick<
         .map((word, index) => ({ text: word, share: index === 1 ? 1 : index === 2 ? -0.4 : 0.1 })),
     ),
   }),
+  moveThreshold: () => ({ threshold: 0.12 }),
   mistakes: () => ({
     examples: 600,
     wrong: 17,

@@ -145,6 +145,7 @@ export function sentencesOfRun({
     summary.id,
     ...warnings.map(({ message }) => message),
     ...sentencesOfMistakes(confusion),
+    ...sentencesOfFinding(confusion, shared),
     `${data.train} to train, ${data.validation} held out, ${data.test} to test`,
     `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trainable numbers`,
     `different (Dirichlet, α ${federation?.partition.split(':')[1]})`,
@@ -171,6 +172,27 @@ export function sentencesOfComparison(better: RunRecord, other: RunRecord): read
   const difference = differenceOf(one.measured, two.measured);
   return [
     `${one.name} is better than ${two.name}: ${points(difference.difference)} points (95% interval ${between(difference)}).`,
+  ];
+}
+
+/** Of the second of two labels, from the four counts. */
+function sentencesOfFinding(confusion: RunRecord['confusion'], metrics: Metrics | null): readonly string[] {
+  if (confusion?.labels.length !== 2) return [];
+  const [cleared = 0, alarms = 0, missed = 0, found = 0] = confusion.counts.flat();
+  const shares = [
+    [found, missed],
+    [cleared, alarms],
+    [found, alarms],
+    [cleared, missed],
+  ].map(([hits = 0, others = 0]) => ({ loss: 0, accuracy: hits / (hits + others), examples: hits + others }));
+  return [
+    `${count(found)} of ${count(found + missed)} found, ${count(alarms)} false alarms`,
+    ...shares.flatMap((share) => [percent(share.accuracy), interval(share)]),
+    percent((2 * found) / (2 * found + alarms + missed)),
+    metrics?.auroc?.toFixed(3) ?? '',
+    'F1',
+    '95% interval',
+    'a case ranks above another row; chance: 0.5',
   ];
 }
 

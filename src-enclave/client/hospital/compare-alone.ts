@@ -8,23 +8,25 @@ import { openJournal } from '../../base/journal.ts';
 import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts';
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
+import { briefly } from '../../protocol/case-figures.ts';
+import { asTrained } from '../../protocol/decision.ts';
 import type { HospitalEvent } from '../../protocol/hospital-events.ts';
 import type { HospitalJob } from '../../protocol/hospital-job.ts';
 import type { InvitationBody } from '../../protocol/study.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { roundTrainer } from '../../runs/trainer-options.ts';
-import { fitDecision, type Decision } from '../../training/decision.ts';
-import { judgeModel, rightOn, type Judgement } from '../../training/evaluation.ts';
+import { judgeModel, type Judgement } from '../../training/evaluation.ts';
 import { batchInStudy } from '../../training/fitting-batch.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { trainingRecipe, warmupFraction } from '../../training/recipe.ts';
 import { linearSchedule } from '../../training/schedule.ts';
-import { besideShared } from '../../training/told-apart.ts';
+import { besideShared } from '../../training/paired.ts';
 import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledTraining } from './round-training.ts';
+import { ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen } from './while-open.ts';
 
 /**
@@ -64,7 +66,16 @@ async function judgeTogether(
     try {
       const session = new ModelSession(definition, executor);
       const values = flatParameters(definition.layout, parameters);
-      return await judgeModel(session, test.test, test.labels, values, evaluationBatch, signal, undefined, decision);
+      return await judgeModel(
+        session,
+        test.test,
+        test.labels,
+        values,
+        evaluationBatch,
+        signal,
+        undefined,
+        asTrained(decision),
+      );
     } finally {
       await executor.dispose();
     }
@@ -90,7 +101,7 @@ export async function compareAlone(
     },
     work: async ({ invitation, folder, model, job }) => {
       const { terms } = invitation;
-      const { definition, train, validation, test, labels, inputsSha256 } = model;
+      const { definition, train, test, labels, inputsSha256 } = model;
       if (test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
@@ -117,26 +128,17 @@ export async function compareAlone(
       let next = await running.next();
       for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
       const values = flatParameters(definition.layout, next.value.adapter);
-      const judge = (texts: typeof test, decision: Decision | null): Promise<Judgement> =>
-        judgeModel(model.session(), texts, labels, values, evaluationBatch, signal, undefined, decision);
-      const heldOut = labels.length === 0 ? [] : validation;
-      const logits = heldOut.length === 0 ? [] : (await judge(heldOut, null)).logits;
-      const alone = await judge(
-        test,
-        fitDecision(
-          logits,
-          heldOut.map(({ label }) => label),
-          labels,
-        ),
-      );
+      const judge: Judge = (parameters, texts, decision) =>
+        judgeModel(model.session(), texts, labels, parameters, evaluationBatch, signal, undefined, decision);
+      const alone = await judge(values, test, await ownDecision(model, judge, values));
       // Two engines at once would need twice the memory.
       await model.releaseEngine();
       const together = await judgeTogether(job, { adapter, model: terms.model.name, test: model }, signal);
-      const beside = besideShared(rightOn(alone, test), rightOn(together, test));
+      const beside = besideShared(alone.said, { ...together, labels, truth: test.map(({ label }) => label) });
       const compared: HospitalEvent = {
         kind: 'compared',
-        together: together.metrics,
-        alone: { ...alone.metrics, ...beside },
+        together: briefly(together.metrics),
+        alone: { ...briefly(alone.metrics), ...beside },
         ...(terms.recipe.privacy === undefined ? {} : { hiding: terms.recipe.privacy }),
       };
       const atMs = Date.now();

@@ -10,18 +10,18 @@ import type { Transport } from '../../channel/transport.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { Participant, type ParticipantEvent, type Train } from '../../federation/participant.ts';
 import { summingOf } from '../../federation/sum-part.ts';
+import { readDecision } from '../../model/adapters/decision-file.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
+import { briefly } from '../../protocol/case-figures.ts';
 import type { HospitalEvent } from '../../protocol/hospital-events.ts';
 import { encodeTensorFrame } from '../../protocol/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/hospital-job.ts';
 import type { InvitationBody, Recipe } from '../../protocol/study.ts';
-import { besideUntrained } from '../../runs/beside-untrained.ts';
 import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { saveTrainedAdapter } from '../../runs/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
-import { fitDecision, type Decision } from '../../training/decision.ts';
-import type { EncodedText } from '../../training/encode.ts';
-import { evaluateModel, evenlySpread, judgeModel, type Evaluation, type Judgement } from '../../training/evaluation.ts';
+import type { Decision } from '../../training/decision.ts';
+import { evaluateModel, evenlySpread, judgeModel } from '../../training/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { toldLabels } from '../../training/round-rules.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
@@ -33,6 +33,7 @@ import { HospitalConnection, type Connect, type HospitalConnectionEvent } from '
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { privacyHere, roundOptions } from './round-options.ts';
 import { journalledTraining } from './round-training.ts';
+import { ownDecision, testShared, type Judge } from './shared-result.ts';
 import { takeSplitPart, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './step-answers.ts';
 import { adapterFolderIn, whileOpen, type Keepers } from './while-open.ts';
@@ -256,18 +257,24 @@ class HospitalRun {
 
   async #finish(adapter: NamedTensors | null, rounds: number): Promise<void> {
     await forgetNoiseKey(this.#folder.path);
-    const decision = adapter === null ? null : await this.#decisionOf(adapter);
-    const folder = adapter === null ? null : await this.#saveAdapter(adapter, decision);
-    if (adapter !== null && this.#job.evaluatesShared && this.#model.test.length > 0)
-      await this.#emit({
-        kind: 'evaluation',
-        round: rounds,
-        isShared: true,
-        split: 'test',
-        ...(await this.#testShared(adapter, decision)),
-      });
+    const folder = adapter === null ? null : await this.#saveResult(adapter, rounds);
     await this.#emit({ kind: 'finished', adapterHash: this.#adapterHash, rounds, folder });
     await this.#status.written;
+  }
+
+  /** Under DP-SGD without a decision: what is fitted on held-out rows has no noise. */
+  async #saveResult(adapter: NamedTensors, round: number): Promise<string> {
+    const { terms } = this.#invitation;
+    if (!this.#job.evaluatesShared) return await this.#saveAdapter(adapter);
+    const [model, parameters] = [this.#model, this.#flat(adapter)];
+    const saved = readDecision(adapterFolderIn(this.#folder.path, terms.isSimulated));
+    const isPrivate = privacyHere(terms, this.#job) !== null;
+    const decision = isPrivate ? null : await ownDecision(model, this.#judge, parameters, saved);
+    const folder = await this.#saveAdapter(adapter, decision);
+    if (model.test.length === 0) return folder;
+    const tested = await testShared(model, this.#judge, { parameters, decision }, this.#surroundings.signal);
+    await this.#emit({ kind: 'evaluation', round, isShared: true, split: 'test', ...tested });
+    return folder;
   }
 
   async *#tryOwn(
@@ -287,33 +294,7 @@ class HospitalRun {
     return flatParameters(this.#model.definition.layout, adapter);
   }
 
-  /** Fitted on this hospital's own validation rows. None under DP-SGD: what is fitted on them has no noise. */
-  async #decisionOf(adapter: NamedTensors): Promise<Decision | null> {
-    const { validation, labels } = this.#model;
-    const isPrivate = privacyHere(this.#invitation.terms, this.#job) !== null;
-    if (isPrivate || !this.#job.evaluatesShared || labels.length === 0 || validation.length === 0) return null;
-    const { logits } = await this.#judge(this.#flat(adapter), validation);
-    return fitDecision(
-      logits,
-      validation.map(({ label }) => label),
-      labels,
-    );
-  }
-
-  /** On the rows that the study never saw, once. */
-  async #testShared(adapter: NamedTensors, decision: Decision | null): Promise<Evaluation> {
-    const { test, initial } = this.#model;
-    const parameters = this.#flat(adapter);
-    const { metrics, confusion } = await this.#judge(parameters, test, decision);
-    const evaluate = (values: Float32Array, limit: number) => this.#judge(values, evenlySpread(test, limit));
-    return { confusion, metrics: await besideUntrained(metrics, { parameters, initial, evaluate }) };
-  }
-
-  async #judge(
-    parameters: Float32Array,
-    texts: readonly EncodedText[],
-    decision?: Decision | null,
-  ): Promise<Judgement> {
+  readonly #judge: Judge = async (parameters, texts, decision) => {
     const { takeTurn, signal } = this.#surroundings;
     const endTurn = await takeTurn();
     try {
@@ -322,7 +303,7 @@ class HospitalRun {
     } finally {
       endTurn();
     }
-  }
+  };
 
   async #saveAdapter(adapter: NamedTensors, decision: Decision | null = null): Promise<string> {
     const { definition, labels, masking } = this.#model;
@@ -365,8 +346,8 @@ class HospitalRun {
         // The server of a split study has measured it already.
         const isMeasured = this.#invitation.terms.recipe.split !== undefined || !this.#job.evaluatesShared;
         if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
-        const { metrics, confusion } = await this.#judge(this.#flat(adapter), this.#model.validation);
-        yield { kind: 'evaluation', round, isShared: true, split: 'validation', metrics, confusion };
+        const { metrics, confusion } = await this.#judge(this.#flat(adapter), this.#model.validation, null);
+        yield { kind: 'evaluation', round, isShared: true, split: 'validation', metrics: briefly(metrics), confusion };
         return;
       }
       case 'notice':

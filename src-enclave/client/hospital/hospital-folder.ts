@@ -17,7 +17,8 @@ import { maskStyleSchema, type MaskStyle } from '../../protocol/masking.ts';
 import type { InvitationBody } from '../../protocol/study.ts';
 import type { SeenEvidence } from './server-check.ts';
 import { arithmeticSchema, type Arithmetic } from '../../protocol/run-events.ts';
-import { hospitalEventSchema, type HospitalEvent, type TimedEvent } from '../../protocol/hospital-events.ts';
+import { type HospitalEvent, type TimedEvent } from '../../protocol/hospital-events.ts';
+import { eventsOfFolder, studyEventsFile } from '../../runs/study-events.ts';
 
 const recordSchema = z.strictObject({
   schema: z.number(),
@@ -112,7 +113,7 @@ export class HospitalFolder {
       const device = await deviceKey(path);
       const training = await openJournal(path, 'training');
       const sums = await openJournal(path, 'sums');
-      const events = await open(join(path, 'events.jsonl'), 'a+', 0o600);
+      const events = await open(join(path, studyEventsFile), 'a+', 0o600);
       await endLastLine(events);
       const renewal = await readTextIfThere(join(path, renewalFile));
       const isNew = known === null;
@@ -219,22 +220,6 @@ async function endLastLine(events: FileHandle): Promise<void> {
   if (size === 0) return;
   const { buffer } = await events.read(Buffer.alloc(1), 0, 1, size - 1);
   if (buffer.toString() !== '\n') await events.appendFile('\n');
-}
-
-const timeSchema = z.looseObject({ atMs: z.number().default(0) });
-
-/** What a hospital's processes have told of a study, as far as it is whole; of a folder that nobody need hold. */
-export async function eventsOfFolder(path: string): Promise<readonly TimedEvent[]> {
-  const text = (await readTextIfThere(join(path, 'events.jsonl'))) ?? '';
-  return text.split('\n').flatMap((line) => {
-    try {
-      const value: unknown = JSON.parse(line);
-      return [{ event: hospitalEventSchema.parse(value), atMs: timeSchema.parse(value).atMs }];
-    } catch {
-      // The last line of a process that was killed.
-      return [];
-    }
-  });
 }
 
 async function readRecord(path: string): Promise<StudyRecord | null> {

@@ -2,6 +2,7 @@
 
 import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
+import { withConfusion } from '../../protocol/case-figures.ts';
 import type { StudyEgress } from '../../protocol/data-view.ts';
 import type { TimedEvent } from '../../protocol/hospital-events.ts';
 import { usualGuesses } from '../../protocol/gaussian-noise.ts';
@@ -103,7 +104,7 @@ function historyOf(events: readonly TimedEvent[]): StudyHistory {
   };
   for (const { event, atMs } of events) {
     if (event.kind === 'evaluation' && event.isShared && event.split === 'test')
-      history = { ...history, metrics: event.metrics, confusion: event.confusion };
+      history = { ...history, metrics: withConfusion(event.metrics, event.confusion), confusion: event.confusion };
     if (event.kind === 'published')
       history = { ...history, hospitals: event.hospitals, rounds: Math.max(history.rounds, event.round) };
     if (event.kind === 'verified') history = { ...history, server: { class: event.proof.class, atMs } };

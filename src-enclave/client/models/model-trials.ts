@@ -1,6 +1,6 @@
 // What answers the calls for trying a trained model and for putting it to use on a file.
 
-import { parse } from 'node:path';
+import { join, parse } from 'node:path';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import type { AuditLog } from '../../ledger/audit-log.ts';
@@ -8,6 +8,7 @@ import type { Emit, Handlers } from '../../protocol/contract.ts';
 import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
 import type { PredictionProgress, PredictionSummary } from '../../protocol/predictions.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { moveThreshold } from '../../runs/move-threshold.ts';
 import { planPrediction, predictFile } from '../../runs/predict/predict-file.ts';
 import { underFreeName } from '../save-place.ts';
 import { fileColumns } from './file-columns.ts';
@@ -15,7 +16,7 @@ import { mistakesOf, testRowsOfRun, type TestRows } from './mistakes.ts';
 import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
 
-type TrialCalls = 'tryIt' | 'decidingWords' | 'mistakes' | 'stopTrying' | 'fileColumns' | 'predict';
+type TrialCalls = 'tryIt' | 'decidingWords' | 'mistakes' | 'moveThreshold' | 'stopTrying' | 'fileColumns' | 'predict';
 
 export type ModelTrials = {
   readonly handlers: Pick<Handlers<EnclaveContract>['models'], TrialCalls>;
@@ -52,6 +53,16 @@ export function createModelTrials({ openDataset, studyRows, log, emit, ...option
             await (tried.from === 'run' ? testRowsOfRun(model, openDataset) : studyRows(tried.id));
           return await mistakesOf(model, tried, { readRows, log }, signal);
         }),
+      moveThreshold: async ({ id, from, find }) => {
+        const { files, runs, studyAdapter } = options;
+        if (isPredicting) throw new Failure('run-busy', 'A file is being answered. Wait until it ends, or stop it.');
+        if (from === 'run') runs().expectIdle(id);
+        const adapter = from === 'run' ? join(files.folder(id), 'adapter') : (await studyAdapter(id)).folder;
+        const { decision } = await moveThreshold(adapter, find);
+        await models.release();
+        if (from === 'run') await runs().reread(id);
+        return { threshold: decision.finding.threshold };
+      },
       stopTrying: () => models.stop(),
       fileColumns: async ({ path, reading, ...tried }) =>
         await use(tried, async (model) => await fileColumns(path, reading, model)),

@@ -88,12 +88,15 @@ export async function readFold({ id, stored }: ManagedRun, files: EventFiles, no
   return new RunFold(expectedOf(stored.choice), nowMs, await files.events(id));
 }
 
-/** The facts of a run whose last start did not end in order. */
+/** The facts of a run whose last start did not end in order, or of which an older version kept too little to judge it by. */
 export async function recall(run: ManagedRun, files: EventFiles, nowMs: number): Promise<void> {
-  if (run.stored.last !== null || run.stored.starts === 0) return;
+  const { last, starts } = run.stored;
+  const result = last && (last.federated ?? last.test);
+  const isOlder = result?.accuracy !== undefined && result.mostGiven === undefined;
+  if ((last !== null && !isOlder) || starts === 0) return;
   try {
     const { facts } = await readFold(run, files, nowMs);
-    run.stored = { ...run.stored, last: facts };
+    if (last === null || (facts.federated ?? facts.test) !== null) run.stored = { ...run.stored, last: facts };
   } catch {
     // Its record says why when it is opened.
   }

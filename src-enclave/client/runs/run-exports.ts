@@ -8,6 +8,7 @@ import { Failure } from '../../base/failure.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { loadAdapter } from '../../model/adapters/adapter-files.ts';
 import type { Saved } from '../../protocol/app-records.ts';
+import { measureOf } from '../../protocol/case-figures.ts';
 import type { ResultLanguage } from '../../protocol/result-numbers.ts';
 import type { Metrics } from '../../protocol/run-events.ts';
 import { readEvents } from '../../report/read-events.ts';
@@ -96,7 +97,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
             join(made, 'README.md'),
             adapterCard({ summary, plan: stored.plan, round: stored.round, metrics }),
           );
-          return { ...saved, checkedAccuracy: metrics?.accuracy ?? null };
+          return { ...saved, checkedAccuracy: measureOf(metrics) === 'accuracy' ? (metrics?.accuracy ?? null) : null };
         } catch (error) {
           await rm(made, { recursive: true, force: true });
           throw savingFailure(error);

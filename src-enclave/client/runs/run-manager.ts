@@ -155,6 +155,15 @@ export class RunManager {
     this.#changed(run);
   }
 
+  /** Events were appended to a run that has ended. @throws Failure run-missing, run-invalid, disk-full. */
+  async reread(id: string): Promise<void> {
+    const run = this.#expect(id);
+    run.fold = await readFold(run, this.#options.files, this.#options.nowMs());
+    await this.#store(run, { last: run.fold.facts });
+    this.#changed(run);
+    this.#sendPatch(id);
+  }
+
   /** Pauses a run under way when its round ends; of a run at rest, does nothing. @throws Failure run-missing. */
   async pause(id: string): Promise<void> {
     const run = this.#expect(id);

@@ -20,7 +20,8 @@ import type { PolicySummary, StudyRecord } from '../../protocol/study-record.ts'
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { strictest } from '../../runs/personal-privacy.ts';
 import { logRefused, logUsed } from '../../runs/shielded-engine.ts';
-import { eventsOfFolder, evidenceFolder } from '../hospital/hospital-folder.ts';
+import { eventsOfFolder } from '../../runs/study-events.ts';
+import { evidenceFolder } from '../hospital/hospital-folder.ts';
 import { privacyHere } from '../hospital/round-options.ts';
 import { adapterFolderIn } from '../hospital/while-open.ts';
 import { savingFailure, underFreeName } from '../save-place.ts';

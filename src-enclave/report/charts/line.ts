@@ -15,6 +15,8 @@ export type LineSeries = {
   readonly style: SeriesStyle;
   readonly points: readonly Point[];
   readonly hasMarkers: boolean;
+  /** Its name stands at its end without the last value, which says nothing. */
+  readonly isCurve?: boolean;
 };
 
 export type ReferenceLine = { readonly name: string; readonly value: number };
@@ -123,7 +125,8 @@ export function lineChart(chart: LineChart): Html | null {
   const labels: EndLabel[] = named.flatMap((one) => {
     const last = one.points.at(-1);
     if (last === undefined) return [];
-    const text = html`${shorten(one.name, nameCharacters)} <tspan class="end-value">${chart.formatY(last.y)}</tspan>`;
+    const value = one.isCurve === true ? null : html`<tspan class="end-value">${chart.formatY(last.y)}</tspan>`;
+    const text = html`${shorten(one.name, nameCharacters)} ${value}`;
     return [{ at: y(last.y), from: x(last.x), text, sample: lineSample(one) }];
   });
   labels.push(

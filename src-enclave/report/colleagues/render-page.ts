@@ -2,12 +2,14 @@
 // what is not proved; with the facts of a model card (Mitchell et al. 2019, arXiv 1810.03993).
 
 import { accuracyOf, findingOf } from '../../protocol/run-finding.ts';
+import { rareFinding } from '../../protocol/case-figures.ts';
 import { intervalOf } from '../../protocol/certainty.ts';
 import { sayFinding } from '../../protocol/finding-words.ts';
 import { mixesOf, sayCalibration, sayMix } from '../../protocol/mistake-words.ts';
 import { resultNumbers } from '../../protocol/result-numbers.ts';
 import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
+import { figuresTable } from '../sections/cases.ts';
 import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
 import type { PageFacts } from './page-facts.ts';
 import { pageWords, type PageWords } from './page-words.ts';
@@ -60,6 +62,7 @@ function goodness(facts: PageFacts, words: PageWords): Html {
     words.heads.good,
     html`<p class="lead">${said === null ? words.noResult : said.sentence}</p>
       ${said === null ? null : html`<p>${said.detail}</p>`}
+      ${metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
       ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
       ${
         groups.length === 0

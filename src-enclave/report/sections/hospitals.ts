@@ -3,8 +3,10 @@
 import { groupedBars, stackedBars, type Bar, type BarGroup } from '../charts/bars.ts';
 import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, type Html } from '../html-escape.ts';
-import { bytesOf, mainTest, scoreOf, type RunView } from '../run-view.ts';
+import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn, type Cell } from '../tables.ts';
+import { caseWords } from '../../protocol/case-words.ts';
+import type { Measure } from '../../protocol/metrics.ts';
 import { compareWithAlone, type Comparison } from '../../protocol/run-finding.ts';
 import { resultNumbers } from '../../protocol/finding-words.ts';
 import { aloneMetrics } from './learning.ts';
@@ -45,13 +47,24 @@ function differenceWords({ difference }: Comparison, { language }: RunView): str
   return `${points(difference.difference)} (${pointsBetween(difference)})`;
 }
 
+/** Runs of older versions compared by accuracy, whatever their labels. */
+function comparedBy(view: RunView): Measure {
+  const comparison = compareWithAlone(mainTest(view)?.metrics, view.result?.localOnly);
+  return comparison === null ? measureIn(view) : (comparison.measure ?? 'accuracy');
+}
+
+function measureName(view: RunView): string {
+  const measure = comparedBy(view);
+  return measure === 'accuracy' ? view.say.hospitals.accuracy : caseWords[view.language].measures[measure];
+}
+
 function meanScores(view: RunView): Score {
   const { result } = view;
   const main = mainTest(view);
   return {
     alone: result?.localOnly === undefined ? null : scoreOf(view, result.localOnly),
     together: main === null ? null : scoreOf(view, main.metrics),
-    pooled: result?.centralised === undefined ? null : scoreOf(view, result.centralised),
+    pooled: result?.centralised === undefined ? null : scoreOf(view, result.centralised, comparedBy(view)),
   };
 }
 
@@ -88,7 +101,7 @@ export function comparisonCard(view: RunView): Html | null {
   const all = [...scores.filter((score) => score.alone !== null), { name: say.all, ...mean, ...compared(view, null) }];
   const groups: BarGroup[] = all.map((score) => ({ name: score.name, bars: barsOf(score, format) }));
   const values = groups.flatMap((group) => group.bars.map((bar) => bar.value));
-  const name = isGeneration ? say.perplexity : say.accuracy;
+  const name = isGeneration ? say.perplexity : measureName(view);
   const barNames = barLooks.map(([key, className]) => [key, className, say.bars[key]] as const);
   const chart = groupedBars({
     id: 'comparison-chart',
@@ -228,7 +241,7 @@ export function hospitalsCard(view: RunView): Html | null {
   return card({
     id: 'hospitals',
     heading: say.title,
-    help: say.help(view.hospitals.length),
+    help: `${say.help(view.hospitals.length)}${comparedBy(view) === 'accuracy' ? '' : ` ${measureName(view)}.`}`,
     content: table,
     className: 'card-table',
   });

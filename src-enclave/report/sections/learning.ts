@@ -2,13 +2,15 @@
 // Hospitals are drawn over rounds, because they take different numbers of steps and meet at the end of each round.
 
 import { groupBy } from '../../base/group-by.ts';
+import { scoreBy } from '../../protocol/case-figures.ts';
+import { caseWords } from '../../protocol/case-words.ts';
 import type { Metrics } from '../../protocol/run-events.ts';
 import { toldLoss } from '../../protocol/personal-privacy.ts';
 import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
 import { lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, nothing, type Html } from '../html-escape.ts';
 import type { EvaluationEvent, EventOf } from '../run-history.ts';
-import { mainTest, scoreOf, type RunView } from '../run-view.ts';
+import { mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
 
 const maxPointsPerLine = 150;
@@ -89,7 +91,11 @@ function references(view: RunView): readonly ReferenceLine[] {
   const { result, say } = view;
   if (result?.centralised !== undefined) add(say.learning.pooled, scoreOf(view, result.centralised));
   if (result?.localOnly !== undefined) add(say.learning.alone, scoreOf(view, result.localOnly));
-  if (view.plan.data.task !== 'generation') add(say.learning.guessing, mainTest(view)?.guessing ?? null);
+  const main = mainTest(view);
+  const measure = measureIn(view);
+  add(say.learning.words, scoreBy(measure, main?.metrics.baseline));
+  if (view.plan.data.task !== 'generation' && measure === 'accuracy')
+    add(say.learning.guessing, main?.guessing ?? null);
   return lines;
 }
 
@@ -102,7 +108,8 @@ export function scoreCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say, figures } = view.say;
   const isGeneration = view.plan.data.task === 'generation';
-  const score = (evaluation: EvaluationEvent): number | null => scoreOf(view, evaluation.metrics);
+  const measure = measureIn(view);
+  const score = (evaluation: EvaluationEvent): number | null => scoreOf(view, evaluation.metrics, measure);
   const shared = evaluationPoints(mainEvaluations(view, null), score);
   const series: LineSeries[] = view.hospitals.map((hospital, index) => ({
     name: hospital.id,
@@ -118,7 +125,7 @@ export function scoreCard(view: RunView): Html | null {
   });
   const drawn = series.filter((one) => one.points.length > 1);
   if (drawn.length === 0) return null;
-  const name = isGeneration ? figures.perplexity : figures.accuracy;
+  const name = isGeneration ? figures.perplexity : caseWords[view.language].measures[measure];
   const unit = hasRounds(view) ? say.round : say.step;
   const format = (value: number): string => (isGeneration ? numbers.perplexity(value) : numbers.percent(value));
   const lines = references(view);

@@ -1,13 +1,14 @@
 // The top of the report: what was run, whether it was simulated, what federation gained, and the key figures.
 
 import { adapterName } from '../adapter-name.ts';
+import { largeFigures, sayScore } from '../../protocol/case-words.ts';
 import { intervalOf } from '../../protocol/certainty.ts';
 import { resultNumbers } from '../../protocol/finding-words.ts';
 import { findMain } from '../findings.ts';
 import { formatMoment } from '../format.ts';
 import { html, type Html } from '../html-escape.ts';
 import { macroF1OfOccurring } from '../../training/confusion.ts';
-import { bytesOf, mainTest, scoreOf, sentIn, type RunView } from '../run-view.ts';
+import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from '../run-view.ts';
 
 const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
   <rect class="mark-ground" x="1.4" y="1.4" width="13.2" height="13.2" rx="2" />
@@ -69,6 +70,13 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
   const say = view.say.figures;
   const figures: KeyFigure[] = [];
   const rows = say.testRows(metrics.examples);
+  const large = largeFigures(metrics, language);
+  if (large !== null)
+    return large.map(({ label, figure, unit, detail }) => ({
+      name: label,
+      value: unit === undefined ? figure : `${figure} ${unit}`,
+      note: detail,
+    }));
   if (view.plan.data.task === 'generation') {
     if (metrics.perplexity !== undefined)
       figures.push({ name: say.perplexity, value: numbers.perplexity(metrics.perplexity), note: rows });
@@ -94,9 +102,14 @@ function pooledFigure(view: RunView): KeyFigure | null {
   const { numbers } = view;
   const say = view.say.figures;
   const isGeneration = view.plan.data.task === 'generation';
+  const measure = measureIn(view);
   return {
     name: say.pooled,
-    value: isGeneration ? numbers.perplexity(pooled) : numbers.percent(pooled),
+    value: isGeneration
+      ? numbers.perplexity(pooled)
+      : measure === 'accuracy'
+        ? numbers.percent(pooled)
+        : sayScore(measure, pooled, view.language),
     note: isGeneration ? say.together(numbers.perplexity(together)) : say.besideTogether(pooled - together),
   };
 }

@@ -30,6 +30,8 @@ const warned: Readonly<Record<string, (data: RunPlan['data']) => string>> = {
   },
   'steps-few': () =>
     'Die Krankenhäuser machen in allen Runden zusammen wenige Schritte, wenig zum Lernen. Mehr Runden helfen.',
+  'not-calibrated': () =>
+    'Mit Rauschen gibt das Modell seine wahrscheinlichste Antwort, und seine Wahrscheinlichkeiten sind nicht kalibriert: Eine Schwelle aus zurückgehaltenen Zeilen würde ohne Rauschen etwas über sie verraten.',
   'rounds-shortened': () => 'Es gab weniger Runden als geplant, damit es nicht länger dauert.',
   'begun-again': () => 'Das Training begann von vorn, sanfter, weil anfangs nichts gelernt wurde.',
   'learns-nothing-yet': () => 'Die erste Messung gab kein klares Zeichen, dass es lernt.',
@@ -92,6 +94,7 @@ export const de: ReportWords = {
     guessing: (share) => `Genauigkeit; immer die häufigste Antwort: ${share}`,
     points: (difference) => `${difference} Punkte`,
     gain: 'Genauigkeit, gemeinsam gegenüber allein',
+    gainBy: (measure) => `${measure}, gemeinsam gegenüber allein`,
     perplexity: 'Perplexität auf Testzeilen; weniger ist besser',
     none: 'Noch kein Ergebnis',
     noneLabel: 'der Lauf wurde nicht an Testzeilen gemessen',
@@ -124,6 +127,7 @@ export const de: ReportWords = {
     pooled: 'Alle Daten',
     alone: 'Allein',
     guessing: 'Häufigste Antwort',
+    words: 'Wörter zählen',
     all: 'Alle',
     model: 'Modell',
     training: 'Training',

@@ -212,6 +212,13 @@ export class StudyRuns {
   }
 
   /** Once; again where it could not be done. */
+  /** The threshold of its model was moved. */
+  async rereadResult(id: string): Promise<void> {
+    const last = (await this.#options.enclave.events({ id })).at(-1);
+    const study = this.#studies.get(id);
+    if (study !== undefined && last?.event.kind === 'evaluation') this.#heard(study, last.event, last.atMs, false);
+  }
+
   async #loaded(): Promise<void> {
     this.#loading ??= this.#load().catch((error: unknown) => {
       this.#loading = null;

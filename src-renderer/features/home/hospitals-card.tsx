@@ -11,7 +11,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts, type Format } from '../../i18n/use-texts.ts';
 import { styleOf } from '../runs/run-chart-data.ts';
-import { lastCombined, runLines } from '../runs/run-lines.ts';
+import { lastCombined, measureOfRun, runLines } from '../runs/run-lines.ts';
 
 type Row = {
   readonly id: string | null;
@@ -22,7 +22,7 @@ type Row = {
 };
 
 function rowsOf(record: RunRecord, name: (id: string) => string, all: string): readonly Row[] {
-  const lines = runLines(record.points, 'accuracy');
+  const lines = runLines(record.points, measureOfRun(record));
   const lastOf = new Map(lines.map(({ hospital, points }) => [hospital, points.at(-1)?.value ?? null]));
   const planned = record.plan?.federation?.hospitals ?? [];
   const nows = new Map(record.now?.hospitals.map((hospital) => [hospital.id, hospital]));
@@ -50,8 +50,9 @@ export const HospitalsCard = memo(function HospitalsCard({ record }: { readonly 
   const results = useResultWords();
   const { now, summary } = record;
   const rows = rowsOf(record, words.hospital, t('home.hospitals.all'));
-  const last = lastCombined(runLines(record.points, 'accuracy'));
-  const glance = Math.min(64, last?.examples ?? 64);
+  const last = lastCombined(runLines(record.points, measureOfRun(record)));
+  const measure = measureOfRun(record);
+  const glance = Math.min(64, last?.metrics.examples ?? 64);
   const isTogether = record.plan?.federation?.together === 'steps';
   return (
     <Card
@@ -62,7 +63,7 @@ export const HospitalsCard = memo(function HospitalsCard({ record }: { readonly 
         last === null
           ? t('home.hospitals.noteEmpty')
           : t(isTogether ? 'home.hospitals.noteTogether' : 'home.hospitals.note', {
-              accuracy: results.share({ share: last.value, examples: last.examples }),
+              accuracy: results.brief(last.metrics) ?? '',
               glance: format.count(glance),
             })
       }
@@ -104,7 +105,7 @@ export const HospitalsCard = memo(function HospitalsCard({ record }: { readonly 
           },
           {
             id: 'accuracy',
-            header: t('home.hospitals.accuracy'),
+            header: measure === 'f1' ? 'F1' : results.measure(measure),
             align: 'end',
             cell: (row) => <b>{row.accuracy === null ? t('home.hospitals.none') : format.percent(row.accuracy)}</b>,
           },

@@ -12,6 +12,7 @@ import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { acceleratorState } from '../runs/accelerator-state.ts';
 import { AccuracyCard } from '../runs/accuracy-card.tsx';
+import { FewCasesNote } from '../runs/few-cases-note.tsx';
 import { NotLearningNote } from '../runs/not-learning-note.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { resumeRun } from '../frame/run-commands.ts';
@@ -124,6 +125,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       {accelerator === 'none' ? null : (
         <Note title={t('shielding.accelerator')}>{t(`shielding.state.${accelerator}`)}</Note>
       )}
+      <FewCasesNote warnings={record.warnings} />
       <NotLearningNote points={record.points} />
       {shortened.map(({ message }) => (
         <Note key={message}>{shorterWords(message)}</Note>

@@ -11,8 +11,9 @@ import { go } from '../../app/places.ts';
 import { rowsOfRun } from '../../app/run-facts.ts';
 import { readAll, useApp } from '../../app/use-app.ts';
 import { useNow } from '../../app/use-now.ts';
+import { useResultWords } from '../../app/result-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { lastCombined, runLines } from '../runs/run-lines.ts';
+import { lastCombined, measureOfRun, runLines } from '../runs/run-lines.ts';
 import { resumeRun } from '../frame/run-commands.ts';
 import { runStatus, type Verdict } from './status-verdict.ts';
 import { useStatusWords } from './status-words.ts';
@@ -125,7 +126,9 @@ function useRoundAnnouncement(record: RunRecord): void {
     // Only when another run is shown: what it had before is not news.
     // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [summary.id]);
-  const combined = row === undefined ? null : lastCombined(runLines(record.points, 'accuracy'));
+  const measure = measureOfRun(record);
+  const results = useResultWords();
+  const combined = row === undefined ? null : lastCombined(runLines(record.points, measure));
   const values = {
     round: format.count(row?.round ?? 0),
     hospitals: format.count(row?.hospitals ?? 0),
@@ -135,7 +138,7 @@ function useRoundAnnouncement(record: RunRecord): void {
   const message = !isNews
     ? ''
     : combined?.round === row.round
-      ? t('home.roundFinished', { ...values, accuracy: format.percent(combined.value) })
+      ? t('home.roundFinished', { ...values, accuracy: results.score(measure, combined.value) })
       : '';
   useAnnounce(message, { topic: 'round' });
 }

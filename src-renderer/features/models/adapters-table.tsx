@@ -1,7 +1,7 @@
 // The adapters that can be taken away: one for each run that has one. All of them come from simulations today, and say so.
 
 import type { ReactElement, ReactNode } from 'react';
-import { accuracyOf, mainMetrics, type RunSummary } from '../../../src-main/contract/index.ts';
+import { mainMetrics, mainScore, type RunSummary } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Link } from '../../components/link.tsx';
@@ -29,9 +29,9 @@ export function AdaptersTable({ rows, runs }: AdaptersTableProps): ReactElement 
     ? { blockedReason: t('models.adapters.tryBusy'), reasonPlacement: 'hidden' as const }
     : {};
   const accuracyCell = (run: RunSummary): ReactNode => {
-    const accuracy = accuracyOf(mainMetrics(run));
+    const accuracy = results.brief(mainMetrics(run));
     if (accuracy === null) return <span className="t3">{t('models.adapters.notTested')}</span>;
-    return <span className="num">{results.share(accuracy)}</span>;
+    return <span className="num">{accuracy}</span>;
   };
   return (
     <DataTable
@@ -79,7 +79,7 @@ export function AdaptersTable({ rows, runs }: AdaptersTableProps): ReactElement 
           id: 'accuracy',
           header: t('models.adapters.accuracy'),
           align: 'end',
-          sortBy: (run) => accuracyOf(mainMetrics(run))?.share ?? null,
+          sortBy: (run) => mainScore(mainMetrics(run)),
           cell: accuracyCell,
         },
         {

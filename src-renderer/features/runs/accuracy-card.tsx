@@ -1,8 +1,8 @@
-// Accuracy over the rounds, hospital by hospital and together; perplexity where text is generated. What the commonest
-// answer gives, and training alone once it is known, stand beside it as lines.
+// Accuracy over the rounds, hospital by hospital and together; F1 where the commonest answer would give the accuracy, perplexity where
+// text is generated. What that answer gives, and training alone and counting words once they are known, stand beside it as lines.
 
 import { memo, useMemo, type ReactElement } from 'react';
-import { accuracyOf, mainMetrics, type RunRecord } from '../../../src-main/contract/index.ts';
+import { caseWords, mainMetrics, scoreBy, type RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import type { ChartReference } from '../../components/charts/chart-model.ts';
 import { decimalsOf } from '../../components/charts/ticks.ts';
@@ -11,7 +11,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { lineNumbers } from './run-chart-data.ts';
-import { lastCombined, runLines } from './run-lines.ts';
+import { lastCombined, measureOfRun, runLines } from './run-lines.ts';
 import { useChartView } from './use-chart-view.ts';
 
 type AccuracyCardProps = {
@@ -23,13 +23,14 @@ type AccuracyCardProps = {
 const mostNamed = 6;
 
 export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: AccuracyCardProps): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const words = useRunWords();
   const results = useResultWords();
   const { view, onViewChange } = useChartView();
   const { summary, plan, points, version } = record;
   const isGeneration = summary.task === 'generation';
-  const metric = isGeneration ? 'perplexity' : 'accuracy';
+  const measure = measureOfRun(record);
+  const metric = isGeneration ? 'perplexity' : measure;
   const all = t('home.accuracy.all');
   const lines = useMemo(
     () => runLines(points, metric),
@@ -46,11 +47,12 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const last = lastCombined(lines);
   const write = (value: number): string => (isGeneration ? format.perplexity(value) : format.percent(value));
   const rows = plan?.data.validation ?? 0;
-  const alone = accuracyOf(summary.localOnly);
+  const alone = scoreBy(measure, summary.localOnly);
   // What the headline says, from the same rows; the lines are of others.
   const tested = mainMetrics(summary);
-  const result = accuracyOf(tested);
-  const commonest = tested?.commonest ?? summary.guessing;
+  const result = scoreBy(measure, tested);
+  const counted = scoreBy(measure, tested?.baseline);
+  const commonest = measure === 'accuracy' ? (tested?.commonest ?? summary.guessing) : null;
   const references: readonly (ChartReference | false)[] = isGeneration
     ? []
     : [
@@ -61,29 +63,34 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
         },
         alone !== null && {
           id: 'alone',
-          label: t('home.accuracy.alone', { value: format.percent(alone.share) }),
-          value: alone.share,
+          label: t('home.accuracy.alone', { value: format.percent(alone) }),
+          value: alone,
+        },
+        counted !== null && {
+          id: 'words',
+          label: `${caseWords[language].columns.words} ${format.percent(counted)}`,
+          value: counted,
         },
         result !== null && {
           id: 'result',
-          label: t('home.accuracy.result', { value: format.percent(result.share) }),
-          value: result.share,
+          label: t('home.accuracy.result', { value: format.percent(result) }),
+          value: result,
         },
       ];
   const tag =
     result !== null
-      ? t('home.accuracy.tagResult', { accuracy: results.share(result) })
+      ? t('home.accuracy.tagResult', { accuracy: results.brief(tested) ?? '' })
       : last === null || isGeneration
         ? null
         : last.round === 0
-          ? t('home.accuracy.tagUntrained', { accuracy: results.share({ share: last.value, examples: last.examples }) })
+          ? t('home.accuracy.tagUntrained', { accuracy: results.brief(last.metrics) ?? '' })
           : t('home.accuracy.tag', {
-              accuracy: results.share({ share: last.value, examples: last.examples }),
+              accuracy: results.brief(last.metrics) ?? '',
               round: format.count(last.round),
             });
   return (
     <ChartWithTable
-      title={isGeneration ? t('runs.figures.perplexity') : t('home.accuracy.title')}
+      title={isGeneration ? t('runs.figures.perplexity') : results.measure(measure)}
       caption={
         rows > 0 && result !== null
           ? t('home.accuracy.captionDone', { rows: format.count(rows) })

@@ -4,10 +4,11 @@ import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import { decimalsOf } from '../../components/charts/ticks.ts';
+import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { lineNumbers } from './run-chart-data.ts';
-import { runLines } from './run-lines.ts';
+import { measureOfRun, runLines } from './run-lines.ts';
 import { useChartView } from './use-chart-view.ts';
 
 export function CompareChart({ records }: { readonly records: readonly RunRecord[] }): ReactElement | null {
@@ -15,16 +16,20 @@ export function CompareChart({ records }: { readonly records: readonly RunRecord
   const words = useRunWords();
   const { view, onViewChange } = useChartView();
   const names = new Map(records.map(({ summary }) => [summary.id, words.name(summary)]));
+  const results = useResultWords();
+  const measures = new Set(records.map(measureOfRun));
+  // Every classifier has a macro F1.
+  const [measure = 'macroF1'] = measures.size === 1 ? measures : [];
   // A line for each run, as a line for each hospital is on the other charts.
   const lines = records.flatMap(({ summary, points }) =>
-    runLines(points, 'accuracy')
+    runLines(points, measure)
       .filter(({ hospital }) => hospital === null)
       .map((line) => ({ hospital: summary.id, points: line.points })),
   );
   if (lines.length === 0) return null;
   return (
     <ChartWithTable
-      title={t('runs.comparison.chart')}
+      title={t('runs.comparison.chart', { measure: results.measure(measure) })}
       caption={t('runs.comparison.chartCaption')}
       xLabel={t('home.accuracy.xLabel')}
       yFormat={(value) => format.percent(value)}

@@ -1,13 +1,7 @@
 // The figures of several runs, and the settings in which they differ: a row each, a column for each run.
 
 import type { ReactElement, ReactNode } from 'react';
-import {
-  accuracyOf,
-  mainMetrics,
-  type Metrics,
-  type RunRecord,
-  type RunSummary,
-} from '../../../src-main/contract/index.ts';
+import { mainMetrics, type Metrics, type RunRecord, type RunSummary } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
@@ -42,9 +36,9 @@ export function FiguresCompared({ records }: ComparedProps): ReactElement {
   const results = useResultWords();
   const runs = records.map(({ summary }) => summary);
   const share = (metrics: Metrics | null): ReactNode => {
-    const accuracy = accuracyOf(metrics);
+    const accuracy = results.brief(metrics);
     if (accuracy === null) return <span className="t3">{t('runs.notMeasured')}</span>;
-    return <span className="num">{results.share(accuracy)}</span>;
+    return <span className="num">{accuracy}</span>;
   };
   const row = (id: string, name: string, of: (run: RunSummary) => ReactNode): Row => ({
     id,

@@ -6,7 +6,9 @@ import {
   differenceOf,
   isClear,
   mainMetrics,
+  rareFinding,
   type Difference,
+  type MeasuredShare,
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
 
@@ -20,12 +22,20 @@ type PairFinding =
     }
   | { readonly kind: 'unfinished' | 'otherData'; readonly better: RunSummary; readonly other: RunSummary };
 
+/** F1 where a finding is rare, with the rows that a share of the same variance would rest on (by the delta method); else accuracy. */
+function scoreOf(run: RunSummary): MeasuredShare | null {
+  const metrics = mainMetrics(run);
+  const finding = rareFinding(metrics);
+  if (finding === null) return accuracyOf(metrics);
+  return { share: finding.f1, examples: (2 * (finding.cases + finding.falseAlarms)) / (2 - finding.f1) ** 2 };
+}
+
 /** @param testedOn Tells on which rows a run was tested; null where that is not known. */
 export function pairFinding(a: RunSummary, b: RunSummary, testedOn: (run: RunSummary) => string | null): PairFinding {
   const [rowsOfA, rowsOfB] = [testedOn(a), testedOn(b)];
   // Said first: waiting for the end would not help.
   if (rowsOfA !== null && rowsOfB !== null && rowsOfA !== rowsOfB) return { kind: 'otherData', better: a, other: b };
-  const [first, second] = [accuracyOf(mainMetrics(a)), accuracyOf(mainMetrics(b))];
+  const [first, second] = [scoreOf(a), scoreOf(b)];
   if (a.state !== 'finished' || b.state !== 'finished' || first === null || second === null)
     return { kind: 'unfinished', better: a, other: b };
   const isFirst = first.share >= second.share;

@@ -1,7 +1,13 @@
 // A run that has finished: the verdict in a sentence, the figures, the curves, the hospitals, and what it was made of.
 
 import type { ReactElement } from 'react';
-import { findingOf, hasLearnedNothing, type RunPlan, type RunRecord } from '../../../src-main/contract/index.ts';
+import {
+  findingOf,
+  hasLearnedNothing,
+  mainMetrics,
+  type RunPlan,
+  type RunRecord,
+} from '../../../src-main/contract/index.ts';
 import { KeyFigures } from '../../components/key-figures.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
@@ -12,6 +18,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
 import { TrialNote } from '../trial/trial-note.tsx';
 import { AccuracyCard } from './accuracy-card.tsx';
+import { CasesCards } from './cases-card.tsx';
 import { findingTones, finishedLook } from './finished-look.ts';
 import { hospitalRows, worseOff } from './hospital-rows.ts';
 import { MistakesCard } from './mistakes-card.tsx';
@@ -37,6 +44,9 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
   const finding = findingOf(summary);
   const said = results.finding(finding);
   const worse = worseOff(hospitalRows(record));
+  const isRare = finding.cases !== undefined;
+  const tried = { id: summary.id, from: 'run' } as const;
+  const cases = <CasesCards metrics={mainMetrics(summary)} tried={tried} isSimulated={summary.kind === 'simulate'} />;
   return (
     <div className="page">
       {summary.kind === 'simulate' ? (
@@ -75,11 +85,13 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
         </Note>
       )}
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
+      {isRare ? cases : null}
       <div className="split wide-side">
         <AccuracyCard record={record} roundNow={null} />
         <LossCard record={record} />
       </div>
       <RunHospitalsCard record={record} />
+      {isRare ? null : cases}
       <MistakesCard record={record} />
       <div className="split wide-side">
         <BytesCard record={record} />

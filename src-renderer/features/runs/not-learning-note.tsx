@@ -1,7 +1,7 @@
 // That nothing shows yet that a model learns, said while a run goes on: as soon as the shared model was measured and gave no more than guessing, or than before.
 
 import type { ReactElement } from 'react';
-import { findingOf, learningAdvice, type RunRecord } from '../../../src-main/contract/index.ts';
+import { findingOf, learningAdvice, sayCases, type RunRecord } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { useResultWords } from '../../app/result-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -28,14 +28,16 @@ export function NotLearningNote({ points }: Pick<RunRecord, 'points'>): ReactEle
   }
   const finding = findingOf({ test: latest });
   if (finding.kind !== 'guessing' || finding.ranked !== null) return null;
-  const { measured, commonest } = finding;
+  const { measured, commonest, cases } = finding;
   return (
     <Note tone="caution" title={t('runs.learning.title')}>
-      {t('runs.learning.early', {
-        accuracy: format.percent(measured.share),
-        commonest: format.percent(commonest),
-        examples: format.count(measured.examples),
-      })}{' '}
+      {cases !== undefined
+        ? t('runs.learning.earlyCases', { cases: sayCases(cases, language) })
+        : t('runs.learning.early', {
+            accuracy: format.percent(measured.share),
+            commonest: format.percent(commonest),
+            examples: format.count(measured.examples),
+          })}{' '}
       {learningAdvice(language)}
     </Note>
   );

@@ -67,14 +67,22 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
       header: t('runs.hospitals.alone'),
       align: 'end',
       cell: ({ comparison }) =>
-        comparison === null ? notMeasured : <span className="num">{percent(comparison.alone.share)}</span>,
+        comparison === null ? (
+          notMeasured
+        ) : (
+          <span className="num">{results.score(comparison.measure, comparison.alone.share)}</span>
+        ),
     },
     {
       id: 'together',
       header: t('runs.hospitals.together'),
       align: 'end',
       cell: ({ comparison }) =>
-        comparison === null ? notMeasured : <b className="num">{percent(comparison.together.share)}</b>,
+        comparison === null ? (
+          notMeasured
+        ) : (
+          <b className="num">{results.score(comparison.measure, comparison.together.share)}</b>
+        ),
     },
     {
       id: 'difference',

@@ -2,11 +2,19 @@
 // run has tens of thousands of points and grows ten times a second, so what was read once is kept beside the array, which is
 // only ever extended (applyPatch).
 
-import type { RunPoint } from '../../../src-main/contract/index.ts';
+import {
+  mainMetrics,
+  measureOf,
+  scoreBy,
+  type Measure,
+  type Metrics,
+  type RunPoint,
+  type RunRecord,
+} from '../../../src-main/contract/index.ts';
 
-type LineMetric = 'accuracy' | 'loss' | 'perplexity';
+type LineMetric = Measure | 'loss' | 'perplexity';
 
-type LinePoint = { readonly round: number; readonly value: number; readonly examples: number };
+type LinePoint = { readonly round: number; readonly value: number; readonly metrics: Metrics };
 
 export type RunLine = {
   /** Null: all hospitals together. */
@@ -37,9 +45,9 @@ function readOf(points: readonly RunPoint[], metric: LineMetric): Read {
 }
 
 function take(read: Read, { setting, hospital, round, split, metrics }: RunPoint, metric: LineMetric): void {
-  const value = metrics[metric];
-  if (setting !== 'federated' || round === null || value === undefined) return;
-  const point = { round, value, examples: metrics.examples };
+  const value = metric === 'loss' || metric === 'perplexity' ? (metrics[metric] ?? null) : scoreBy(metric, metrics);
+  if (setting !== 'federated' || round === null || value === null) return;
+  const point = { round, value, metrics };
   if (hospital === null) (split === 'validation' ? read.combined : read.combinedOnTest).push(point);
   else if (split === 'validation') {
     const line = read.hospitals.get(hospital) ?? [];
@@ -56,6 +64,11 @@ export function runLines(points: readonly RunPoint[], metric: LineMetric): reado
     ...[...hospitals].map(([hospital, line]) => ({ hospital, points: line })),
     ...(all.length > 0 ? [{ hospital: null, points: all }] : []),
   ];
+}
+
+/** What a run's classifiers are judged by: it goes by the test rows, and before them by the last that were measured. */
+export function measureOfRun({ summary, points }: Pick<RunRecord, 'summary' | 'points'>): Measure {
+  return measureOf(mainMetrics(summary) ?? points.findLast(({ hospital }) => hospital === null)?.metrics);
 }
 
 /** The newest measurement of the combined adapter. */

@@ -83,6 +83,7 @@ const remarkCodes = [
   'test-rows-repeated',
   'test-people-known',
   'permission-ends',
+  'not-calibrated',
 ] as const;
 
 /** What the run warned of, in the window's language where its code has words; else the English sentence that was written down. */

@@ -2,11 +2,11 @@
 
 import type { ReactElement, ReactNode } from 'react';
 import {
-  accuracyOf,
   compareWithAlone,
   findingOf,
   hasLearnedNothing,
   mainMetrics,
+  mainScore,
   type RunState,
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
@@ -58,7 +58,7 @@ type RunsTableProps = {
 };
 
 const runKey = ({ id }: RunSummary): string => id;
-const accuracy = (run: RunSummary): number | null => accuracyOf(mainMetrics(run))?.share ?? null;
+const accuracy = (run: RunSummary): number | null => mainScore(mainMetrics(run));
 
 const gain = (run: RunSummary): number | null =>
   compareWithAlone(mainMetrics(run), run.localOnly)?.difference.difference ?? null;
@@ -68,10 +68,7 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
   const words = useRunWords();
   const results = useResultWords();
   const notMeasured = <span className="t3">{t('runs.notMeasured')}</span>;
-  const accuracyCell = (run: RunSummary): ReactNode => {
-    const known = accuracyOf(mainMetrics(run));
-    return known === null ? notMeasured : results.share(known);
-  };
+  const accuracyCell = (run: RunSummary): ReactNode => results.brief(mainMetrics(run)) ?? notMeasured;
   const canCompare = chosen.size >= 2 && chosen.size <= mostCompared;
   return (
     <DataTable

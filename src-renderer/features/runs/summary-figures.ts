@@ -14,7 +14,7 @@ import {
 import type { KeyFigure } from '../../components/key-figures.tsx';
 import type { ResultWords } from '../../app/result-words.ts';
 import type { Format } from '../../i18n/use-texts.ts';
-import { lastCombined, runLines } from './run-lines.ts';
+import { lastCombined, measureOfRun, runLines } from './run-lines.ts';
 
 /** @param record For what an unfinished run has reached; null where only the summary is at hand. */
 export function summaryFigures(
@@ -25,7 +25,7 @@ export function summaryFigures(
   results: ResultWords,
 ): readonly KeyFigure[] {
   return [
-    qualityFigure(run, record, t, format, results),
+    ...(results.large(mainMetrics(run)) ?? [qualityFigure(run, record, t, format, results)]),
     gainFigure(run, t, results),
     {
       id: 'left',
@@ -75,16 +75,17 @@ function qualityFigure(
       figure: metrics?.perplexity === undefined ? t('runs.figures.pending') : format.perplexity(metrics.perplexity),
       detail: metrics?.perplexity === undefined ? t('runs.figures.pendingDetail') : t('runs.figures.perplexityDetail'),
     };
-  const last = record === null ? null : lastCombined(runLines(record.points, 'accuracy'));
+  const measure = record === null ? 'accuracy' : measureOfRun(record);
+  const last = record === null ? null : lastCombined(runLines(record.points, measure));
   return {
     id: 'accuracy',
-    label: t('runs.figures.accuracy'),
+    label: measure === 'accuracy' ? t('runs.figures.accuracy') : results.measure(measure),
     figure: t('runs.figures.pending'),
     detail:
       last === null
         ? t('runs.figures.pendingDetail')
         : t('runs.figures.accuracyNow', {
-            accuracy: results.share({ share: last.value, examples: last.examples }),
+            accuracy: results.brief(last.metrics) ?? '',
             round: format.count(last.round),
           }),
   };
@@ -97,7 +98,7 @@ function gainFigure(run: RunSummary, t: TFunction, results: ResultWords): KeyFig
     return run.state === 'finished'
       ? { id: 'gain', label, figure: t('runs.notMeasured'), detail: t('runs.figures.gainNoneDetail') }
       : { id: 'gain', label, figure: t('runs.figures.pending'), detail: t('runs.figures.pendingDetail') };
-  const { together, alone, difference } = comparison;
+  const { measure, together, alone, difference } = comparison;
   const verdict = verdictOn(comparison);
   return {
     id: 'gain',
@@ -107,7 +108,7 @@ function gainFigure(run: RunSummary, t: TFunction, results: ResultWords): KeyFig
       ? { figure: t('runs.figures.gainUnclear') }
       : { figure: results.points(difference.difference), unit: t('runs.figures.points') }),
     detail: t('runs.figures.gainDetail', {
-      alone: results.percent(alone.share),
+      alone: results.score(measure, alone.share),
       together: results.percent(together.share),
       between: results.pointsBetween(difference),
     }),

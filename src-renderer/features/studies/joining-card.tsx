@@ -96,11 +96,14 @@ function Compared({ together, alone, hiding }: NonNullable<StudyView['progress']
   const comparison = compareWithAlone(together, alone);
   const share = (id: 'alone' | 'together', measured: MeasuredShare): KeyValue => ({
     term: t(`joining.${id}`),
-    value: t('joining.measured', {
-      share: results.percent(measured.share),
-      right: results.rightOf(measured),
-      interval: results.interval(intervalOf(measured)),
-    }),
+    value:
+      comparison?.measure !== undefined
+        ? results.score(comparison.measure, measured.share)
+        : t('joining.measured', {
+            share: results.percent(measured.share),
+            right: results.rightOf(measured),
+            interval: results.interval(intervalOf(measured)),
+          }),
   });
   return (
     <>

@@ -24,6 +24,7 @@ import { usePermissionWords } from '../data/permission-verdict.tsx';
 import { VaultDoor } from '../data/vault-door.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
+import { CasesCards } from '../runs/cases-card.tsx';
 import { SurestMistakes, WrongCard } from '../runs/mistakes-card.tsx';
 import { useChartView } from '../runs/use-chart-view.ts';
 import { ServerRefused } from '../trust/server-refused.tsx';
@@ -31,7 +32,7 @@ import { JoiningCard } from './joining-card.tsx';
 import { StatesLine } from './states-line.tsx';
 import { StudyStatusLine } from './study-status-line.tsx';
 import { goOnWithout, resumeStudy } from './study-commands.ts';
-import { heldOutRows, measureOf, roundsDone, studyLines } from './study-numbers.ts';
+import { heldOutRows, measureOfStudy, roundsDone, studyLines, valueBy } from './study-numbers.ts';
 
 export function StudyLive({ study }: { readonly study: StudyView }): ReactElement {
   const { t } = useTexts();
@@ -87,6 +88,7 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
       {study.agreement === null ? null : (
         <>
           <Figures study={study} />
+          <CasesCards metrics={progress.test} tried={{ id, from: 'study' }} isSimulated={study.terms.isSimulated} />
           <JoiningCard study={study} />
           <RoundsChart study={study} />
           {progress.test === null || progress.confusion === null ? null : (
@@ -170,7 +172,8 @@ function Figures({ study }: { readonly study: StudyView }): ReactElement {
   const { t, format } = useTexts();
   const results = useResultWords();
   const { progress, terms, bytesOut, bytesIn } = study;
-  const test = accuracyOf(progress.test);
+  const large = results.large(progress.test);
+  const test = large === null ? accuracyOf(progress.test) : null;
   const isTraining = study.state === 'running' && progress.phase === 'training' && progress.steps > 0;
   return (
     <KeyFigures
@@ -195,6 +198,7 @@ function Figures({ study }: { readonly study: StudyView }): ReactElement {
               }
             : {}),
         },
+        ...(large ?? []),
         test !== null && {
           id: 'test',
           label: t('studies.progress.testFigure'),
@@ -226,10 +230,11 @@ function Figures({ study }: { readonly study: StudyView }): ReactElement {
 function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | null {
   const { t, format } = useTexts();
   const { view, onViewChange } = useChartView();
-  const measure = measureOf(study);
-  const isShare = measure === 'accuracy';
+  const results = useResultWords();
+  const measure = measureOfStudy(study);
+  const isShare = measure !== 'loss';
   // What the headline says, from the same rows; the lines are of others.
-  const result = accuracyOf(study.progress.test);
+  const result = isShare ? valueBy(measure, study.progress.test) : null;
   const { x, series } = studyLines(study, measure, {
     own: t('studies.progress.own'),
     shared: t('studies.progress.shared'),
@@ -237,7 +242,11 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
   if (x.length === 0) return null;
   return (
     <ChartWithTable
-      title={t(isShare ? 'studies.progress.accuracy' : 'studies.progress.lossTitle')}
+      title={
+        isShare
+          ? t('studies.progress.accuracy', { measure: results.measure(measure) })
+          : t('studies.progress.lossTitle')
+      }
       caption={
         result === null
           ? t(
@@ -260,13 +269,13 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
       yBounds={isShare ? [0, 1] : undefined}
       hasEndValues={result === null}
       references={
-        result === null || !isShare
+        result === null
           ? []
           : [
               {
                 id: 'result',
-                label: t('home.accuracy.result', { value: format.percent(result.share) }),
-                value: result.share,
+                label: t('home.accuracy.result', { value: format.percent(result) }),
+                value: result,
               },
             ]
       }
@@ -280,11 +289,13 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
 
 function RoundsCard({ study }: { readonly study: StudyView }): ReactElement {
   const { t, format } = useTexts();
+  const results = useResultWords();
   const { rounds } = study.progress;
+  const measure = measureOfStudy(study);
   const share = (metrics: StudyRound['own']): string => {
-    const accuracy = accuracyOf(metrics);
-    if (accuracy !== null) return format.percent(accuracy.share);
-    return metrics === null ? '' : format.number(metrics.loss, 3);
+    const value = valueBy(measure, metrics);
+    if (value === null) return '';
+    return measure === 'loss' ? format.number(value, 3) : results.score(measure, value);
   };
   const of = (value: number | null, row: StudyRound): ReactElement =>
     value === null ? (

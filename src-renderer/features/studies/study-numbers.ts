@@ -1,6 +1,6 @@
 // Lines and counts of a study, for its charts and tables. Pure.
 
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { measureOf, scoreBy, type Measure, type Metrics, type StudyView } from '../../../src-main/contract/index.ts';
 import type { ChartSeries } from '../../components/charts/series-style.ts';
 
 export function roundsDone({ progress }: Pick<StudyView, 'progress'>): number {
@@ -15,12 +15,17 @@ export function heldOutRows({ progress }: Pick<StudyView, 'progress'>): number {
   return Math.max(0, ...progress.rounds.map(({ own, shared }) => (shared ?? own)?.examples ?? 0));
 }
 
-type StudyMeasure = 'accuracy' | 'loss';
+type StudyMeasure = Measure | 'loss';
 
-/** Accuracy where the task has one; else the loss. */
-export function measureOf({ progress }: Pick<StudyView, 'progress'>): StudyMeasure {
+/** What its classifier is judged by; of a model that writes, the loss. */
+export function measureOfStudy({ progress }: Pick<StudyView, 'progress'>): StudyMeasure {
   const measured = progress.rounds.flatMap(({ own, shared }) => [own, shared]).filter((metrics) => metrics !== null);
-  return measured.length > 0 && measured.every(({ accuracy }) => accuracy === undefined) ? 'loss' : 'accuracy';
+  if (measured.length > 0 && measured.every(({ accuracy }) => accuracy === undefined)) return 'loss';
+  return measureOf(progress.test ?? measured.at(-1));
+}
+
+export function valueBy(measure: StudyMeasure, metrics: Metrics | null): number | null {
+  return measure === 'loss' ? (metrics?.loss ?? null) : scoreBy(measure, metrics);
 }
 
 /** One x for each round that is known: what was trained here, and what all hospitals made of it. */
@@ -33,11 +38,11 @@ export function studyLines(
   return {
     x: measured.map(({ round }) => round),
     series: [
-      { id: 'own', label: names.own, values: measured.map(({ own }) => own?.[measure] ?? null), styleIndex: 0 },
+      { id: 'own', label: names.own, values: measured.map(({ own }) => valueBy(measure, own)), styleIndex: 0 },
       {
         id: 'shared',
         label: names.shared,
-        values: measured.map(({ shared }) => shared?.[measure] ?? null),
+        values: measured.map(({ shared }) => valueBy(measure, shared)),
         isGlobal: true,
       },
     ],

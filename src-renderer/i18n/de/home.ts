@@ -80,7 +80,6 @@ export const home: Texts<typeof english> = {
     keep: 'Weiter trainieren',
   },
   accuracy: {
-    title: 'Genauigkeit',
     tag: '{{accuracy}} nach Runde {{round}}',
     tagUntrained: 'Vor dem Training {{accuracy}}',
     caption: 'An {{rows}} zurückgehaltenen Zeilen; der eigene Adapter jedes Krankenhauses an bis zu 64',
@@ -103,7 +102,6 @@ export const home: Texts<typeof english> = {
     round: 'Runde {{round}}',
     alone: 'Allein',
     state: 'Jetzt',
-    accuracy: 'Genauigkeit',
     all: 'Alle',
     waiting: 'wartet',
     step: '{{step}} von {{steps}}',

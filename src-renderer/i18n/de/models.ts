@@ -37,7 +37,7 @@ export const models: Texts<typeof english> = {
     study: 'Aus Studie',
     atServer: 'Bleibt auf dem Server der Studie',
     run: 'Aus Lauf',
-    accuracy: 'Genauigkeit auf Testzeilen',
+    accuracy: 'Ergebnis auf Testzeilen',
     notTested: 'nicht getestet',
     exportLabel: 'Adapter exportieren … {{run}}',
     tryLabel: 'Ausprobieren: {{run}}',

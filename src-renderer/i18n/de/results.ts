@@ -20,6 +20,17 @@ export const results: Texts<typeof english> = {
     said: 'Es sagte „{{said}}“, zu {{sure}} sicher. Richtig ist „{{truth}}“.',
     cut: 'Der Text ist länger als das, was gezeigt wird.',
   },
+  threshold: {
+    title: 'Schwelle',
+    now: 'Es schlägt ab einer Wahrscheinlichkeit von {{threshold}} Alarm',
+    what: 'Mehr Fälle zu finden kostet mehr Fehlalarme. Die Schwelle wird an zurückgehaltenen Zeilen mit {{cases}} Fällen gewählt und mit dem Modell gesichert.',
+    fitted: 'Wie im Training gewählt',
+    find: '{{find}} von 100 Fällen finden',
+    heldOut: 'Zurückgehaltene Zeilen: {{cases}}',
+    save: 'Schwelle sichern',
+    same: 'Das ist die gesicherte Schwelle.',
+    saved: 'Die Schwelle ist mit dem Modell gesichert.',
+  },
   words: {
     passage: 'Textstelle, die entschieden hat',
     finding: 'Gesucht werden die Wörter, die entschieden haben',

@@ -16,7 +16,7 @@ export const runs: Texts<typeof english> = {
   filter: 'Läufe filtern',
   columns: {
     chosen: 'Vergleichen',
-    accuracy: 'Genauigkeit',
+    accuracy: 'Ergebnis',
     gain: 'Gewinn gegenüber allein',
     exchanged: 'Ausgetauscht',
   },
@@ -164,6 +164,8 @@ export const runs: Texts<typeof english> = {
       'Testzeilen sagen dasselbe wie Zeilen, mit denen trainiert wurde. Auf neuen kann das Ergebnis schlechter sein.',
     'test-people-known':
       'Testzeilen sind von Menschen, mit deren anderen Zeilen trainiert wurde. Bei neuen Menschen kann das Ergebnis schlechter sein.',
+    'not-calibrated':
+      'Mit Rauschen gibt es seine wahrscheinlichste Antwort und hat keine Schwelle: Eine, die an zurückgehaltenen Zeilen gewählt ist, würde etwas über sie verraten.',
     'permission-ends': 'Die Erlaubnis, diesen Datensatz zu benutzen, endet bald. Dann enden auch die Läufe.',
   },
   which: {
@@ -185,14 +187,14 @@ export const runs: Texts<typeof english> = {
     setting: 'Einstellung',
     figures: 'Zahlen',
     figure: 'Zahl',
-    accuracy: 'Genauigkeit an Testzeilen',
+    accuracy: 'Ergebnis an Testzeilen',
     alone: 'Allein trainiert',
     central: 'Alle Daten an einem Ort',
     gain: 'Gewinn gegenüber allein',
     rounds: 'Runden',
     time: 'Zeit',
     exchanged: 'Ausgetauscht, 0 Byte hinaus',
-    chart: 'Genauigkeit des gemeinsamen Adapters',
+    chart: '{{measure}} des gemeinsamen Adapters',
     chartCaption: 'An zurückgehaltenen Zeilen',
     within:
       '{{a}} und {{b}} unterscheiden sich nicht klar: {{difference}} Punkte, und es kann alles von {{between}} sein.',
@@ -280,6 +282,8 @@ export const runs: Texts<typeof english> = {
   },
   learning: {
     title: 'Noch gibt es kein klares Zeichen, dass es lernt.',
+    earlyCases:
+      'An Zeilen, mit denen es nicht trainiert wurde: {{cases}}. Sagt die nächste Messung dasselbe, stoppen Sie den Lauf.',
     early:
       '{{accuracy}} von {{examples}} Zeilen richtig, mit denen es nicht trainiert wurde; immer die häufigste Antwort trifft {{commonest}}. Sagt die nächste Messung dasselbe, stoppen Sie den Lauf.',
     earlyWriter:

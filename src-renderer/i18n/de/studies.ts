@@ -224,7 +224,7 @@ export const studies: Texts<typeof english> = {
     agreedPad: 'Schlüsselbuch',
   },
   progress: {
-    accuracy: 'Genauigkeit nach jeder Runde',
+    accuracy: '{{measure}} nach jeder Runde',
     accuracyCaption: 'An {{rows}} Zeilen dieses Krankenhauses, aus denen nichts gelernt wird',
     accuracyCaptionAll: 'An {{rows}} Zeilen aller Krankenhäuser, aus denen nichts gelernt wird',
     lossTitle: 'Verlust nach jeder Runde',

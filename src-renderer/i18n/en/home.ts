@@ -80,7 +80,6 @@ export const home = defineTexts({
     keep: 'Go on training',
   },
   accuracy: {
-    title: 'Accuracy',
     tag: '{{accuracy}} after round {{round}}',
     tagUntrained: 'Before training {{accuracy}}',
     caption: 'On {{rows}} rows held out to follow the rounds; each hospital’s own adapter on up to 64',
@@ -103,7 +102,6 @@ export const home = defineTexts({
     round: 'Round {{round}}',
     alone: 'Alone',
     state: 'Now',
-    accuracy: 'Accuracy',
     all: 'All',
     waiting: 'waiting',
     step: '{{step}} of {{steps}}',

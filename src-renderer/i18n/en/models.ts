@@ -36,7 +36,7 @@ export const models = defineTexts({
     study: 'From study',
     atServer: 'Stays at the study’s server',
     run: 'From run',
-    accuracy: 'Accuracy on test rows',
+    accuracy: 'Result on test rows',
     notTested: 'not tested',
     exportLabel: 'Export adapter… {{run}}',
     tryLabel: 'Try it: {{run}}',

@@ -20,6 +20,17 @@ export const results = defineTexts({
     said: 'It said “{{said}}”, {{sure}} sure. Right is “{{truth}}”.',
     cut: 'The text is longer than what is shown.',
   },
+  threshold: {
+    title: 'Threshold',
+    now: 'It raises the alarm from a probability of {{threshold}} on',
+    what: 'Finding more cases costs more false alarms. The threshold is chosen on held-out rows with {{cases}} cases, and saved with the model.',
+    fitted: 'As training chose it',
+    find: 'Find {{find}} of 100 cases',
+    heldOut: 'Held-out rows: {{cases}}',
+    save: 'Save the threshold',
+    same: 'This is the saved threshold.',
+    saved: 'The threshold is saved with the model.',
+  },
   words: {
     passage: 'Passage that decided',
     finding: 'Looking for the words that decided',

@@ -15,7 +15,7 @@ export const runs = defineTexts({
   filter: 'Filter runs',
   columns: {
     chosen: 'Compare',
-    accuracy: 'Accuracy',
+    accuracy: 'Result',
     gain: 'Gain over alone',
     exchanged: 'Exchanged',
   },
@@ -159,6 +159,8 @@ export const runs = defineTexts({
     'test-rows-repeated': 'Test rows say the same as rows that were trained on. On new ones the result may be worse.',
     'test-people-known':
       'Test rows are of people whose other rows were trained on. For new people the result may be worse.',
+    'not-calibrated':
+      'With noise it gives its likeliest answer, and has no threshold: one that is chosen on held-out rows would tell of them.',
     'permission-ends': 'The permission to use this dataset ends soon. Runs stop then.',
   },
   which: {
@@ -180,14 +182,14 @@ export const runs = defineTexts({
     setting: 'Setting',
     figures: 'Figures',
     figure: 'Figure',
-    accuracy: 'Accuracy on test rows',
+    accuracy: 'Result on test rows',
     alone: 'Trained alone',
     central: 'All data in one place',
     gain: 'Gain over alone',
     rounds: 'Rounds',
     time: 'Time',
     exchanged: 'Exchanged, 0 bytes left',
-    chart: 'Accuracy of the combined adapter',
+    chart: '{{measure}} of the combined adapter',
     chartCaption: 'On held-out rows',
     within: '{{a}} and {{b}} do not differ clearly: {{difference}} points, and it may be anything from {{between}}.',
     better: '{{a}} is better than {{b}}: {{difference}} points (95% interval {{between}}).',
@@ -277,6 +279,7 @@ export const runs = defineTexts({
   },
   learning: {
     title: 'There is no clear sign yet that it learns.',
+    earlyCases: 'On rows that it was not trained on: {{cases}}. If the next measurement says the same, stop it.',
     early:
       'Right on {{accuracy}} of {{examples}} rows that it was not trained on; always giving the commonest answer is right on {{commonest}}. If the next measurement says the same, stop it.',
     earlyWriter:

@@ -212,7 +212,7 @@ export const studies = defineTexts({
     agreedPad: 'Pad book',
   },
   progress: {
-    accuracy: 'Accuracy after each round',
+    accuracy: '{{measure}} after each round',
     accuracyCaption: 'On {{rows}} rows of this hospital that nothing is learned from',
     accuracyCaptionAll: 'On {{rows}} rows of all hospitals that nothing is learned from',
     lossTitle: 'Loss after each round',

@@ -111,6 +111,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       tryIt: () => other('models.tryIt'),
       decidingWords: () => null,
       mistakes: () => other('models.mistakes'),
+      moveThreshold: () => other('models.moveThreshold'),
       stopTrying: nothing,
       fileColumns: () => other('models.fileColumns'),
       predict: () => false,

@@ -33,7 +33,7 @@ describe('the lines of a run', () => {
         ],
       ],
     ]);
-    expect(lastCombined(lines)).toEqual({ round: 1, value: 0.7, examples: 200 });
+    expect(lastCombined(lines)).toMatchObject({ round: 1, value: 0.7, metrics: { examples: 200 } });
   });
 
   it('grow with the array that is extended in place', () => {

@@ -8,7 +8,7 @@ import { publicCodes } from '../../../src-main/contract/index.ts';
 import { columnsOfTask, isComplete, suggestColumns } from '../../../src-renderer/features/studies/columns.ts';
 import { studyStatus } from '../../../src-renderer/features/studies/study-status.ts';
 import {
-  measureOf,
+  measureOfStudy,
   roundsContributed,
   roundsDone,
   studyLines,
@@ -191,9 +191,9 @@ describe('numbers of a study', () => {
     const { progress } = studyView();
     expect(roundsDone({ progress })).toBe(2);
     expect(roundsContributed({ progress })).toBe(1);
-    expect(measureOf({ progress })).toBe('accuracy');
+    expect(measureOfStudy({ progress })).toBe('accuracy');
     const withoutAccuracy = { ...studyRound(1), own: null, shared: { examples: 10, loss: 0.4 } };
-    expect(measureOf({ progress: studyProgress({ rounds: [withoutAccuracy] }) })).toBe('loss');
+    expect(measureOfStudy({ progress: studyProgress({ rounds: [withoutAccuracy] }) })).toBe('loss');
     const { x, series } = studyLines({ progress }, 'accuracy', { own: 'own', shared: 'all' });
     expect(x).toEqual([1, 2]);
     expect(series.map(({ values }) => values.length)).toEqual([2, 2]);

@@ -1,0 +1,43 @@
+// What the model of a study is worth to one hospital: calibrated on its own validation rows, and tested on its own test rows beside
+// counting the words of its own training rows. None of it leaves.
+
+import { isDeepStrictEqual } from 'node:util';
+import { besideUntrained } from '../../runs/beside-untrained.ts';
+import { withBaseline } from '../../training/baseline.ts';
+import { fitDecision, type Decision } from '../../training/decision.ts';
+import type { EncodedText } from '../../training/encode.ts';
+import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation.ts';
+import type { HospitalModel } from './hospital-model.ts';
+
+export type Judge = (
+  parameters: Float32Array,
+  texts: readonly EncodedText[],
+  decision: Decision | null,
+) => Promise<Judgement>;
+
+/** @param saved Of an earlier end of this study: a threshold that a person has moved since stays. */
+export async function ownDecision(
+  { validation, labels }: HospitalModel,
+  judge: Judge,
+  parameters: Float32Array,
+  saved: Decision | null = null,
+): Promise<Decision | null> {
+  if (labels.length === 0 || validation.length === 0) return null;
+  const { logits } = await judge(parameters, validation, null);
+  const truth = validation.map(({ label }) => label);
+  const fitted = fitDecision(logits, truth, labels);
+  return saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
+}
+
+export async function testShared(
+  model: HospitalModel,
+  judge: Judge,
+  { parameters, decision }: { readonly parameters: Float32Array; readonly decision: Decision | null },
+  signal: AbortSignal,
+): Promise<Evaluation> {
+  const { test, initial } = model;
+  const judgement = await judge(parameters, test, decision);
+  const metrics = await withBaseline(judgement, model, { signal });
+  const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
+  return { confusion: judgement.confusion, metrics: await besideUntrained(metrics, { parameters, initial, evaluate }) };
+}

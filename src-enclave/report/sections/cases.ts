@@ -1,0 +1,71 @@
+// How well the finding is found, where there are two labels: its figures beside those of counting words, and its two curves.
+
+import { caseWords, curvesOf, figureRows, sayCases, type FindingCurve } from '../../protocol/case-words.ts';
+import type { Metrics } from '../../protocol/metrics.ts';
+import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+import { lineChart } from '../charts/line.ts';
+import { seriesStyle, sharedStyle } from '../charts/series-style.ts';
+import { html, type Html } from '../html-escape.ts';
+import { mainTest, type RunView } from '../run-view.ts';
+import { card, cardRow, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
+
+export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
+  const { title, columns, interval: range } = caseWords[language];
+  const beside = metrics.baseline === undefined ? [] : [numberColumn(columns.words)];
+  return dataTable(
+    title(metrics.finding?.label ?? ''),
+    [
+      textColumn(columns.figure),
+      numberColumn(columns.model),
+      numberColumn(range),
+      ...beside,
+      textColumn(columns.meaning),
+    ],
+    figureRows(metrics, language).map(({ name, value, interval, words, meaning }) => [
+      name,
+      value,
+      interval,
+      ...(words === null ? [] : [words]),
+      meaning,
+    ]),
+  );
+}
+
+function curveCard({ id, title, xLabel, yLabel, values, chance, atThreshold }: FindingCurve, view: RunView): Html {
+  const { numbers } = view;
+  const words = caseWords[view.language];
+  const line = (ys: readonly number[]) => ({ points: ys.map((y, x) => ({ x, y })), hasMarkers: false, isCurve: true });
+  const rows = values.flatMap((y, x) => (x % 10 === 0 ? [[numbers.count(x), numbers.percent(y)]] : []));
+  const chart = lineChart({
+    id: `${id}-chart`,
+    title,
+    description: `${yLabel}, ${xLabel}: ${rows.map((row) => row.join(': ')).join('; ')}.`,
+    series: [
+      { name: words.chance, style: seriesStyle(1), ...line(chance) },
+      { name: yLabel, style: sharedStyle, ...line(values) },
+    ],
+    references: atThreshold === null ? [] : [{ name: words.atThreshold, value: atThreshold }],
+    xLabel,
+    formatX: numbers.count,
+    formatY: (value) => numbers.percent(value, 0),
+    formatTick: (value) => numbers.percent(value, 0),
+    bounds: [0, 1],
+  });
+  const table = dataTable(title, [textColumn(xLabel), numberColumn(yLabel)], rows);
+  return card({ id, heading: title, help: words.onTestRows, content: html`${chart}${tableUnder(view, table)}` });
+}
+
+export function caseCards(view: RunView): Html | null {
+  const metrics = mainTest(view)?.metrics;
+  if (metrics?.finding === undefined) return null;
+  const { language } = view;
+  const { finding } = metrics;
+  const figures = card({
+    id: 'cases',
+    heading: caseWords[language].title(finding.label),
+    help: sayCases(finding, language),
+    content: figuresTable(metrics, language),
+    className: 'card-table',
+  });
+  return html`${figures}${cardRow(curvesOf(finding, language).map((curve) => curveCard(curve, view)))}`;
+}

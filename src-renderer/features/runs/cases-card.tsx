@@ -1,0 +1,106 @@
+// How well the finding is found, where there are two labels: its figures beside those of counting words, its threshold, and its curves.
+
+import type { ReactElement } from 'react';
+import {
+  caseWords,
+  curvesOf,
+  figureRows,
+  sayCases,
+  type FigureRow,
+  type FindingCurve,
+  type Metrics,
+  type TriedModel,
+} from '../../../src-main/contract/index.ts';
+import { Card } from '../../components/card.tsx';
+import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
+import { SimpleTable } from '../../components/simple-table.tsx';
+import type { DataColumn } from '../../components/table-rows.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { ThresholdCard } from './threshold-card.tsx';
+import { useChartView } from './use-chart-view.ts';
+
+type CasesCardsProps = {
+  readonly metrics: Metrics | null;
+  readonly tried: TriedModel;
+  readonly isSimulated: boolean;
+};
+
+export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): ReactElement | null {
+  const { language } = useTexts();
+  if (metrics?.finding === undefined) return null;
+  const { finding, baseline } = metrics;
+  const { title, columns, interval } = caseWords[language];
+  const number = (id: 'value' | 'interval' | 'words', header: string): DataColumn<FigureRow> => ({
+    id,
+    header,
+    align: 'end',
+    cell: (row) => <span className="num">{row[id]}</span>,
+  });
+  const curves = curvesOf(finding, language);
+  return (
+    <>
+      <Card title={title(finding.label)} help={sayCases(finding, language)} padding="none">
+        <SimpleTable
+          label={title(finding.label)}
+          rows={figureRows(metrics, language)}
+          rowKey={({ name }) => name}
+          density="compact"
+          columns={[
+            { id: 'name', header: columns.figure, isRowHeader: true, cell: ({ name }) => name },
+            {
+              id: 'meaning',
+              header: columns.meaning,
+              priority: 2,
+              cell: (row) => <span className="t2">{row.meaning}</span>,
+            },
+            number('value', columns.model),
+            number('interval', interval),
+            ...(baseline === undefined ? [] : [number('words', columns.words)]),
+          ]}
+        />
+      </Card>
+      <ThresholdCard key={tried.id} finding={finding} tried={tried} />
+      {curves.length === 0 ? null : (
+        <div className="split wide-side">
+          {curves.map((curve) => (
+            <CurveCard key={curve.id} curve={curve} of={tried.id} isSimulated={isSimulated} />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+type CurveCardProps = { readonly curve: FindingCurve; readonly of: string; readonly isSimulated: boolean };
+
+function CurveCard({ curve, of, isSimulated }: CurveCardProps): ReactElement {
+  const { format, language } = useTexts();
+  const { view, onViewChange } = useChartView();
+  const { id, title, xLabel, yLabel, values, chance, atThreshold } = curve;
+  const words = caseWords[language];
+  return (
+    <ChartWithTable
+      title={title}
+      caption={words.onTestRows}
+      xLabel={xLabel}
+      yFormat={(value) => format.percent(value)}
+      yTickFormat={(value) => format.percent(value, 0)}
+      x={values.map((_, hundredths) => hundredths)}
+      series={[
+        { id: 'chance', label: words.chance, values: chance, styleIndex: 1 },
+        { id: 'model', label: yLabel, values, isGlobal: true },
+      ]}
+      references={
+        atThreshold === null
+          ? []
+          : [{ id: 'threshold', label: `${words.atThreshold} ${format.percent(atThreshold, 0)}`, value: atThreshold }]
+      }
+      yBounds={[0, 1]}
+      hasEndValues={false}
+      view={view}
+      onViewChange={onViewChange}
+      isSimulated={isSimulated}
+      fileName={`${id}-${of}`}
+    />
+  );
+}

@@ -1,0 +1,12 @@
+// That the test rows of a run have too few cases, said from its first moment on.
+
+import type { ReactElement } from 'react';
+import { noteInWords, type RunRecord } from '../../../src-main/contract/index.ts';
+import { Note } from '../../components/note.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+export function FewCasesNote({ warnings }: Pick<RunRecord, 'warnings'>): ReactElement | null {
+  const { language } = useTexts();
+  const note = warnings.find(({ code }) => code === 'cases-few')?.note;
+  return note === undefined ? null : <Note tone="caution">{noteInWords(note, language)}</Note>;
+}

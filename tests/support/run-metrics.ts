@@ -1,0 +1,10 @@
+// Metrics of a run as other commands and settings give them.
+
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import type { Metrics } from '../../src-enclave/protocol/run-events.ts';
+
+/** Only who has the training rows can count their words. */
+export function withoutBaseline(metrics: Metrics | undefined): Metrics {
+  const { baseline: _baseline, ...rest } = expectDefined(metrics, 'metrics');
+  return rest;
+}
