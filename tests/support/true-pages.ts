@@ -69,7 +69,7 @@ export function sentencesOfSample(sample: Dataset, runs: readonly RunRecord[]): 
     bytes(sizeBytes),
     `${count(sizeBytes)} bytes`,
     used,
-    `${used}: ${columnsUsed.slice(0, -1).join(', ')}, and ${columnsUsed.at(-1)}`,
+    `${used}: ${new Intl.ListFormat('en').format(columnsUsed)}`,
     `${train} to train, ${validation} held out, ${test} to test`,
     several(runs.length, 'run'),
     licence ?? '',

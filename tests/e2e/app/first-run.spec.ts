@@ -13,7 +13,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     const { page } = app;
     const start = page.getByRole('button', { name: 'Start simulation' });
     await expect(start).toBeFocused();
-    await expect(page.getByText('discharge letters').first()).toBeVisible();
+    await expect(page.getByText('made-up letters').first()).toBeVisible();
     await start.click();
     await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
     await expect(page).toHaveTitle(/SIMULATED/);

@@ -18,8 +18,8 @@ test.afterAll(() => rm(folder, { recursive: true }));
 
 test('every row of a file gets its line, whatever happens meanwhile', { tag: '@browser' }, async () => {
   const file = join(folder, 'new.csv');
-  const rows = ids.map((id, row) => `${id},W${row % 4},Is metformin safe on day ${row % 90}?,Who may take metformin?`);
-  await writeFile(file, ['Patient ID,Ward,Question,Known question', ...rows].join('\n'));
+  const rows = ids.map((id, row) => `${id},W${row % 4},Ultrasound on day ${row % 90} showed no thrombosis.`);
+  await writeFile(file, ['Patient ID,Ward,Letter', ...rows].join('\n'));
   await withApp(
     async (app) => {
       const { page, api } = app;
