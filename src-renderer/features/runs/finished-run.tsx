@@ -86,17 +86,23 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
       )}
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
       {isRare ? cases : null}
-      <div className="split wide-side">
-        <AccuracyCard record={record} roundNow={null} />
-        <LossCard record={record} />
-      </div>
-      <RunHospitalsCard record={record} />
+      {plan.federation === null ? null : (
+        <>
+          <div className="split wide-side">
+            <AccuracyCard record={record} roundNow={null} />
+            <LossCard record={record} />
+          </div>
+          <RunHospitalsCard record={record} />
+        </>
+      )}
       {isRare ? null : cases}
       <MistakesCard record={record} />
-      <div className="split wide-side">
-        <BytesCard record={record} />
-        <RunNotes record={record} />
-      </div>
+      {plan.federation === null ? null : (
+        <div className="split wide-side">
+          <BytesCard record={record} />
+          <RunNotes record={record} />
+        </div>
+      )}
       <RunRecordCard record={record} plan={plan} />
     </div>
   );

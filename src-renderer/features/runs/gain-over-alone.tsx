@@ -9,6 +9,7 @@ export function GainOverAlone({ run }: { readonly run: RunSummary }): ReactEleme
   const { t } = useTexts();
   const results = useResultWords();
   const comparison = compareWithAlone(mainMetrics(run), run.localOnly);
+  if (run.kind === 'train') return <span className="t3">–</span>;
   if (comparison === null) return <span className="t3">{t('runs.notMeasured')}</span>;
   const verdict = verdictOn(comparison);
   if (verdict === 'few' || verdict === 'same') return <span className="t3">{t(`runs.gainUnclear.${verdict}`)}</span>;

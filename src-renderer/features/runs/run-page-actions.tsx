@@ -45,7 +45,11 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
       {run.trial === null ? (
         <Button
           icon="save"
-          blockedReason={canExportAdapter(run) ? undefined : t('runs.detail.nothingToExport')}
+          blockedReason={
+            canExportAdapter(run)
+              ? undefined
+              : t(run.kind === 'train' ? 'runs.detail.notFinished' : 'runs.detail.nothingToExport')
+          }
           reasonPlacement="hidden"
           onPress={() => void exportAdapter(id)}
         >

@@ -24,13 +24,13 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
       value: t('runs.record.simulatedValue'),
     },
     { term: t('runs.record.network'), value: t('runs.record.networkValue') },
-    {
+    plan.federation !== null && {
       term: t('runs.record.aggregation'),
       value:
         split === undefined
           ? together === 'steps'
             ? t('runs.record.aggregationSteps')
-            : t('runs.record.aggregationValue', { how: combining(plan.federation?.aggregation ?? 'fedavg') })
+            : t('runs.record.aggregationValue', { how: combining(plan.federation.aggregation) })
           : t('method.combinedSplit', { layers: format.count(split.cut) }),
     },
     {
@@ -135,7 +135,7 @@ function useTrainingItems({ summary }: RunRecord, plan: RunPlan): KeyValueList {
     federation !== null && { term: t('runs.record.partition'), value: partitionWords(federation.partition, t, format) },
     {
       term: t('runs.record.training'),
-      value: t('runs.record.trainingValue', {
+      value: t(federation === null ? 'runs.record.trainingHere' : 'runs.record.trainingValue', {
         count: training.epochs,
         epochs: format.number(training.epochs),
         batch: format.count(training.batchSize),

@@ -26,12 +26,15 @@ export function summaryFigures(
 ): readonly KeyFigure[] {
   return [
     ...(results.large(mainMetrics(run)) ?? [qualityFigure(run, record, t, format, results)]),
-    gainFigure(run, t, results),
+    ...(run.kind === 'train' ? [] : [gainFigure(run, t, results)]),
     {
       id: 'left',
       label: t('common.leftThisComputer'),
       figure: t('runs.figures.leftBytes'),
-      detail: t('runs.figures.leftDetail', { exchanged: format.bytes(run.exchangedBytes) }),
+      detail:
+        run.kind === 'train'
+          ? t('runs.figures.leftHere')
+          : t('runs.figures.leftDetail', { exchanged: format.bytes(run.exchangedBytes) }),
     },
     privacyFigure(run, t, format),
     ...(run.seconds === null ? [] : [timeFigure(run, run.seconds, t, format)]),
@@ -61,7 +64,7 @@ function qualityFigure(
   if (accuracy !== null)
     return {
       id: 'accuracy',
-      label: t('runs.figures.accuracy'),
+      label: run.kind === 'train' ? results.measure('accuracy') : t('runs.figures.accuracy'),
       figure: format.percent(accuracy.share),
       detail: t('runs.figures.accuracyDetail', {
         right: results.rightOf(accuracy),
@@ -121,6 +124,11 @@ function timeFigure(run: RunSummary, seconds: number, t: TFunction, format: Form
     id: 'time',
     label: t('common.time'),
     figure: format.duration(seconds * 1000),
-    detail: run.isResumed ? t('runs.figures.timeResumed', rounds) : t('runs.figures.timeDetail', rounds),
+    detail:
+      run.kind === 'train'
+        ? t('runs.figures.timeHere')
+        : run.isResumed
+          ? t('runs.figures.timeResumed', rounds)
+          : t('runs.figures.timeDetail', rounds),
   };
 }
