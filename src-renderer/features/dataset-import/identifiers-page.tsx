@@ -233,7 +233,7 @@ function RecallCard(): ReactElement | null {
   const { answer: recall } = useAnswer(api.imports.recall);
   if (recall === null) return null;
   return (
-    <Card title={t('importing.identifiers.missTitle')}>
+    <Card title={t('importing.identifiers.recallTitle')}>
       <div className="stack">
         {recall.sets.map(({ set, texts, marked, masked }) => (
           <Meter

@@ -193,7 +193,7 @@ export const importing: Texts<typeof english> = {
     reason: 'Begründung',
     decidedBy: 'Ihr Name',
     confirmedBy: 'Zweite verantwortliche Person',
-    missTitle: 'Was dieser Prüfung entgehen kann',
+    recallTitle: 'Wie viel die Prüfung findet',
     sets: { meddocan: '{{texts}} spanische Fallberichte', 'asq-phi': '{{texts}} englische Fragen' },
     measured:
       'Von Version {{version}} ganz maskierte Kennzeichen in zwei öffentlichen Sammlungen: MEDDOCAN, von Menschen markiert, und ASQ-PHI, von einem Sprachmodell verfasst. Die Prüfung wurde an anderen Texten beider verbessert. Rechnen Sie bei Ihren mit weniger, und lesen Sie eine Stichprobe.',

@@ -184,7 +184,7 @@ export const importing = defineTexts({
     reason: 'Reason',
     decidedBy: 'Your name',
     confirmedBy: 'Second steward',
-    missTitle: 'What this check can miss',
+    recallTitle: 'How much this check finds',
     sets: { meddocan: '{{texts}} Spanish case reports', 'asq-phi': '{{texts}} English questions' },
     measured:
       'Identifiers wholly masked by version {{version}} in two public sets: MEDDOCAN, marked by people, and ASQ-PHI, written by a language model. The check was tuned on other texts of both. Expect less on yours, and read a sample.',
