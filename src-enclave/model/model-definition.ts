@@ -5,11 +5,8 @@ import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import type { Program } from '../engine/executor.ts';
 import { layOutParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
-import { activationBytes, checkpointedGradients } from '../tensor/checkpoints.ts';
-import { gradients } from '../tensor/gradient.ts';
 import { Graph, type Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
-import { packRows } from '../tensor/pack-rows.ts';
 import type { Adapter, AdapterParameter } from './adapters/adapter.ts';
 import { ia3Adapter, type Ia3Config } from './adapters/ia3.ts';
 import { loraAdapter, type LoraConfig } from './adapters/lora.ts';
@@ -39,6 +36,8 @@ import {
   ownClassifier,
   type ClassificationHead,
 } from './heads/classification-head.ts';
+import type { WordHead } from './heads/word-head.ts';
+import { lossesInParts, withGradients, withoutPadding } from './program-parts.ts';
 
 export type AdapterConfig = LoraConfig | Ia3Config | PrefixConfig | PromptConfig | { readonly kind: 'head' };
 export type HeadConfig = ClassificationHead | { readonly kind: 'languageModel' };
@@ -52,39 +51,11 @@ export type Bucket = {
   readonly packed?: number;
 };
 
-/** `train-adjusted` trains on logits that labelOffsets were added to; `train-by-person` bounds each person's part (clipped-gradients.ts). */
-export type ProgramMode = 'train' | 'train-adjusted' | 'train-by-person' | 'evaluate';
-
-/** A training step whose forward pass makes more than this keeps little of it, and computes it again. */
-const mostActivationBytes = 3e9;
-
-/** Logits that one part of a loss may hold. */
-const mostLogits = 5e7;
-
-/** linearCrossEntropy for some rows at a time, so that the logits of all of them are never there at once. */
-function lossesInParts(graph: Graph, rows: Tensor, head: Tensor, labels: Tensor, bias: Tensor | null): Tensor {
-  const op = operators(graph);
-  const [count = 0, vocabulary = 1] = [rows.shape[0], head.shape[0]];
-  const size = Math.max(1, Math.floor(mostLogits / vocabulary));
-  if (count <= size) return op.linearCrossEntropy(rows, head, labels, bias);
-  const parts = Array.from({ length: Math.ceil(count / size) }, (_, part) => {
-    const [start, end] = [part * size, Math.min(count, (part + 1) * size)];
-    return op.linearCrossEntropy(op.slice(rows, 0, start, end), head, op.slice(labels, 0, start, end), bias);
-  });
-  return op.concat(0, ...parts);
-}
-
-/** The same program, whose linears and norms leave out padding where the bucket is packed. */
-function withoutPadding(program: Program, { packed, ...grid }: Omit<Bucket, 'labelled'>): Program {
-  if (packed === undefined) return program;
-  const names = [...program.outputs.keys()];
-  const { graph, outputs } = packRows(program.graph, [...program.outputs.values()], { ...grid, packed });
-  return {
-    ...program,
-    graph,
-    outputs: new Map(names.map((name, index) => [name, expectDefined(outputs[index], name)])),
-  };
-}
+/**
+ * `train-adjusted` trains on logits that labelOffsets were added to; `train-by-person` bounds each person's part (clipped-gradients.ts);
+ * `train-slopes` goes back from given derivatives by the logits, without dropout, as those were computed.
+ */
+export type ProgramMode = 'train' | 'train-adjusted' | 'train-by-person' | 'train-slopes' | 'evaluate';
 
 /** Adapters that PEFT wraps around a model instead of putting into its modules. */
 export function isPromptMethod({ kind }: AdapterConfig): boolean {
@@ -103,6 +74,8 @@ export class ModelDefinition {
   readonly keyValue: KeyValueShape;
   /** Rows of the base that are trained themselves (SPF); null for none. */
   readonly sparseRows: SparseRows | null;
+  /** Added to a text's logits; it is fitted, not trained, and no part of the programs. Null for none. */
+  readonly words: WordHead | null;
   readonly #adapter: Adapter | null;
   readonly #sparse: Adapter | null;
   readonly #headParameters: readonly AdapterParameter[];
@@ -113,6 +86,7 @@ export class ModelDefinition {
     adapterConfig: AdapterConfig,
     head: HeadConfig,
     sparseRows: SparseRows | null = null,
+    words: WordHead | null = null,
   ) {
     const isPooled = head.kind === 'classification' && head.pooling === 'pooler';
     this.linears = adaptableLinears(config, head.kind === 'languageModel' ? head.kind : isPooled ? 'pooler' : 'other');
@@ -121,6 +95,7 @@ export class ModelDefinition {
     this.config = config;
     this.adapterConfig = adapterConfig;
     this.head = head;
+    this.words = words;
     if (adapterConfig.kind === 'head' && head.kind !== 'classification') {
       throw new Failure(
         'adapter-invalid',
@@ -138,6 +113,10 @@ export class ModelDefinition {
       ...this.#headParameters,
     ];
     this.layout = layOutParameters(this.parameters.map(({ name, shape }) => [name, shape]));
+  }
+
+  withWords(words: WordHead | null): ModelDefinition {
+    return new ModelDefinition(this.config, this.adapterConfig, this.head, this.sparseRows, words);
   }
 
   #makeAdapter(): Adapter | null {
@@ -259,8 +238,9 @@ export class ModelDefinition {
    * Inputs (int32 unless said): ids, mask, positions, typeIds (BERT) [batch, tokens]; labels [labelled];
    * rowWeights float32 [labelled], which sum to 1 over the rows that count; rows [labelled] for language models: the
    * flat positions whose output is compared with the label; lastRows [batch] for pooling `last`.
-   * A packed bucket also takes packedRows and gridRows, as packRows does; `train-adjusted` labelOffsets float32 [1, classes].
-   * Outputs: loss [], rowLosses [labelled], logits [batch, classes] (classification).
+   * A packed bucket also takes packedRows and gridRows, as packRows does; `train-adjusted` labelOffsets float32 [1, classes];
+   * `train-slopes` slopes float32 [batch, classes].
+   * Outputs: loss [], rowLosses [labelled]; of a classifier logits [batch, classes], and pooled [batch, hidden] where it evaluates.
    *
    * With a `cut` of k it is the later part, from layer k on: float32 `hidden` [batch·tokens, hidden], which `front`
    * gives, stands for ids and typeIds. Every trained tensor must then lie behind the cut.
@@ -269,7 +249,7 @@ export class ModelDefinition {
     this.#checkCut(cut ?? 0);
     const graph = new Graph();
     const op = operators(graph);
-    const training = mode !== 'evaluate';
+    const training = mode !== 'evaluate' && mode !== 'train-slopes';
     const text = this.#inputs(graph, bucket);
     const options = this.#options(graph, training);
     const inputs = withPromptTokens(graph, text, options.hooks);
@@ -278,18 +258,16 @@ export class ModelDefinition {
     const outputs = new Map<string, Tensor>();
     let rowLosses: Tensor;
     if (this.head.kind === 'classification') {
-      const logits = classify(
-        graph,
-        this.head,
-        this.config,
-        this.#headParameters,
-        this.#pooled(graph, this.head, options, last, inputs, text),
-        training,
-      );
+      const pooled = this.#pooled(graph, this.head, options, last, inputs, text);
+      const logits = classify(graph, this.head, this.config, this.#headParameters, pooled, training);
       outputs.set('logits', logits);
+      if (mode === 'evaluate') outputs.set('pooled', pooled);
       const adjusted =
         mode === 'train-adjusted' ? op.add(logits, graph.input('labelOffsets', [1, this.head.classes])) : logits;
-      rowLosses = op.softmaxCrossEntropy(adjusted, labels);
+      rowLosses =
+        mode === 'train-slopes'
+          ? op.reshape(op.reduceSum(op.mul(logits, graph.input('slopes', logits.shape)), 1), [bucket.labelled])
+          : op.softmaxCrossEntropy(adjusted, labels);
     } else {
       const { rows, head, bias } = vocabularyHead(
         graph,
@@ -304,23 +282,7 @@ export class ModelDefinition {
     const whole: Program = { graph, outputs, layout: this.layout, gradients: [] };
     const program = withoutPadding(whole, bucket);
     if (mode === 'train-by-person') return withClippedGradients(program, bucket);
-    return training ? this.#withGradients(program) : program;
-  }
-
-  #withGradients(program: Program): Program {
-    const { graph } = program;
-    const loss = expectDefined(program.outputs.get('loss'), 'loss');
-    const parameters = this.layout.entries.map(({ name, shape }) => graph.parameter(name, shape));
-    if (activationBytes(graph, loss, parameters) <= mostActivationBytes)
-      return { ...program, gradients: gradients(graph, loss, parameters) };
-    const names = [...program.outputs.keys()];
-    const lean = checkpointedGradients(graph, [...program.outputs.values()], loss, parameters);
-    return {
-      ...program,
-      graph: lean.graph,
-      outputs: new Map(names.map((name, index) => [name, expectDefined(lean.outputs[index], name)])),
-      gradients: lean.outputs.slice(names.length),
-    };
+    return mode === 'evaluate' ? program : withGradients(program);
   }
 
   /**

@@ -20,7 +20,10 @@ export const cutTextSchema = z
     label: z.int().min(-1),
     /** The tokens of the answer, which end the text; none for classification. */
     answer: z.array(z.int().nonnegative()),
+    /** Of a text in several windows: the tokens of each. */
+    windows: z.array(z.int().positive()).min(2).optional(),
   })
+  .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
   .refine(({ tokens, answer }) => answer.length <= tokens);
 export type CutText = z.infer<typeof cutTextSchema>;
 

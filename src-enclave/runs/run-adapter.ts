@@ -58,6 +58,7 @@ export async function saveTrainedAdapter(
       pooling: head.kind === 'classification' ? head.pooling : null,
       labels: [...labels],
       ...readingOf(reading),
+      ...(definition.words && { words: true }),
       baseModelSha256: modelSha256,
       masking: masking ?? null,
       ...(isSimulated ? { simulated: true } : {}),

@@ -75,7 +75,7 @@ export async function openServerLayers(
     return { examples, inputs, session, trainer: new Trainer(session, texts, options, { snapshot }) };
   };
 
-  const limits = cutLimits(definition, recipe.maxTokens);
+  const limits = cutLimits(definition, recipe);
   return {
     limits,
     train: async function* (examples, round, adapter, signal) {

@@ -111,10 +111,7 @@ export async function* train(
     const finished = await context.finishedResult();
     if (finished) return yield finished;
     const { definition } = prepared;
-    const cache = new HiddenStates(
-      join(context.folder.path, statesFolder),
-      cutLimits(definition, prepared.plan.data.maxTokens),
-    );
+    const cache = new HiddenStates(join(context.folder.path, statesFolder), cutLimits(definition, prepared.plan.data));
     let trainer: Trainer;
     try {
       const behind = options.cut === null ? null : yield* behindCut(context, cache, options.cut, options.batch);

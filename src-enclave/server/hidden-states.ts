@@ -8,7 +8,7 @@ import { ChannelError } from '../channel/errors.ts';
 import { nameOfSealed, openRecords, openRecordsFile, type SealedRecords } from '../storage/sealed-records.ts';
 import { areWithin, partAboutSchema, textsBehindCut, type CutLimits } from '../training/cut-parts.ts';
 import type { EncodedText } from '../training/encode.ts';
-import type { CutStates } from '../training/cut-states.ts';
+import { readingWindows, type CutStates } from '../training/cut-states.ts';
 import { decodeStates, type StateFormat } from '../training/state-bytes.ts';
 
 export type Offer = { readonly key: Uint8Array; readonly parts: readonly string[] };
@@ -116,6 +116,6 @@ export class HiddenStates {
       const { records, index, width, format } = place;
       return decodeStates(await records.read(index), width, format);
     };
-    return { counts, texts: trained, heldOut, states: { cut, read } };
+    return { counts, texts: trained, heldOut, states: { cut, read: readingWindows(read, this.#limits.width) } };
   }
 }

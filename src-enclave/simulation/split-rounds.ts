@@ -30,7 +30,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
   const split = expectDefined(plan.federation?.split, 'split');
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   if (state.shared?.round === rounds) return new Map();
-  const cache = new HiddenStates(join(folder.path, statesFolder), cutLimits(definition, plan.data.maxTokens));
+  const cache = new HiddenStates(join(folder.path, statesFolder), cutLimits(definition, plan.data));
   try {
     const { sent, texts, states } = yield* computeStates(context, cache, split, batch, hospitals);
     const session = new ModelSession(definition, executor, states);

@@ -7,6 +7,7 @@ import { splitSchema } from '../protocol/run-events.ts';
 import { cutTextSchema, type CutText } from '../protocol/split-messages.ts';
 import type { EncodedText } from './encode.ts';
 import type { HeadConfig, ModelDefinition } from '../model/model-definition.ts';
+import type { Reading } from '../protocol/reading.ts';
 import type { ModelSession } from './model-session.ts';
 import { addNoise, bytesPerToken, encodeStates, type StateFormat } from './state-bytes.ts';
 
@@ -27,14 +28,19 @@ export type CutLimits = {
   readonly width: number;
   /** Of one text. */
   readonly maxTokens: number;
+  /** Of one sequence; absent where no text has windows. */
+  readonly window?: number | undefined;
   /** Ids that the tokens of an answer may have, and classes that there are; 0 where the model has none. */
   readonly vocabulary: number;
   readonly classes: number;
 };
 
-export function cutLimits({ config, head }: Pick<ModelDefinition, 'config' | 'head'>, maxTokens: number): CutLimits {
+export function cutLimits(
+  { config, head }: Pick<ModelDefinition, 'config' | 'head'>,
+  { maxTokens, window }: Reading,
+): CutLimits {
   const [vocabulary, classes] = head.kind === 'classification' ? [0, head.classes] : [config.vocabSize, 0];
-  return { width: config.hiddenSize, maxTokens, vocabulary, classes };
+  return { width: config.hiddenSize, maxTokens, window, vocabulary, classes };
 }
 
 /** What no part, and nothing else that a hospital says in a split study, is longer than. */
@@ -45,10 +51,11 @@ export function mostPartBytes({ width, maxTokens }: CutLimits): number {
 }
 
 /** Whether a model can compute with these texts: a hospital may say anything of them. */
-export function areWithin(texts: readonly CutText[], { maxTokens, vocabulary, classes }: CutLimits): boolean {
+export function areWithin(texts: readonly CutText[], { maxTokens, window, vocabulary, classes }: CutLimits): boolean {
   return texts.every(
-    ({ tokens, label, answer }) =>
+    ({ tokens, windows, label, answer }) =>
       tokens <= maxTokens &&
+      (window === undefined ? windows === undefined : (windows ?? [tokens]).every((length) => length <= window)) &&
       (classes === 0 || (label >= 0 && label < classes)) &&
       answer.every((id) => id < vocabulary),
   );
@@ -111,14 +118,16 @@ export async function computePart(
 }
 
 /** What the later layers are told of a text. */
-export function withoutWords({ ids, label, answerStart }: EncodedText, head: HeadConfig): CutText {
-  return { tokens: ids.length, label, answer: head.kind === 'languageModel' ? Array.from(ids).slice(answerStart) : [] };
+export function withoutWords({ ids, label, answerStart, windows }: EncodedText, head: HeadConfig): CutText {
+  const answer = head.kind === 'languageModel' ? Array.from(ids).slice(answerStart) : [];
+  return { tokens: ids.length, label, answer, ...(windows && { windows: [...windows] }) };
 }
 
 /** Such texts as a model takes them: where there were words, there are zeros. */
 export function textsBehindCut(texts: readonly CutText[]): readonly EncodedText[] {
-  return texts.map(({ tokens, label, answer }) => {
+  return texts.map(({ tokens, label, answer, windows }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);
-    return { ids: [...words, ...answer], typeIds: [], label, answerStart: answer.length > 0 ? words.length : 0 };
+    const answerStart = answer.length > 0 ? words.length : 0;
+    return { ids: [...words, ...answer], typeIds: [], label, answerStart, ...(windows && { windows }) };
   });
 }

@@ -7,9 +7,21 @@ import type { EncodedText } from './encode.ts';
 
 export type CutStates = {
   readonly cut: number;
-  /** Of one text: [tokens, hidden]. */
+  /** Of one text, or of one of its windows: [tokens, hidden]. */
   readonly read: (text: EncodedText) => Promise<Float32Array>;
 };
+
+/** For states that are kept text by text. Windows of a text are asked for one after another: the last text is held. */
+export function readingWindows(readText: CutStates['read'], hiddenSize: number): CutStates['read'] {
+  let last: { readonly text: EncodedText; readonly states: Float32Array } | null = null;
+  return async (text) => {
+    if (text.within === undefined) return await readText(text);
+    const { text: whole, start } = text.within;
+    const held = last?.text === whole ? last : { text: whole, states: await readText(whole) };
+    last = held;
+    return held.states.subarray(start * hiddenSize, (start + text.ids.length) * hiddenSize);
+  };
+}
 
 /** They are with whoever lends the engine (lent-states.ts), who is told by `textCountInput` how many rows of a batch are texts. */
 export type BorrowedStates = { readonly cut: number; readonly read: null };

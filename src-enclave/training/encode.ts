@@ -23,6 +23,8 @@ export type EncodedText = {
   readonly answerStart: number;
   /** Of a text in several windows: how many of the ids each has (./windows.ts). */
   readonly windows?: readonly number[];
+  /** Of a window: its text, and at which of that one's ids it begins. */
+  readonly within?: { readonly text: EncodedText; readonly start: number };
   /** Hashes of all its words, also of those that were cut off; absent for written answers and behind a cut. */
   readonly words?: Uint32Array;
   /** Tokens that were cut off; absent where it was read whole. */

@@ -10,10 +10,15 @@ import type { CutStates } from './cut-states.ts';
 import type { EncodedText } from './encode.ts';
 import { withStates } from './lent-states.ts';
 import { ModelSession } from './model-session.ts';
+import { bytesPerToken, decodeStates, encodeStates, type StateFormat } from './state-bytes.ts';
+import { windowsOf } from './windows.ts';
 
 /** For more than this, all layers are computed each time. */
 const mostBytes = 5e8;
 const together = 16;
+
+/** Long texts are held in half the memory. */
+const formatOf = ({ within, windows }: EncodedText): StateFormat => ((within ?? windows) ? 'fp16' : 'fp32');
 
 /**
  * What a text's states are must not depend on which texts were asked for before it, so that a run that goes on has the same bits: texts
@@ -24,33 +29,36 @@ class KeptStates implements CutStates {
   readonly #front: ModelSession;
   /** Each with those of its part and its length: they are wanted soon after it. */
   readonly #missing = new Map<EncodedText, Set<EncodedText>>();
-  readonly #known = new WeakMap<EncodedText, Float32Array>();
+  readonly #known = new WeakMap<EncodedText, Uint8Array>();
 
   constructor(front: ModelSession, cut: number, parts: readonly (readonly EncodedText[])[]) {
     this.#front = front;
     this.cut = cut;
     for (const part of parts)
-      for (const alike of groupBy(part, ({ ids }) => gridLength(ids.length)).values()) {
+      for (const alike of groupBy(part.flatMap(windowsOf), ({ ids }) => gridLength(ids.length)).values()) {
         const wanted = new Set(alike);
         for (const text of alike) this.#missing.set(text, wanted);
       }
   }
 
   readonly read = async (text: EncodedText): Promise<Float32Array> => {
-    const known = this.#known.get(text);
-    if (known) return known;
+    if (!this.#known.has(text)) await this.#compute(text);
+    const { hiddenSize } = this.#front.definition.config;
+    return decodeStates(expectDefined(this.#known.get(text), 'states'), hiddenSize, formatOf(text));
+  };
+
+  async #compute(text: EncodedText): Promise<void> {
     const alike = this.#missing.get(text) ?? new Set();
     alike.delete(text);
     const texts = [text, ...[...alike].slice(0, together - 1)];
-    const { layout } = this.#front.definition;
+    const { layout, config } = this.#front.definition;
     const states = await this.#front.hiddenStates(texts, together, this.cut, new Float32Array(layout.length));
     for (const [index, one] of texts.entries()) {
       alike.delete(one);
-      this.#known.set(one, expectDefined(states[index], 'states'));
+      this.#known.set(one, encodeStates(expectDefined(states[index], 'states'), config.hiddenSize, formatOf(one)));
     }
     await this.#forget(texts);
-    return expectDefined(states[0], 'states');
-  };
+  }
 
   /** Once nothing is missing, nobody needs the lower layers. */
   async #forget(texts: readonly EncodedText[]): Promise<void> {
@@ -69,8 +77,10 @@ export function openSession(
   kept: number,
   parts: readonly (readonly EncodedText[])[],
 ): ModelSession {
-  const tokens = parts.flat().reduce((sum, { ids }) => sum + ids.length, 0);
-  const bytes = tokens * definition.config.hiddenSize * Float32Array.BYTES_PER_ELEMENT;
+  const { hiddenSize } = definition.config;
+  const bytes = parts
+    .flat()
+    .reduce((sum, text) => sum + text.ids.length * bytesPerToken(formatOf(text), hiddenSize), 0);
   if (kept === 0 || bytes > mostBytes) return new ModelSession(definition, executor);
   if (executor instanceof LentExecutor) return new ModelSession(definition, executor, { cut: kept, read: null });
   return new ModelSession(definition, executor, new KeptStates(new ModelSession(definition, executor), kept, parts));
@@ -86,5 +96,5 @@ export function executorToLend(
   if (kept === 0) return executor;
   // All texts together may be too many to keep where a borrower's are not: then only those are that are asked for.
   const lent = states?.read ? states : new KeptStates(new ModelSession(definition, executor), kept, []);
-  return withStates(executor, lent, parts.flat(), definition.config.hiddenSize);
+  return withStates(executor, lent, parts.flat().flatMap(windowsOf), definition.config.hiddenSize);
 }

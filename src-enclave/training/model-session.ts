@@ -3,25 +3,43 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine/executor.ts';
+import { crossEntropy, poolWindows } from '../model/heads/window-pooling.ts';
+import { plusWords } from '../model/heads/word-head.ts';
 import type { Bucket, ModelDefinition, ProgramMode } from '../model/model-definition.ts';
 import { fittingTexts, inParts, longestOf, type StepResult } from './answer-memory.ts';
 import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batch-inputs.ts';
 import { StateBatches, type BorrowedStates, type CutStates } from './cut-states.ts';
 import type { EncodedText } from './encode.ts';
 import { leadProgram } from '../model/lead-program.ts';
+import { gradientNorm } from './clip.ts';
 import { KeptPrograms } from './kept-programs.ts';
 import { TextGenerator } from './generation.ts';
+import { addScaled, addWindowGradients, joined, overWindows, windowsAtOnce, type WindowModel } from './window-steps.ts';
 
 type Prediction = {
+  /** [texts, classes], and perhaps rows that only fill the batch; none where text is written. */
   readonly logits: Float32Array;
   readonly rowLosses: Float32Array;
-  readonly batch: BatchInputs;
+  readonly batch: Pick<BatchInputs, 'labelled'>;
 };
+/** `windowLogits`: [windows, classes] of each text, before they were pooled. */
+type OwnPrediction = Prediction & { readonly windowLogits: readonly Float32Array[] };
+type Dropout = { readonly seed: number; readonly step: number };
+
+const noDropout: Dropout = { seed: 0, step: 0 };
+const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
+const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
+
+/** The first rows of a matrix, each by itself. */
+function rowsOf(matrix: Float32Array, rows: number, width: number): readonly Float32Array[] {
+  return Array.from({ length: rows }, (_, row) => matrix.slice(row * width, (row + 1) * width));
+}
 
 const keptPrograms = 64;
 
 /** What evaluating and writing need of a model, wherever its layers are computed. */
-export type AnsweringModel = Pick<ModelSession, 'definition' | 'predict'> & {
+export type AnsweringModel = Pick<ModelSession, 'definition'> & {
+  readonly predict: (...given: Parameters<ModelSession['predict']>) => Promise<Prediction>;
   readonly generator: Pick<TextGenerator, 'generate'>;
 };
 
@@ -74,12 +92,14 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<readonly Float32Array[]> {
+    if (texts.some(hasWindows))
+      return await overWindows(texts, (batch) => this.hiddenStates(batch, windowsAtOnce, cut, parameters, signal));
     const { bucket, inputs } = batchInputs(texts, this.shape(batchSize), texts.length);
     const { batch, tokens, packed = '' } = bucket;
     const program = await this.#programs.compiled(`front ${cut} ${batch} ${tokens} ${packed}`, () =>
       this.definition.front(bucket, cut),
     );
-    const { outputs } = await program.run({ inputs, parameters, dropout: { seed: 0, step: 0 } }, signal);
+    const { outputs } = await program.run({ inputs, parameters, dropout: noDropout }, signal);
     const hidden = expectDefined(outputs.get('hidden'), 'hidden');
     const { hiddenSize } = this.definition.config;
     return texts.map((text, row) =>
@@ -96,10 +116,21 @@ export class ModelSession {
     batchSize: number,
     divisor: number,
     parameters: Float32Array,
-    dropout: { readonly seed: number; readonly step: number },
+    dropout: Dropout,
     signal?: AbortSignal,
     labelOffsets: Float32Array | null = null,
   ): Promise<StepResult> {
+    if (texts.some(hasWindows)) {
+      const [long, short] = [texts.filter(hasWindows), texts.filter((text) => !hasWindows(text))];
+      const ofShort =
+        short.length === 0
+          ? null
+          : await this.step(short, batchSize, divisor, parameters, dropout, signal, labelOffsets);
+      const gradients = ofShort?.gradients.slice() ?? new Float32Array(parameters.length);
+      const weighed = { weight: 1 / divisor, offsets: labelOffsets };
+      const loss = await addWindowGradients(this.#inWindows(parameters, signal), long, weighed, gradients);
+      return { loss: loss + (ofShort?.loss ?? 0), gradients, tokens: tokensOf(texts) };
+    }
     const atOnce = fittingTexts(this.definition, longestOf(texts));
     if (texts.length > atOnce)
       return await inParts(texts, atOnce, async (some, part) => {
@@ -124,9 +155,10 @@ export class ModelSession {
     people: readonly number[],
     { batchSize, mostLength }: { readonly batchSize: number; readonly mostLength: number },
     parameters: Float32Array,
-    dropout: { readonly seed: number; readonly step: number },
+    dropout: Dropout,
     signal?: AbortSignal,
   ): Promise<StepResult> {
+    if (texts.some(hasWindows)) return await this.#stepPersonByPerson(texts, people, mostLength, parameters, signal);
     const batch = batchInputs(texts, this.shape(batchSize), 1);
     const size = batch.bucket.batch;
     const members = new Float32Array(size * size);
@@ -139,6 +171,46 @@ export class ModelSession {
     ]);
     const { outputs, gradients } = await this.#run(program, batch, texts, { inputs, parameters, dropout }, signal);
     return { loss: expectDefined(outputs.get('loss')?.[0], 'loss'), gradients, tokens: batch.tokens };
+  }
+
+  /** As stepByPerson, where a person's windows may be more than a batch holds: their sum is clipped here. */
+  async #stepPersonByPerson(
+    texts: readonly EncodedText[],
+    people: readonly number[],
+    mostLength: number,
+    parameters: Float32Array,
+    signal?: AbortSignal,
+  ): Promise<StepResult> {
+    const model = this.#inWindows(parameters, signal);
+    const [gradients, ofPerson] = [new Float32Array(parameters.length), new Float32Array(parameters.length)];
+    let loss = 0;
+    for (const person of new Set(people)) {
+      const own = texts.filter((_, place) => people[place] === person);
+      loss += await addWindowGradients(model, own, { weight: 1 / own.length }, ofPerson.fill(0));
+      addScaled(gradients, ofPerson, Math.min(1, mostLength / (gradientNorm(ofPerson) + 1e-6)));
+    }
+    return { loss, gradients, tokens: tokensOf(texts) };
+  }
+
+  #inWindows(parameters: Float32Array, signal?: AbortSignal): WindowModel {
+    const classes = this.#classes;
+    return {
+      classes,
+      logits: (texts) => this.#ofWindows(texts, 'logits', parameters, signal),
+      gradients: async (windows, slopes) => {
+        const batch = batchInputs(windows, this.shape(windowsAtOnce), 1);
+        const filled = new Float32Array(batch.bucket.batch * classes);
+        filled.set(slopes);
+        const given = { inputs: new Map([['slopes', filled]]), parameters, dropout: noDropout };
+        const program = await this.#program(batch.bucket, 'train-slopes');
+        return (await this.#run(program, batch, windows, given, signal)).gradients;
+      },
+    };
+  }
+
+  get #classes(): number {
+    const { head } = this.definition;
+    return head.kind === 'classification' ? head.classes : 0;
   }
 
   /** Each person weighs 1, each of their texts the same share of it, and so each label of a text. */
@@ -154,20 +226,53 @@ export class ModelSession {
     return weights;
   }
 
+  async #evaluate(texts: readonly EncodedText[], batchSize: number, parameters: Float32Array, signal?: AbortSignal) {
+    const batch = batchInputs(texts, this.shape(batchSize), texts.length);
+    const program = await this.#program(batch.bucket, 'evaluate');
+    const given = { inputs: new Map(), parameters, dropout: noDropout };
+    return { batch, outputs: (await this.#run(program, batch, texts, given, signal)).outputs };
+  }
+
+  async #ofWindows(
+    texts: readonly EncodedText[],
+    name: 'logits' | 'pooled',
+    parameters: Float32Array,
+    signal?: AbortSignal,
+  ): Promise<readonly Float32Array[]> {
+    const width = name === 'logits' ? this.#classes : this.definition.config.hiddenSize;
+    return await overWindows(texts, async (windows) => {
+      const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal);
+      return rowsOf(expectDefined(outputs.get(name), name), windows.length, width);
+    });
+  }
+
+  /** What a classifier's head reads: [windows, hidden] of each text. */
+  vectors(texts: readonly EncodedText[], parameters: Float32Array, signal?: AbortSignal) {
+    return this.#ofWindows(texts, 'pooled', parameters, signal);
+  }
+
   async predict(
     texts: readonly EncodedText[],
     batchSize: number,
     parameters: Float32Array,
     signal?: AbortSignal,
-  ): Promise<Prediction> {
-    const batch = batchInputs(texts, this.shape(batchSize), texts.length);
-    const program = await this.#program(batch.bucket, 'evaluate');
-    const given = { inputs: new Map(), parameters, dropout: { seed: 0, step: 0 } };
-    const { outputs } = await this.#run(program, batch, texts, given, signal);
+  ): Promise<OwnPrediction> {
+    const [{ words }, classes] = [this.definition, this.#classes];
+    if (words === null && !texts.some(hasWindows)) {
+      const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
+      const logits = outputs.get('logits') ?? new Float32Array();
+      const rowLosses = expectDefined(outputs.get('rowLosses'), 'rowLosses');
+      return { logits, rowLosses, batch, windowLogits: rowsOf(logits, texts.length, classes) };
+    }
+    const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal);
+    const logits = texts.map((text, place) =>
+      plusWords(poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits, words, text.words),
+    );
     return {
-      logits: outputs.get('logits') ?? new Float32Array(),
-      rowLosses: expectDefined(outputs.get('rowLosses'), 'rowLosses'),
-      batch,
+      logits: joined(logits.map((row) => Float32Array.from(row))),
+      rowLosses: Float32Array.from(logits, (row, place) => crossEntropy(row, texts[place]?.label ?? 0).loss),
+      batch: { labelled: texts.length },
+      windowLogits,
     };
   }
 
@@ -192,7 +297,7 @@ export class ModelSession {
       leadProgram(this.definition, { batch, tokens, labelled }),
     );
     const given = new Map([...inputs, ['hidden', states] as const, ['contrast', contrast] as const]);
-    const { outputs } = await program.run({ inputs: given, parameters, dropout: { seed: 0, step: 0 } });
+    const { outputs } = await program.run({ inputs: given, parameters, dropout: noDropout });
     const lead = expectDefined(outputs.get('lead'), 'lead');
     return hidden.map((ofText, row) =>
       lead.slice(row * tokens * hiddenSize, row * tokens * hiddenSize + ofText.length),
@@ -213,7 +318,7 @@ export class ModelSession {
       ['positions', Int32Array.from(ids, (_, position) => position)],
     ]);
     const parameters = new Float32Array(this.definition.layout.length);
-    const { outputs } = await compiled.run({ inputs, parameters, dropout: { seed: 0, step: 0 } });
+    const { outputs } = await compiled.run({ inputs, parameters, dropout: noDropout });
     await compiled.dispose();
     const { layers, keyValueHeads, headDim } = keyValue;
     const table = new Float32Array(virtualTokens * layers * 2 * keyValueHeads * headDim);
@@ -237,7 +342,7 @@ export class ModelSession {
     const program = this.definition.prefixProgram();
     if (!program) return null;
     const compiled = await this.#executor.compile(program);
-    const { outputs } = await compiled.run({ inputs: new Map(), parameters, dropout: { seed: 0, step: 0 } });
+    const { outputs } = await compiled.run({ inputs: new Map(), parameters, dropout: noDropout });
     await compiled.dispose();
     return expectDefined(outputs.get('table'), 'table');
   }

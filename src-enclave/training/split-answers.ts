@@ -8,12 +8,14 @@ import { expectPeer } from '../channel/errors.ts';
 import type { Executor } from '../engine/executor.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import type { SplitMessage, SplitQuestion } from '../protocol/split-messages.ts';
-import { batchInputs } from './batch-inputs.ts';
+import { labelledCount } from './batch-inputs.ts';
 import { areWithin, textsBehindCut, withoutWords, type CutLimits } from './cut-parts.ts';
+import { readingWindows } from './cut-states.ts';
 import type { EncodedText } from './encode.ts';
 import { chooseFromLogits, TextGenerator, type ChooseNext, type NextTokens } from './generation.ts';
 import { ModelSession, type AnsweringModel } from './model-session.ts';
 import type { TextBatch } from './text-batch.ts';
+import { joined } from './window-steps.ts';
 
 type SplitAnswer = { readonly message: SplitMessage; readonly tensors: NamedTensors | null };
 
@@ -40,18 +42,12 @@ export function frontModel(
     definition,
     predict: async (texts, batchSize, _, signal) => {
       const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
-      const hidden = new Float32Array(states.reduce((sum, { length }) => sum + length, 0));
-      let at = 0;
-      for (const own of states) {
-        hidden.set(own, at);
-        at += own.length;
-      }
       const question = { kind: 'predict', texts: texts.map((text) => withoutWords(text, definition.head)) } as const;
-      const { tensors } = await ask(question, asHidden(hidden, hiddenSize), signal);
+      const { tensors } = await ask(question, asHidden(joined(states), hiddenSize), signal);
       return {
         logits: tensors?.get('logits')?.values ?? new Float32Array(),
         rowLosses: expectDefined(tensors?.get('rowLosses'), 'rowLosses').values,
-        batch: batchInputs(texts, session.shape(batchSize), texts.length),
+        batch: { labelled: labelledCount(texts, definition.head) },
       };
     },
     generator: {
@@ -101,7 +97,7 @@ export class BackModel {
     this.#limits = limits;
     const read = async (text: EncodedText): Promise<Float32Array> =>
       await Promise.resolve(expectDefined(this.#hidden.get(text), 'hidden states'));
-    this.#session = new ModelSession(definition, executor, { cut, read });
+    this.#session = new ModelSession(definition, executor, { cut, read: readingWindows(read, limits.width) });
     this.#generator = new TextGenerator(definition, executor, { from: cut, to: definition.config.layers });
   }
 

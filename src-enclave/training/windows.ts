@@ -95,8 +95,10 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
   const windows =
     known.get(text) ??
     lengths.map((length) => {
+      const within = { text, start: end };
       end += length;
-      return { ids: part(ids, end - length, end), typeIds: part(typeIds, end - length, end), label, answerStart: 0 };
+      const [own, types] = [part(ids, within.start, end), part(typeIds, within.start, end)];
+      return { ids: own, typeIds: types, label, answerStart: 0, within };
     });
   known.set(text, windows);
   return windows;

@@ -62,7 +62,7 @@ const states = encodeStates(
   'fp16',
 );
 const perPart = Math.ceil((1 << 22) / states.length);
-const cache = new HiddenStates(folder, cutLimits(definition, tokens));
+const cache = new HiddenStates(folder, cutLimits(definition, { maxTokens: tokens }));
 const names: string[] = [];
 let since = performance.now();
 for (let sent = 0; sent < examples; sent += perPart) {

@@ -24,7 +24,7 @@ function opened(model: string, head: HeadConfig) {
   const definition = new ModelDefinition(checkpoint.config, { ...lora, layersToTransform }, head);
   const whole = new ModelSession(definition, executor);
   const parameters = someParameters(definition);
-  const back = new BackModel(definition, executor, cut, parameters, cutLimits(definition, 64));
+  const back = new BackModel(definition, executor, cut, parameters, cutLimits(definition, { maxTokens: 64 }));
   onTestFinished(async () => {
     await back.dispose();
     await whole.dispose();

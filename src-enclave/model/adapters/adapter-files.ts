@@ -21,6 +21,7 @@ import { readDecision, writeDecision } from './decision-file.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
+import { readWordHead, writeWordHead } from './word-file.ts';
 
 const largestJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';
@@ -45,6 +46,8 @@ const sidecarSchema = z.object({
     .max(1 << 24),
   /** SHA-256 of the base model's weights. */
   baseModelSha256: z.string().max(64),
+  /** Its head counts words, too (./word-file.ts). */
+  words: z.literal(true).optional(),
   /** It comes from a simulated federation, whose attestation proves nothing. */
   simulated: z.boolean().optional(),
   /** Of the texts that it was trained on. Null: none that is known of. Left out by versions that did not say. */
@@ -104,6 +107,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
     const tensors = new Map([...adapterFileTensors(save), ...(save.frozen ?? [])]);
     await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), tensors, { format: 'pt' });
     if (definition.sparseRows !== null) await writeSparseDeltas(folder, definition, save.parameters);
+    await writeWordHead(folder, definition.words);
     if (adapterConfig.kind !== 'head') {
       const fields = peftConfigFields({
         adapter: adapterConfig,
@@ -250,9 +254,10 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
   }
   const parameters = withHeadOfBase(tensors, definition, weights);
   checkTensors(expected, parameters);
-  const decision = readDecision(folder, head.kind === 'classification' ? head.classes : 0);
+  const classes = head.kind === 'classification' ? head.classes : 0;
+  const decision = readDecision(folder, classes);
   return {
-    definition,
+    definition: sidecar?.words ? definition.withWords(readWordHead(folder, classes)) : definition,
     parameters,
     sidecar,
     decision,

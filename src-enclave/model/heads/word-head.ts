@@ -3,6 +3,7 @@
 // goes to a server, and is not made under DP-SGD.
 
 import { crc32 } from 'node:zlib';
+import { expectDefined } from '../../base/expect.ts';
 
 /** Terms are whole numbers that float32 holds, as all tensors of an adapter are. */
 const termBits = 24;
@@ -71,4 +72,10 @@ export function wordLogits(head: WordHead, words: Uint32Array): Float64Array {
   return Float64Array.from(head.bias, (bias, label) =>
     places.reduce((sum, place, at) => sum + (values[at] ?? 0) * (head.weight[place * classes + label] ?? 0), bias),
   );
+}
+
+/** A text's logits with those of its words, where there is a head for them. */
+export function plusWords(logits: Float64Array, head: WordHead | null, words: Uint32Array | undefined): Float64Array {
+  if (head === null) return logits;
+  return wordLogits(head, expectDefined(words, 'words')).map((logit, label) => logit + (logits[label] ?? 0));
 }

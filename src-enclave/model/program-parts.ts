@@ -1,0 +1,59 @@
+// What the programs of a model are finished with: a loss over a large vocabulary, rows without padding, gradients.
+
+import { expectDefined } from '../base/expect.ts';
+import type { Program } from '../engine/executor.ts';
+import { activationBytes, checkpointedGradients } from '../tensor/checkpoints.ts';
+import { gradients } from '../tensor/gradient.ts';
+import type { Graph, Tensor } from '../tensor/graph.ts';
+import { operators } from '../tensor/operators.ts';
+import { packRows } from '../tensor/pack-rows.ts';
+
+type Grid = { readonly batch: number; readonly tokens: number; readonly packed?: number };
+
+/** A training step whose forward pass makes more than this keeps little of it, and computes it again. */
+const mostActivationBytes = 3e9;
+
+/** Logits that one part of a loss may hold. */
+const mostLogits = 5e7;
+
+/** linearCrossEntropy for some rows at a time, so that the logits of all of them are never there at once. */
+export function lossesInParts(graph: Graph, rows: Tensor, head: Tensor, labels: Tensor, bias: Tensor | null): Tensor {
+  const op = operators(graph);
+  const [count = 0, vocabulary = 1] = [rows.shape[0], head.shape[0]];
+  const size = Math.max(1, Math.floor(mostLogits / vocabulary));
+  if (count <= size) return op.linearCrossEntropy(rows, head, labels, bias);
+  const parts = Array.from({ length: Math.ceil(count / size) }, (_, part) => {
+    const [start, end] = [part * size, Math.min(count, (part + 1) * size)];
+    return op.linearCrossEntropy(op.slice(rows, 0, start, end), head, op.slice(labels, 0, start, end), bias);
+  });
+  return op.concat(0, ...parts);
+}
+
+/** The same program, whose linears and norms leave out padding where the bucket is packed. */
+export function withoutPadding(program: Program, { packed, ...grid }: Grid): Program {
+  if (packed === undefined) return program;
+  const names = [...program.outputs.keys()];
+  const { graph, outputs } = packRows(program.graph, [...program.outputs.values()], { ...grid, packed });
+  return {
+    ...program,
+    graph,
+    outputs: new Map(names.map((name, index) => [name, expectDefined(outputs[index], name)])),
+  };
+}
+
+/** The same program, with the gradients of its loss by all parameters. */
+export function withGradients(program: Program): Program {
+  const { graph } = program;
+  const loss = expectDefined(program.outputs.get('loss'), 'loss');
+  const parameters = program.layout.entries.map(({ name, shape }) => graph.parameter(name, shape));
+  if (activationBytes(graph, loss, parameters) <= mostActivationBytes)
+    return { ...program, gradients: gradients(graph, loss, parameters) };
+  const names = [...program.outputs.keys()];
+  const lean = checkpointedGradients(graph, [...program.outputs.values()], loss, parameters);
+  return {
+    ...program,
+    graph: lean.graph,
+    outputs: new Map(names.map((name, index) => [name, expectDefined(lean.outputs[index], name)])),
+    gradients: lean.outputs.slice(names.length),
+  };
+}
