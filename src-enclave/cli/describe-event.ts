@@ -13,6 +13,7 @@ import { findingOf, isGuessing, onlyLabelOf } from '../protocol/run-finding.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
 import { en } from '../report/words/en.ts';
 import { toldLoss } from '../protocol/personal-privacy.ts';
+import { isReadWhole } from '../protocol/reading.ts';
 import { printable } from './asked.ts';
 
 export function settingTitle(setting: Setting): string {
@@ -95,6 +96,13 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
     : `the classifier that came with the model, for ${plural(labels, 'label', 'labels')}`;
 }
 
+function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): string {
+  const passes = plural(epochs, 'epoch', 'epochs');
+  if (headFirst === undefined) return passes;
+  const head = `read once, fit the head${headFirst.words ? ' and word counts' : ''}, then ${passes} from there where that may gain`;
+  return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
+}
+
 function describePlan(plan: RunPlan, isResumed: boolean): string {
   const lines = isResumed ? ['Continuing an earlier run.'] : [];
   const { adapter, data, federation, model } = plan;
@@ -106,6 +114,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   );
   if (data.truncated > 0)
     lines.push(`         ${plural(data.truncated, 'example is', 'examples are')} cut to ${data.maxTokens} tokens`);
+  if (isReadWhole(data)) lines.push('         every text is read whole');
   if (plan.arithmetic)
     lines.push(`Compute  frozen layers in ${integerBits[plan.arithmetic]}-bit integers, the rest in float32`);
   if (plan.shielding !== undefined)
@@ -123,7 +132,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     lines.push(
       `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of steps together' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
-  else lines.push(`Plan     ${plural(plan.training.epochs, 'epoch', 'epochs')}, seed ${plan.seed}`);
+  else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
   if (federation && combiningNames(federation.aggregation) !== 'mean')
     lines.push(`         combined ${describeCombining(federation.aggregation)}`);
   return lines.map(printable).join('\n');

@@ -7,6 +7,9 @@ export function formatPercentDone(state: SettingProgress): string {
   return `${formatWholePercent(state.done / state.total)} (step ${formatCount(state.done)} of ${formatCount(state.total)})`;
 }
 
+export const describeLeft = (seconds: number): string =>
+  `${formatDuration(Math.round(seconds)).replace('.0', '')} left`;
+
 export function describeRate(state: SettingProgress): string {
   const parts = [`loss ${formatScore(state.loss)}`];
   if (state.stepsPerSecond !== null) {
@@ -15,6 +18,6 @@ export function describeRate(state: SettingProgress): string {
       isSlow ? `${formatDuration(1 / state.stepsPerSecond)}/step` : `${state.stepsPerSecond.toFixed(1)} steps/s`,
     );
   }
-  if (state.secondsLeft !== null) parts.push(`${formatDuration(Math.round(state.secondsLeft)).replace('.0', '')} left`);
+  if (state.secondsLeft !== null) parts.push(describeLeft(state.secondsLeft));
   return parts.join(', ');
 }

@@ -1,7 +1,8 @@
 // The terms of a study in plain words: what a person reads before they approve.
 
 import { isSecure } from '../protocol/combining.ts';
-import { trainsWords, type StudyTerms } from '../protocol/study.ts';
+import { isReadWhole } from '../protocol/reading.ts';
+import { mostHeadRows, trainsWords, type StudyTerms } from '../protocol/study.ts';
 import { describeCombining, describeMostRows } from '../report/describe-combining.ts';
 import { describeWanted } from '../report/describe-privacy.ts';
 import { adapterName } from '../report/adapter-name.ts';
@@ -17,6 +18,7 @@ export function describeTerms(terms: StudyTerms): readonly string[] {
     `Hospitals ${hospitals.join(', ')}${mayAddHospitals === true ? '; the office can invite others' : ''}`,
     `Model     ${model.name}, licence ${model.licence}, SHA-256 ${model.sha256}`,
     ...(recipe.labels.length > 0 ? [`Labels    ${recipe.labels.join(', ')}`] : []),
+    `Texts     ${isReadWhole(recipe) ? 'are read whole' : `are cut at ${plural(recipe.maxTokens, 'token', 'tokens')}`}`,
     ...(steps !== undefined
       ? ofSteps(terms, steps)
       : recipe.split !== undefined
@@ -85,7 +87,10 @@ function ofRounds(terms: StudyTerms): readonly string[] {
   ];
 }
 
-function ofSteps(terms: StudyTerms, { leastRows, restarts }: NonNullable<StudyTerms['steps']>): readonly string[] {
+function ofSteps(
+  terms: StudyTerms,
+  { leastRows, restarts, head }: NonNullable<StudyTerms['steps']>,
+): readonly string[] {
   const { deadlineSeconds, minimumHospitals, adapterBytes, rounds, recipe, aggregation } = terms;
   const { clip, ...rest } = aggregation === 'fedavg' ? {} : aggregation;
   const clipped =
@@ -106,6 +111,11 @@ function ofSteps(terms: StudyTerms, { leastRows, restarts }: NonNullable<StudyTe
       : 'at first, how many of your rows have each label, to see whether anything is learned; ';
   return [
     `Trains    ${trained(terms)}, together with the other hospitals, step by step: ${plural(rounds * recipe.epochs, 'pass', 'passes')} over your data, ${batch} rows of all hospitals in a step`,
+    ...(head === undefined
+      ? []
+      : [
+          `First     ${plural(head.steps, 'step', 'steps')} more of the head alone, each over up to ${mostHeadRows} of your rows. All hospitals are told roughly how rare each label is among the rows of all`,
+        ]),
     // In halves.
     `Leaves    ${first}each step: a gradient (${formatBytes(adapterBytes / 2)}) that ${leastRows} or more of your rows gave, and their mean loss, ${sealing(terms)}. Text can be worked out from gradients of few rows: the server’s enclave sees yours, the other hospitals what the mean of all changed`,
     'Stays     every record, every column, every key',

@@ -110,11 +110,16 @@ export function trainingGroup(epochs: string, epochsDescription: string, more: r
     ['--batch <n>', 'examples in a step', '16, or fewer for few rows; generation 8'],
     ['--learning-rate <x>', "the adapter's learning rate", 'lora 0.002, generation 0.001; prefix and prompt 0.01'],
     ['--head-learning-rate <x>', "the head's learning rate", '0.005; adapter head 0.02'],
-    ['--max-tokens <n>', 'longer texts are cut, and counted', '128'],
+    ['--max-tokens <n>', 'longer texts are cut, and the result says how much', 'none: texts are read whole'],
     ['--seed <n>', 'decides every random choice', '1'],
     threadsFlag,
   ];
 }
+
+const wordsFlag: Flag = [
+  '--no-words',
+  'no word counts as an input of the head: the adapter is all there is to the model',
+];
 
 export const aggregateFlag: Flag = [
   '--aggregate <list>',
@@ -140,7 +145,7 @@ const federationGroup: FlagGroup = [
   [
     '--cut <layers>',
     'lower layers that stay as they are; with --method split, at the hospitals',
-    'none; half of them for split and the embedded sample',
+    'none; two thirds for long texts; half of them for split',
   ],
   ...statesFlags,
   [
@@ -191,7 +196,7 @@ export const simulateFlags: readonly FlagGroup[] = [
   registeredGroup,
   adapterGroup,
   [...federationGroup, masksFlag, acceleratorFlag, weightsFlag, engineFlag, arithmeticFlag],
-  trainingGroup('1; adapter head 5', 'passes over its own data by each hospital in a round'),
+  trainingGroup('1; adapter head 5', 'passes over its own data by each hospital in a round', [wordsFlag]),
   ['People in the data:', ...privacyFlags],
   outputGroup,
 ];
@@ -201,15 +206,21 @@ export const trainFlags: readonly FlagGroup[] = [
   registeredGroup,
   adapterGroup,
   ['How it is computed:', ...shieldingFlags, weightsFlag, engineFlag, arithmeticFlag],
-  trainingGroup('3, up to 16 for few rows; adapter head 5', 'passes over the data', [
+  trainingGroup(
+    '3, up to 16 for few rows; 2 over long texts; none where the fitted head leaves nothing to learn',
+    'passes over the data',
     [
-      '--cut <layers>',
-      'leaves so many layers in front as they are, and computes them once instead of in each epoch',
-      'none',
+      [
+        '--cut <layers>',
+        'leaves so many layers in front as they are, and computes them once instead of in each epoch',
+        'none; two thirds for long texts',
+      ],
+      wordsFlag,
+      ['--folds <k>', 'the result is that of k-fold cross-validation over all rows', 'the test rows'],
+      ['--patience <n>', 'stop after n epochs without a better validation loss', 'never'],
+      ['--new-head', 'begin with a new classifier though the model came with one for these labels'],
     ],
-    ['--patience <n>', 'stop after n epochs without a better validation loss', 'never'],
-    ['--new-head', 'begin with a new classifier though the model came with one for these labels'],
-  ]),
+  ),
   ['People in the data:', ...privacyFlags],
   outputGroup,
 ];

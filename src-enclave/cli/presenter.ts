@@ -1,10 +1,11 @@
 // The three ways a run is shown: JSON lines for programs, bars on a terminal, plain lines elsewhere.
 
 import type { RunEvent } from '../protocol/run-events.ts';
+import { formatWholePercent } from '../report/format.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
 import { describeEvent, settingTitle } from './describe-event.ts';
-import { describeRate, formatPercentDone } from './describe-progress.ts';
+import { describeLeft, describeRate, formatPercentDone } from './describe-progress.ts';
 import { createRunProgress } from './run-progress.ts';
 import { createTerminalPresenter } from './terminal-presenter.ts';
 
@@ -47,9 +48,14 @@ function createPlainPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>): Pr
       if (line !== null) write(line);
       if (event.kind === 'result') write(closingTable(event));
       const state = progress.observe(event);
-      if (state === null || context.nowMs() - lastStepLineMs < stepLineIntervalMs) return;
+      const reading = progress.reading(event);
+      const told = state
+        ? `${settingTitle(state.setting)}: ${formatPercentDone(state)}, ${describeRate(state)}`
+        : reading &&
+          `Reading: ${formatWholePercent(reading.done / reading.total)}, ${describeLeft(reading.secondsLeft)}`;
+      if (told === null || context.nowMs() - lastStepLineMs < stepLineIntervalMs) return;
       lastStepLineMs = context.nowMs();
-      write(`${settingTitle(state.setting)}: ${formatPercentDone(state)}, ${describeRate(state)}`);
+      write(told);
     },
     note: write,
     close: () => undefined,

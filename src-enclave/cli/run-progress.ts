@@ -20,11 +20,14 @@ type Tally = { readonly hospitals: Map<string, Counted>; readonly firstDone: num
 type RunProgress = {
   /** Takes every event; returns where a setting stands after one of its steps, null after any other event. */
   observe(event: RunEvent): SettingProgress | null;
+  /** The same for the run's reading of its texts, once some are read. */
+  reading(event: RunEvent): (Counted & { readonly secondsLeft: number }) | null;
 };
 
 export function createRunProgress(nowMs: () => number): RunProgress {
   const tallies = new Map<Setting, Tally>();
   let plan: RunPlan | null = null;
+  let readsSinceMs = 0;
 
   function observeStep(event: Extract<RunEvent, { kind: 'step' }>): SettingProgress {
     const known = tallies.get(event.setting);
@@ -45,6 +48,14 @@ export function createRunProgress(nowMs: () => number): RunProgress {
   }
 
   return {
+    reading(event) {
+      if (event.kind !== 'states' || event.hospital !== null) return null;
+      const { doneBytes: done, totalBytes: total } = event;
+      if (done === 0) readsSinceMs = nowMs();
+      return done === 0
+        ? null
+        : { done, total, secondsLeft: (((nowMs() - readsSinceMs) / 1000) * (total - done)) / done };
+    },
     observe(event) {
       if (event.kind === 'started') plan = event.plan;
       return event.kind === 'step' ? observeStep(event) : null;

@@ -15,7 +15,7 @@ export async function* orStoredResult(
     yield* run;
   } catch (error) {
     if (!(error instanceof Failure) || error.code !== 'sample-gone' || !('resume' in options)) throw error;
-    const { chosenOptions } = await import('../runs/run-context.ts');
+    const { chosenOptions } = await import('../runs/chosen-options.ts');
     const { readEvents } = await import('../report/read-events.ts');
     const file = join(expectDefined((await chosenOptions(options)).resumed, 'run'), 'metrics.jsonl');
     const events = existsSync(file) ? await readEvents(file) : [];

@@ -2,11 +2,10 @@
 // Ctrl-C is the program's, not the bars': they install no signal handlers.
 
 import { MultiBar, type SingleBar } from 'cli-progress';
-import type { Setting } from '../protocol/run-events.ts';
 import type { CliContext } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
 import { describeEvent, settingTitle } from './describe-event.ts';
-import { describeRate } from './describe-progress.ts';
+import { describeLeft, describeRate } from './describe-progress.ts';
 import type { Presenter } from './presenter.ts';
 import { createRunProgress } from './run-progress.ts';
 
@@ -28,7 +27,7 @@ export const barLook = {
 
 export function createTerminalPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>): Presenter {
   const progress = createRunProgress(context.nowMs);
-  const bars = new Map<Setting, SingleBar>();
+  const bars = new Map<string, SingleBar>();
   let multiBar: MultiBar | null = null;
 
   function openBars(): MultiBar {
@@ -55,18 +54,23 @@ export function createTerminalPresenter(context: Pick<CliContext, 'stdout' | 'no
     else for (const part of line.split('\n')) multiBar.log(`${part}${clearToLineEnd}\n`);
   }
 
+  function draw(title: string, { done, total }: { readonly done: number; readonly total: number }, rate: string): void {
+    const payload = { title: title.padEnd(titleWidth), rate };
+    const bar = bars.get(title) ?? openBars().create(total, 0, payload);
+    bars.set(title, bar);
+    bar.setTotal(total);
+    bar.update(done, payload);
+  }
+
   return {
     show(event) {
       const line = describeEvent(event);
       if (line !== null) writeLine(line);
       const state = progress.observe(event);
-      if (state !== null) {
-        const payload = { title: settingTitle(state.setting).padEnd(titleWidth), rate: describeRate(state) };
-        const bar = bars.get(state.setting) ?? openBars().create(state.total, 0, payload);
-        bars.set(state.setting, bar);
-        bar.setTotal(state.total);
-        bar.update(state.done, payload);
-      }
+      if (state !== null) draw(settingTitle(state.setting), state, describeRate(state));
+      const reading = progress.reading(event);
+      if (reading !== null)
+        draw('Reading', reading, reading.done < reading.total ? describeLeft(reading.secondsLeft) : '');
       if (event.kind === 'result') {
         closeBars();
         writeLine(closingTable(event));

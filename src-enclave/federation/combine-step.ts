@@ -10,7 +10,7 @@ import { weightOf, withPart, type Share } from './shares.ts';
 
 export type Gradient = { readonly examples: number; readonly loss: number; readonly tensors: NamedTensors };
 
-type CombinedStep = { readonly mean: NamedTensors; readonly loss: number; readonly shares: Share[] };
+export type CombinedStep = { readonly mean: NamedTensors; readonly loss: number; readonly shares: Share[] };
 
 /** Weights are fractions of a row; combining takes whole numbers. */
 const weightUnits = 2 ** 20;

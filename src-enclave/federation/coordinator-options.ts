@@ -3,6 +3,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { Combining } from '../protocol/combining.ts';
+import type { HeadSteps } from '../protocol/run-events.ts';
 import type { ContributionStore } from './contribution-store.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 
@@ -38,6 +39,8 @@ export type SteppingPlan = {
   readonly warmupFraction: number;
   /** Times that all may begin again more gently when nothing is learned; none unless given. */
   readonly restarts?: number | undefined;
+  /** None unless given. */
+  readonly head?: HeadSteps | undefined;
   /** How long the first step waits for hospitals that have not joined; left out: as any other. */
   readonly startMs?: number | undefined;
 };

@@ -70,6 +70,8 @@ const steppingSchema = z.object({
   /** How often all began again more gently, and after how many steps of the first round. */
   restarts: z.int().nonnegative(),
   begunAfter: z.int().nonnegative(),
+  /** Of the head alone, with which the first round begins. */
+  headSteps: z.int().nonnegative().default(0),
   taken: z.int().nonnegative(),
   /** Mean losses between the last looks at what is learned, and the sum since. */
   looks: z.array(z.number()),

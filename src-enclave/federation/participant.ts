@@ -42,7 +42,10 @@ export type Train<TrainingEvent> = (
 ) => AsyncGenerator<TrainingEvent, TrainingResult, void>;
 
 /** What a hospital is asked for in one step: its batch number `part` over all passes, at these values (not to be written to). */
-type StepQuestion = Pick<Of<'step'>, 'round' | 'step' | 'steps' | 'before' | 'ahead' | 'part' | 'batch' | 'rate'> & {
+type StepQuestion = Pick<
+  Of<'step'>,
+  'round' | 'step' | 'steps' | 'before' | 'ahead' | 'part' | 'batch' | 'rate' | 'labelWeights' | 'isHeadOnly'
+> & {
   readonly values: NamedTensors;
 };
 

@@ -5,6 +5,7 @@
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
+import { mostHeadRows } from '../protocol/study.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { combineStep, standoutsOf, type Gradient } from './combine-step.ts';
 import type { StepCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
@@ -17,13 +18,23 @@ import {
   type Stepping,
 } from './coordinator-snapshot.ts';
 import { describeSteps, isoTime } from './coordinator-status.ts';
+import { combineHeadStep, isHeadStep, labelWeightsOf, rateOfHeadStep } from './head-steps.ts';
 import { initialState } from './initial-state.ts';
 import { readSent } from './read-sent.ts';
 import { beginShares, nextTurn, withRows } from './shares.ts';
 import { describeStandouts } from './standouts.ts';
 import { awaitedIn, deadlineOf, heardFrom, isOverdue, openedAt } from './steering.ts';
 import { StepOptimiser } from './step-optimiser.ts';
-import { begunAgain, learnsNothing, notBegun, rateOfStep, stepsAround, stepsOfNext, withStep } from './step-course.ts';
+import {
+  begunAgain,
+  labelsOf,
+  learnsNothing,
+  notBegun,
+  rateOfStep,
+  stepsAround,
+  stepsOfNext,
+  withStep,
+} from './step-course.ts';
 import { copyOf, hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 
 type State = CoordinatorState & { readonly stepping: Stepping };
@@ -154,9 +165,13 @@ export class StepCoordinator extends CommonCoordinator<State> {
     if (stepping.shares.length < quorum || (missing.length > 0 && !isOverdue(this.state, this.clock.now()))) return;
     const rows = stepping.shares.reduce((sum, share) => sum + share.rows, 0);
     const length = this.#plan.lengthFor(rows);
+    const headSteps = labelsOf(stepping.shares).length === 0 ? 0 : (this.#plan.head?.steps ?? 0);
     this.#change({
       ...length,
       planned: length.steps,
+      steps: headSteps + length.steps,
+      headSteps,
+      begunAfter: headSteps,
       shares: beginShares(stepping.shares, { ...this.#plan, ...length }),
     });
     this.#openStep(1);
@@ -170,7 +185,8 @@ export class StepCoordinator extends CommonCoordinator<State> {
     if (present.size - (isLate ? missing.length : 0) < quorum || (missing.length > 0 && !isLate)) return;
     this.#setAway(missing, true);
     if (this.#gradients.size === 0) return this.#openStep(stepping.step);
-    this.#combine();
+    if (isHeadStep(stepping, this.state.round)) this.#combineHead();
+    else this.#combine();
     if (stepping.step < this.state.stepping.steps) return this.#openStep(stepping.step + 1);
     this.#completeRound();
   }
@@ -185,6 +201,19 @@ export class StepCoordinator extends CommonCoordinator<State> {
     this.#gradients.clear();
     this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
     this.#beginAgainIfVain();
+  }
+
+  /** After the last of these steps, the optimiser begins anew from the fitted head. */
+  #combineHead(): void {
+    const { round, rounds, stepping } = this.state;
+    const { step, steps, headSteps } = stepping;
+    const { rate, tensors } = expectDefined(this.#plan.head, 'steps of the head');
+    const { mean, loss, shares } = combineHeadStep(stepping.shares, this.#gradients, this.combining?.clip);
+    const gradientNorm = this.#optimiser.take(mean, this.#rate(), (name) => (tensors.includes(name) ? rate : 0));
+    if (step === headSteps) this.#optimiser.reset(this.#optimiser.copy());
+    this.#change({ shares, taken: step === headSteps ? 0 : step });
+    this.#gradients.clear();
+    this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
   }
 
   /** In the first round only: later, others rely on what was published. */
@@ -236,14 +265,21 @@ export class StepCoordinator extends CommonCoordinator<State> {
   #openStep(step: number): void {
     const { stepping } = this.state;
     this.state = openedAt(this.state, this.clock.now());
-    this.#change({ step, ...nextTurn(stepping.shares, this.#present(), stepping.batch) });
+    const present = this.#present();
+    const isOfAll = isHeadStep({ ...stepping, step }, this.state.round);
+    const turn = isOfAll ? { asked: [...present] } : nextTurn(stepping.shares, present, stepping.batch);
+    this.#change({ step, ...turn });
     for (const participant of this.state.stepping.asked) if (this.joined.has(participant)) this.#ask(participant);
   }
 
   #ask(participant: string): void {
     const { round, rounds, planHash, quorum, stepping } = this.state;
-    const { step, steps, shares, begunAfter } = stepping;
-    const { parts: part, batch } = expectDefined(
+    const { step, steps, shares, begunAfter, restarts, headSteps } = stepping;
+    const {
+      parts: part,
+      batch,
+      rows,
+    } = expectDefined(
       shares.find((share) => share.participant === participant),
       'share',
     );
@@ -251,13 +287,22 @@ export class StepCoordinator extends CommonCoordinator<State> {
     const deadline = deadlineMs === null ? null : isoTime(deadlineMs);
     const place = { round, rounds, step, steps, ...stepsAround(stepping, { round, rounds }) };
     const question = { ...place, planHash, part, batch, rate: this.#rate(), quorum, deadline };
-    const again = begunAfter > 0 ? { begunAfter } : {};
-    this.outbox.send([participant], { kind: 'step', ...question, ...again }, this.#optimiser.values);
+    const more = {
+      ...(restarts > 0 && { begunAfter }),
+      ...(headSteps > 0 && { labelWeights: labelWeightsOf(labelsOf(shares)) }),
+      ...(isHeadStep(stepping, round) && {
+        isHeadOnly: true as const,
+        part: step - 1,
+        batch: Math.min(rows, mostHeadRows),
+      }),
+    };
+    this.outbox.send([participant], { kind: 'step', ...question, ...more }, this.#optimiser.values);
   }
 
   /** What the learning rates are multiplied by in the open step. */
   #rate(): number {
     const { round, rounds, stepping } = this.state;
+    if (isHeadStep(stepping, round)) return rateOfHeadStep(stepping);
     const { warmupFraction } = this.#plan;
     return rateOfStep(stepping, { round, rounds, warmupFraction });
   }

@@ -23,6 +23,7 @@ export const notBegun: Stepping = {
   before: 0,
   restarts: 0,
   begunAfter: 0,
+  headSteps: 0,
   taken: 0,
   looks: [],
   lossSum: 0,
@@ -53,7 +54,7 @@ export function stepsAround({ planned, before }: Stepping, { round, rounds }: Ro
 }
 
 /** Rows of all by label; none where a hospital does not tell its labels, or has none. */
-function labelsOf(shares: readonly Share[]): readonly number[] {
+export function labelsOf(shares: readonly Share[]): readonly number[] {
   const told = shares.flatMap(({ labels }) => (labels === undefined ? [] : [labels]));
   const [first = []] = told;
   if (told.length < shares.length) return [];

@@ -64,13 +64,13 @@ export class StepOptimiser {
   }
 
   /** Returns the norm that the gradient had. @param factor Of the schedule. */
-  take(gradient: NamedTensors, factor: number): number {
+  take(gradient: NamedTensors, factor: number, rateOf = this.#rateOf): number {
     joinParameters(this.#layout, gradient, this.#gradients);
     const norm = clipByGlobalNorm(this.#gradients, maxGradientNorm);
     const segments = this.#layout.entries.map(({ name, offset, length }) => ({
       start: offset,
       end: offset + length,
-      learningRate: factor * this.#rateOf(name),
+      learningRate: factor * rateOf(name),
       weightDecay,
     }));
     updateAdamW(this.#adam, this.#parameters, this.#gradients, { segments, betas: [0.9, 0.999], epsilon: 1e-8 });

@@ -9,6 +9,8 @@ import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame
 
 const participantSchema = z.string().min(1).max(128);
 const roundSchema = z.int().positive().max(1e6);
+/** No server can make one row of a batch all that counts. */
+export const labelWeightRange = [1 / 8, 16] as const;
 const stepSchema = z.int().positive().max(1e9);
 /** At most 1e12, so that the sum over all participants is exact. */
 const examplesSchema = z.int().positive().max(1e12);
@@ -115,6 +117,9 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
     batch: z.int().positive().max(1e6),
     /** Of the learning rates of the plan; for whoever watches. */
     rate: z.number().min(0).max(1),
+    /** Where the terms have the head fitted first: what a row weighs by its label, and whether this is a step of the head alone. */
+    labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(1000).optional(),
+    isHeadOnly: z.literal(true).optional(),
     /** The step after which all began again more gently, because nothing had been learned; absent where they did not. */
     begunAfter: stepSchema.optional(),
     quorum: z.int().positive(),

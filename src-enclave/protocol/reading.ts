@@ -23,3 +23,6 @@ export function readingOf({ maxTokens, whole, window }: Reading): Reading {
 
 /** Where an adapter or a published classifier does not say. */
 export const plainReading: Reading = { maxTokens: 128 };
+
+/** Texts that get a label, of which none is cut. */
+export const isReadWhole = ({ whole, window }: Reading): boolean => whole === true && window !== undefined;

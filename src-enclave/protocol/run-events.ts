@@ -69,6 +69,14 @@ export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16:
 export const arithmeticSchema = z.enum(['float32', ...integersSchema.options]);
 export type Arithmetic = z.infer<typeof arithmeticSchema>;
 
+/** Hospitals that train step by step begin with so many steps of these tensors alone, the head's, at this learning rate. */
+export const headStepsSchema = z.strictObject({
+  steps: z.int().min(1).max(1000),
+  rate: z.number().positive(),
+  tensors: z.array(z.string().max(400)).min(1).max(8),
+});
+export type HeadSteps = z.infer<typeof headStepsSchema>;
+
 /** Everything that decides a run's numbers, as approved before it starts. Written to plan.json. */
 export const planSchema = z.object({
   schema: z.literal(1),
@@ -124,6 +132,10 @@ export const planSchema = z.object({
     restarts: z.int().nonnegative().optional(),
     /** Hospitals that train step by step go on for longer while there is much to learn, and end sooner when there is not. */
     isLengthOpen: z.literal(true).optional(),
+    /** Whoever trains in one place fits the head first (training/head-first); `words`: word counts are tried beside it. */
+    headFirst: z.object({ words: z.boolean() }).optional(),
+    /** Of `train`: the result is that of cross-validation with so many folds. */
+    folds: z.int().min(2).optional(),
     /** Of `train`: layers in front that stayed as they were. Absent where all were trained. */
     cut: z.int().positive().optional(),
   }),
@@ -143,6 +155,7 @@ export const planSchema = z.object({
       compare: z.boolean(),
       /** Hospitals train together step by step; absent where they meet at the end of a round. */
       together: z.literal('steps').optional(),
+      headSteps: headStepsSchema.optional(),
       /** The server trains behind a cut; absent where hospitals train. */
       split: splitSchema.optional(),
     })
@@ -219,10 +232,10 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     exchange: z.array(exchangedSchema).optional(),
   }),
   /**
-   * In a simulation that splits the model: a hospital computes and sends its hidden states. Bytes are over all hospitals. Told while
-   * it happens, and not kept.
+   * In a simulation that splits the model: a hospital computes and sends its hidden states. Bytes are over all hospitals. Without a
+   * hospital: the run reads its texts once. Told while it happens, and not kept.
    */
-  z.object({ kind: z.literal('states'), hospital: z.string(), ...statesSchema.shape }),
+  z.object({ kind: z.literal('states'), hospital: z.string().nullable(), ...statesSchema.shape }),
   /** Whom we wait for, or what is being done: one truthful sentence. */
   z.object({ kind: z.literal('status'), message: z.string() }),
   /** `note`: of the data, for who has words of their own. */

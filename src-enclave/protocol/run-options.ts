@@ -20,6 +20,7 @@ import {
   whole,
   type DataSplit,
 } from './option-values.ts';
+import { usualBatch, usualNumbers } from './usual-numbers.ts';
 import { mostTextTokens } from './reading.ts';
 import type { Retraining } from './records.ts';
 import {
@@ -79,6 +80,8 @@ const trainingFields = {
   headLearningRate: rate(),
   /** Texts are cut there; null: they are read whole. */
   maxTokens: whole(8, mostTextTokens).nullable().default(null),
+  /** Whoever trains in one place tries word counts as an input of the head. */
+  words: z.boolean().default(true),
   seed: whole(0, 4_294_967_295).default(1),
   threads: whole(1, 256).nullable().default(null),
   engine: engineField(),
@@ -181,11 +184,15 @@ export const trainSchema = z
     shielded: z.boolean().default(false),
     /** Begins with a new classifier though the model came with one for these labels. */
     newHead: z.boolean().default(false),
+    /** The result is that of cross-validation over all rows; null: of the test rows. */
+    folds: whole(2, 20).nullable().default(null),
   })
   .superRefine(checkData)
   .superRefine(checkAdapter)
   .superRefine(checkPrivacy)
-  .superRefine(({ epsilon, patience }, context) => {
+  .superRefine(({ epsilon, patience, folds }, context) => {
+    if (epsilon !== null && folds !== null)
+      complainTo(context)('folds', 'does not go with --epsilon: each fold would learn from the same people again');
     if (epsilon !== null && patience > 0)
       complainTo(context)('patience', 'does not go with --epsilon: when it ends would tell of single people');
   })
@@ -261,11 +268,6 @@ export const usualThreads = (cores: number): number => Math.max(1, Math.min(core
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 
-/** Rows in a step where there are plenty; the default rates are for batches of this size. */
-export function usualBatch(task: Task): number {
-  return task === 'generation' ? 8 : 16;
-}
-
 /** Each time, the rates are a third of what they were. */
 const mostRestarts = 2;
 
@@ -283,6 +285,8 @@ type OfTraining = {
   readonly readsMean: boolean;
   /** False for runs of versions that cut every text to one sequence. */
   readonly readsWhole: boolean;
+  /** The head is fitted before the adapter is trained. False where somebody chose a learning rate, and for runs of versions that did not. */
+  readonly headFirst: boolean;
   /** All rows of a person are trained on, or none. False for runs of versions that drew row by row. */
   readonly keepsPeople: boolean;
   /** Of `maskIdentifiers`. */
@@ -328,7 +332,8 @@ export function resolveRunOptions(
   // Whoever chose one of the rates knows both, and gets those.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
   const isShielded = 'method' in choices ? choices.method === 'shielded' : choices.shielded;
-  const headLearningRate = choices.headLearningRate ?? (isHead ? (choices.learningRate ?? 2e-2) : 5e-3);
+  const usual = usualNumbers({ ...choices, ...shared });
+  const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
   const resolved = {
     ...shared,
     // As the paper has it: LoRA on the linear after attention beside trained heads.
@@ -340,13 +345,14 @@ export function resolveRunOptions(
     restarts: hasRates ? 0 : mostRestarts,
     readsMean: true,
     readsWhole: true,
+    headFirst: !hasRates,
     keepsPeople: true,
     maskStyle: 'words' as const,
     // An accelerator multiplies integers.
     weights: isShielded ? 'int8' : choices.weights,
     alpha: choices.alpha ?? 2 * choices.rank,
-    epochs: choices.epochs ?? (isHead ? 5 : kind === 'simulate' ? 1 : 3),
-    learningRate: isHead ? headLearningRate : (choices.learningRate ?? adapterRate(choices.adapter, shared.task)),
+    epochs: choices.epochs ?? (kind === 'simulate' && !isHead ? 1 : usual.epochs),
+    learningRate: isHead ? headLearningRate : (choices.learningRate ?? usual.learningRate),
     headLearningRate,
     // --out beside a bare --resume names the run to continue.
     resume:
@@ -391,9 +397,4 @@ function resolveShared(
     storeRoot: surroundings.storeRoot,
     given: surroundings.given,
   };
-}
-
-function adapterRate(adapter: AdapterKind, task: string): number {
-  if (adapter === 'prefix' || adapter === 'prompt') return 1e-2;
-  return task === 'generation' ? 1e-3 : 2e-3;
 }

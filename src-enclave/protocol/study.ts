@@ -5,7 +5,14 @@ import { z } from 'zod';
 import { aggregationSchema, combiningProblem } from './combining.ts';
 import { wantedPrivacySchema } from './personal-privacy.ts';
 import { readingFields } from './reading.ts';
-import { adapterKindSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from './run-events.ts';
+import {
+  adapterKindSchema,
+  headStepsSchema,
+  sparseSchema,
+  splitSchema,
+  taskSchema,
+  trainingNumberSchema,
+} from './run-events.ts';
 import { base64Of } from './secure-sum.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
@@ -70,6 +77,9 @@ export type Recipe = z.infer<typeof recipeSchema>;
 export const trainsWords = ({ adapter, targets }: Pick<Recipe, 'adapter' | 'targets'>): boolean =>
   adapter === 'lora' && targets !== 'all' && targets.includes('embeddings');
 
+/** Of a hospital in one step of the head: who has more takes turns through them, and so reads no more than this before it answers. */
+export const mostHeadRows = 256;
+
 const stepsSchema = z.strictObject({
   /** The fewest rows behind a gradient that leaves a hospital, where it has as many. */
   leastRows: z.int().min(1).max(1024),
@@ -84,6 +94,8 @@ const stepsSchema = z.strictObject({
    * go on as they began.
    */
   restarts: z.int().min(1).max(10).optional(),
+  /** Absent: the head is trained with the adapter from the first step on. It needs `restarts`, for how many rows have each label. */
+  head: headStepsSchema.optional(),
   /** Learning rates of tensors that do not have the recipe's `learningRate`. */
   rates: z.record(line, z.number().positive()),
 });

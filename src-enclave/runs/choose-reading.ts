@@ -3,7 +3,7 @@
 import { totalmem } from 'node:os';
 import { Failure } from '../base/failure.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { plainReading, type Reading } from '../protocol/reading.ts';
+import { mostTextTokens, plainReading, readingOf, type Reading } from '../protocol/reading.ts';
 import type { Task } from '../protocol/run-events.ts';
 import { mostStepBytes, tokensWithin } from '../training/answer-memory.ts';
 
@@ -44,13 +44,41 @@ export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, 
 
 /** @throws Failure option-invalid for a limit that the model has no room for. */
 export function chooseReading({ task, maxTokens, readsWhole, stepBytes }: Chosen, model: Model): Reading {
-  const reading: Reading =
-    task === 'generation' && readsWhole
+  const reading: Reading = !readsWhole
+    ? { maxTokens: maxTokens ?? plainReading.maxTokens }
+    : task === 'generation'
       ? { maxTokens: maxTokens ?? longestWritten(model, stepBytes), whole: true }
-      : maxTokens === null
-        ? plainReading
-        : { maxTokens };
+      : forLabels(windowTokens[task], maxTokens, model);
   expectRoom(model, reading);
+  return reading;
+}
+
+/** A question and its context need more room together. */
+const windowTokens = { classification: 128, pair: 128, context: 256 } as const;
+
+/** A limit that the model has room for makes one sequence of a text. */
+function forLabels(window: number, maxTokens: number | null, { config, virtualTokens }: Model): Reading {
+  const room = config.maxPositions - virtualTokens;
+  if (maxTokens === null) return { maxTokens: mostTextTokens, whole: true, window: Math.min(window, room) };
+  return maxTokens <= room ? { maxTokens } : { maxTokens, window: Math.min(window, room) };
+}
+
+/** How a saved model is asked: as it was trained. A classifier that came with its model reads texts whole, in all the room it has. */
+export function readingToAsk(
+  {
+    sidecar,
+    published,
+    definition,
+  }: { readonly sidecar: Reading | null; readonly published: object | null; readonly definition: Model },
+  maxTokens: number | null = null,
+): Reading {
+  const room = definition.config.maxPositions - definition.virtualTokens;
+  const unsaid =
+    published === null ? { maxTokens: Math.min(plainReading.maxTokens, room) } : forLabels(512, null, definition);
+  const { whole, ...trained } = readingOf(sidecar ?? unsaid);
+  const isCut = maxTokens !== null && trained.window !== undefined;
+  const reading = { ...trained, maxTokens: maxTokens ?? trained.maxTokens, ...(whole && !isCut && { whole }) };
+  expectRoom(definition, reading);
   return reading;
 }
 

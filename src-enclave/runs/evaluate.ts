@@ -6,7 +6,6 @@ import { Failure } from '../base/failure.ts';
 import { createExecutor } from '../engine/choose-engine.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import { plainReading, readingOf } from '../protocol/reading.ts';
 import type { RunEvent } from '../protocol/run-events.ts';
 import type { EvaluateOptions } from '../protocol/run-options.ts';
 import { samples } from '../protocol/samples.ts';
@@ -15,7 +14,7 @@ import { evenlySpread, judgeModel } from '../training/evaluation.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { environment } from './environment.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
-import { chooseReading, expectRoom } from './choose-reading.ts';
+import { chooseReading, readingToAsk } from './choose-reading.ts';
 import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
 import { MemoryWatch } from './memory-watch.ts';
 import { computingFor } from './model-computing.ts';
@@ -70,13 +69,11 @@ export async function* evaluate(
   }
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
-  const trained = readingOf(sidecar ?? plainReading);
   const isOpen = dataset.task === 'generation' && (sidecar === null || options.maxTokens !== null);
   const reading = isOpen
     ? chooseReading({ ...options, readsWhole: true }, definition)
-    : { ...trained, maxTokens: options.maxTokens ?? trained.maxTokens };
+    : readingToAsk({ sidecar, published, definition }, options.maxTokens);
   const { maxTokens } = reading;
-  expectRoom(definition, reading);
   const { train, validation, test } = dataset.examples;
   const examples =
     options.part === 'all' ? [...train, ...validation, ...test] : options.part === 'test' ? test : validation;

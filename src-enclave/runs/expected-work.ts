@@ -1,7 +1,7 @@
 // What a run has to compute, stage by stage, counted in rows that go forward through the whole model once. With the pace of this computer
 // it gives the time before a start, and with the pace of the run itself the time that is left.
 
-import { usualBatch } from '../protocol/run-options.ts';
+import { usualBatch } from '../protocol/usual-numbers.ts';
 import type { RunPlan, Task } from '../protocol/run-events.ts';
 import { trainingRecipe } from '../training/recipe.ts';
 

@@ -5,6 +5,7 @@ import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
 import { fittingBatch } from '../training/fitting-batch.ts';
 import { trainingRecipe } from '../training/recipe.ts';
 import { Trainer } from '../training/trainer.ts';
+import { areLong } from '../training/windows.ts';
 import type { PreparedRun } from './prepare-run.ts';
 
 /** Those that train by themselves; null where all rows are trained on together. */
@@ -42,7 +43,7 @@ export function withFittingBatch<
 const publishedHeadRate = 1e-4;
 
 /** The run with the numbers of the recipe, for one optimiser that all rows are trained on with; what a person chose stays. */
-export function withRecipe<Prepared extends Pick<PreparedRun, 'plan'>>(
+export function withRecipe<Prepared extends Pick<PreparedRun, 'plan' | 'texts'>>(
   prepared: Prepared,
   options: TrainOptions,
 ): { readonly prepared: Prepared; readonly options: TrainOptions } {
@@ -52,7 +53,8 @@ export function withRecipe<Prepared extends Pick<PreparedRun, 'plan'>>(
   const { train: rows, task } = plan.data;
   const isPublished = plan.adapter.classifier === 'published' && options.open.includes('headLearningRate');
   const given = isPublished ? { ...options, headLearningRate: publishedHeadRate } : options;
-  const { batch, ...rest } = trainingRecipe(given, { rows, task, open: options.open });
+  const isLong = plan.training.headFirst !== undefined && areLong(prepared.texts.train);
+  const { batch, ...rest } = trainingRecipe(given, { rows, task, open: options.open, isLong });
   return {
     prepared: { ...prepared, plan: { ...plan, training: { ...plan.training, ...rest, batchSize: batch } } },
     options: { ...options, ...rest, batch },

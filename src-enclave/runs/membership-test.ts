@@ -15,12 +15,13 @@ import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
 import type { EncodedText } from '../training/encode.ts';
 import { judgeAttack, type AttackResult } from '../training/membership.ts';
 import { labelledCount } from '../training/batch-inputs.ts';
+import { ModelSession } from '../training/model-session.ts';
 import { linearSchedule } from '../training/schedule.ts';
 import { Trainer } from '../training/trainer.ts';
+import { chosenOptions } from './chosen-options.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import { centralTrainer } from './trainer-options.ts';
 import { prepareRun, type PreparedRun } from './prepare-run.ts';
-import { chosenOptions } from './run-context.ts';
 
 export type MembershipTest = {
   readonly attacks: Readonly<Record<'loss' | 'ratio', AttackResult>>;
@@ -94,7 +95,9 @@ export async function testMembership(
   const prepared = await prepareRun((await chosenOptions(given)).options, datasets);
   try {
     const { definition, texts } = prepared;
-    const { parameters: named } = loadAdapter(join(folder, 'adapter'), definition.config);
+    const { parameters: named, definition: saved } = loadAdapter(join(folder, 'adapter'), definition.config);
+    // Word counts tell, too.
+    const session = new ModelSession(definition.withWords(saved.words), prepared.executor, prepared.session.states);
     const parameters = flatParameters(definition.layout, named);
     // Rows may alternate in what they are.
     const { shuffle } = createRandom(1, 'membership');
@@ -109,7 +112,7 @@ export async function testMembership(
     const unseen = held.filter((_, index) => index % 2 === 1);
     const comparison = await reference(prepared, unseen, signal);
     const scores = async (some: readonly EncodedText[]) => {
-      const own = await lossesOf(prepared, some, parameters, signal);
+      const own = await lossesOf({ ...prepared, session }, some, parameters, signal);
       const plain = await lossesOf(prepared, some, comparison, signal);
       return { loss: own.map((loss) => -loss), ratio: own.map((loss, i) => expectDefined(plain[i], 'loss') - loss) };
     };

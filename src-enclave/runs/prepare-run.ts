@@ -20,7 +20,9 @@ import { openSession } from '../training/kept-states.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
+import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { chooseReading, expectMostlyRead } from './choose-reading.ts';
+import { chooseRecipe } from './choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './run-engine.ts';
@@ -52,6 +54,8 @@ export type PreparedRun = {
   /** The same as places in `texts.train`. */
   readonly hospitalRows: ReadonlyMap<string, readonly number[]> | null;
   readonly initial: Float32Array;
+  /** Null where the plan has no head fitted first. */
+  readonly frozen: FrozenModel | null;
   /** Fingerprint of all tokens and labels, their order and who holds them: a run continues only with the same. */
   readonly inputsSha256: string;
   /** Null for a file and for the sample. */
@@ -149,8 +153,8 @@ async function prepareWith(
   const command = 'hospitals' in options ? 'simulate' : 'train';
   // Refused before any data is read.
   const { split, keptLayers } = 'hospitals' in options ? splitOf(options, config) : {};
-  const cut = ('hospitals' in options ? keptLayers : options.cut) ?? null;
-  if (cut !== null) expectCut(cut, config.layers);
+  const askedCut = ('hospitals' in options ? keptLayers : options.cut) ?? null;
+  if (askedCut !== null) expectCut(askedCut, config.layers);
   const { dataset: chosen, registered } = await openChosenData(
     options,
     command,
@@ -166,17 +170,22 @@ async function prepareWith(
   const isAlone = 'newHead' in options;
   const { dataset, published, note } = startingClassifier(checkpoint, chosen, !isAlone || options.newHead);
   const classes = dataset.labels.length;
-  const trained = { ...sparseOf(options), split: cut === null ? split : { cut } };
-  const definition = defineModel(checkpoint, options, {
-    task: dataset.task,
-    classes,
-    ...trained,
-    ...(published && { published }),
-  });
-  const reading = chooseReading(options, definition);
+  const defineWith = (cut: number | null): ModelDefinition =>
+    defineModel(checkpoint, options, {
+      task: dataset.task,
+      classes,
+      ...sparseOf(options),
+      split: cut === null ? split : { cut },
+      ...(published && { published }),
+    });
+  const asked = defineWith(askedCut);
+  const reading = chooseReading(options, asked);
   const tokenizer = checkpoint.tokenizer();
   const { train, validation, test } = await encodeRows(dataset, tokenizer, config, reading, controls);
   expectMostlyRead({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
+  const recipe = chooseRecipe(options, asked, reading, train.texts);
+  const cut = recipe.cut ?? askedCut;
+  const definition = cut === askedCut ? asked : defineWith(cut);
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
   const hospitals = parts ? planHospitals(parts, dataset) : null;
 
@@ -225,6 +234,7 @@ async function prepareWith(
       weightDecay: 0,
       maxGradientNorm: 1,
       ...(command === 'train' && options.restarts !== null ? { restarts: options.restarts } : {}),
+      ...recipe,
       ...(cut === null ? {} : { cut }),
     },
     ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
@@ -245,7 +255,9 @@ async function prepareWith(
   const texts = { train: train.texts, validation: validation.texts, test: test.texts };
   const fingerprint = await inputsSha256(texts, parts, controls.signal);
   const engine = await openEngine(checkpoint, { ...options, computing });
-  const session = openSession(definition, engine.executor, keptLayers ?? 0, Object.values(texts));
+  // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk.
+  const kept = command === 'train' && recipe.headFirst === undefined ? 0 : (cut ?? 0);
+  const session = openSession(definition, engine.executor, kept, Object.values(texts));
   const initial = initialParameters(definition, options.seed, checkpoint);
   try {
     await startPrefix(session, tokenizer, initial);
@@ -274,6 +286,7 @@ async function prepareWith(
     hospitalRows:
       parts && hospitals ? new Map(hospitals.map(({ id }, index) => [id, expectDefined(parts[index], 'rows')])) : null,
     initial,
+    frozen: recipe.headFirst === undefined ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,
     registered,
     dataNotes: note === null ? dataset.notes : [...dataset.notes, note],

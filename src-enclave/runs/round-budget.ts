@@ -26,11 +26,10 @@ export type RunCost = {
   readonly spent: number;
 };
 
-/** Counts of steps and evaluated batches: of everything once, of each round, and of each round after the first. */
+/** Counts of steps and evaluated batches: of each round, and of everything else. */
 export type RunWork = {
   readonly roundSteps: number;
   readonly roundBatches: number;
-  readonly laterRoundSteps: number;
   readonly steadyBatches: number;
 };
 
@@ -38,7 +37,7 @@ export type RunWork = {
 type BatchRows = { readonly evaluation: number; readonly glance: number; readonly alone: number };
 
 export function estimateSeconds(work: RunWork, cost: RunCost, rounds: number): number {
-  const steps = rounds * work.roundSteps + (rounds - 1) * work.laterRoundSteps;
+  const steps = rounds * work.roundSteps;
   const batches = rounds * work.roundBatches + work.steadyBatches;
   return cost.spent + margin * (steps * cost.step + batches * cost.batch);
 }
@@ -67,13 +66,8 @@ function workOf(
   const { length: testRows } = texts.test;
   const aloneBatches = local ? textsOfEach.length * batchesOf(Math.min(batchRows.alone, testRows)) : 0;
   return {
-    ...(together === 'steps'
-      ? { roundSteps: epochs * (centralSteps + (local ? aloneSteps : 0) + comparedSteps), laterRoundSteps: 0 }
-      : {
-          roundSteps: epochs * (aloneSteps + comparedSteps),
-          // What a hospital does alone shares the first round.
-          laterRoundSteps: local ? epochs * aloneSteps : 0,
-        }),
+    roundSteps:
+      epochs * ((together === 'steps' ? centralSteps : aloneSteps) + (local ? aloneSteps : 0) + comparedSteps),
     roundBatches: batchesOf(followed) + glanced,
     steadyBatches: batchesOf(followed) + (compare ? 2 : 1) * batchesOf(testRows) + aloneBatches,
   };

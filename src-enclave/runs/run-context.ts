@@ -1,11 +1,8 @@
 // A run as its commands see it: prepared, with its folder and state, started or continued. Events go to the folder before
 // anyone else sees them.
 
-import { randomBytes } from 'node:crypto';
-import { basename, join, resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
+import { join, resolve } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
-import { Failure } from '../base/failure.ts';
 import { hidingOf, type Learning } from '../protocol/personal-privacy.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../protocol/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
@@ -23,80 +20,16 @@ import { learningUpTo, whose } from './personal-privacy.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { saveRunAdapter } from './run-adapter.ts';
-import { splitBeside } from './run-data.ts';
-import { newestRun, readRunOptions, RunFolder } from './run-folder.ts';
-import { RunJudge, type Judged, type Split } from './run-judge.ts';
+import { RunFolder } from './run-folder.ts';
+import { RunJudge, type Judged, type Split, type Trained } from './run-judge.ts';
 import { initialRunState, type RunState } from './run-state.ts';
 import { earlyWarning, fewCasesWarnings, remaskedWarning, warningsOf, type RunWarning } from './run-warnings.ts';
 import { seenWarnings } from './seen-rows.ts';
 
-const runsFolder = 'runs';
 /** Steps between two journal entries: what a crash may cost is this much work, never a different result. */
 export const journalEvery = 10;
 
-/** Options that say where and how to run, not what; they may differ when a run is continued. */
-const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
-
-/**
- * Kept where nothing else is given. Files may have moved: what they hold is compared when the folder is opened, not where they
- * are. And any accelerator gives the same bits.
- */
-const movable: ReadonlySet<string> = new Set(['data', 'dataset', 'split', 'accelerator']);
-
 type Options = SimulateOptions | TrainOptions;
-
-/**
- * With the run's folder and name. On --resume the options of the run that is continued, where the person gave no other ones.
- * @throws Failure option-invalid when an option that decides the numbers was given another value.
- */
-export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
-  const command = 'hospitals' in options ? 'simulate' : 'train';
-  if (options.resume.kind === 'no') return { options: withPlace(options, command), resumed: null };
-  const path = options.resume.kind === 'latest' ? await newestRun(runsFolder) : options.resume.path;
-  const saved = await readRunOptions(path, command);
-  const current: Readonly<Record<string, unknown>> = options;
-  for (const name of options.given) {
-    if (name === 'arithmetic' && current[name] === 'auto') continue;
-    // `npm run simulate` always names one: the run's own rows come first.
-    if (name === 'sample') continue;
-    if (
-      !free.has(name) &&
-      !movable.has(name) &&
-      name in saved &&
-      !isDeepStrictEqual(saved[name], JSON.parse(JSON.stringify(current[name] ?? null)))
-    ) {
-      const flag = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-      throw new Failure(
-        'option-invalid',
-        `--${flag} differs from the run in ${path}. Leave it out to continue that run, or start a new one.`,
-      );
-    }
-  }
-  const kept = Object.fromEntries(
-    Object.entries(saved).filter(([name]) => !free.has(name) && !(movable.has(name) && options.given.includes(name))),
-  );
-  if (saved['isOfFormerSample'] === true && options.data !== null && !options.given.includes('split'))
-    kept['split'] = { kind: 'file', path: splitBeside(options.data) };
-  if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
-  const { run: _run, again: _again, ...same } = kept;
-  return { options: withPlace({ ...options, ...same }, command), resumed: null };
-}
-
-function withPlace<T extends Options>(options: T, command: string): T {
-  const out = options.out ?? join(runsFolder, `${timestamp(new Date())}-${command}`);
-  return { ...options, out, run: options.run ?? newRunId(out) };
-}
-
-/** What records and the audit log call a run: the name of its folder; one that a person chose may be chosen again. */
-function newRunId(path: string): string {
-  const name = basename(resolve(path));
-  const plain = name.replaceAll(/[^A-Za-z0-9._-]+/g, '-').slice(0, 100);
-  return /^\d{4}-\d{2}-\d{2}\D\d/.test(name) ? plain : `run-${plain}-${randomBytes(4).toString('hex')}`;
-}
-
-function timestamp(now: Date): string {
-  return now.toISOString().slice(0, 19).replaceAll(':', '-');
-}
 
 /** Work that belongs to a step, and what comes next: on, on once this is journalled, or no further. */
 export type AfterStep = (
@@ -143,6 +76,7 @@ export class RunContext {
   readonly folder: RunFolder;
   readonly state: RunState;
   readonly signal: AbortSignal;
+  readonly onSign: (() => void) | undefined;
   /** One that was stopped before its first journal entry begins anew. */
   readonly #isResumed: boolean;
   readonly #startedMs = performance.now();
@@ -166,6 +100,7 @@ export class RunContext {
     this.folder = folder;
     this.state = state;
     this.signal = signal;
+    this.onSign = onSign;
     this.#pausePoint = pausePoint;
     this.#judge = new RunJudge(prepared, signal, onSign);
     this.#isResumed = isResumed && state.eventsBytes > 0;
@@ -335,37 +270,40 @@ export class RunContext {
 
   /** The same, with the label that each row was given. */
   judge(parameters: Float32Array, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
-    return this.#judge.judge(parameters, split, limit, decision);
+    return this.#judge.judge({ parameters }, split, limit, decision);
   }
 
   /** A model that stands beside the run's own, on test rows, with a decision of its own that is not kept. */
-  async testOther(parameters: Float32Array, limit = Infinity): Promise<Judged> {
-    return await this.judge(parameters, 'test', limit, await this.#judge.decisionOf(parameters, limit));
+  async testOther(trained: Trained, limit = Infinity): Promise<Judged> {
+    return await this.#judge.judge(trained, 'test', limit, await this.#judge.decisionOf(trained, limit));
   }
 
   /**
    * The run's own model on the test rows, with the decision that `finish` saves. Under DP-SGD it has none: held-out rows are people's
    * too, and what is fitted on them has no noise.
-   * @param fitted From out-of-fold logits; left out, it is fitted on the validation rows.
    */
-  async test(parameters: Float32Array, fitted?: Decision | null): Promise<Judged> {
-    if (this.prepared.plan.privacy === undefined)
-      this.state.decision = fitted === undefined ? await this.#judge.decisionOf(parameters) : fitted;
-    const { evaluation, said } = await this.#judge.test(parameters, this.state.decision);
-    const metrics = await this.besideUntrained(evaluation.metrics, parameters, 'test');
+  async test(trained: Trained): Promise<Judged> {
+    if (this.prepared.plan.privacy === undefined) this.state.decision = await this.#judge.decisionOf(trained);
+    const { evaluation, said } = await this.#judge.test(trained, this.state.decision);
+    const metrics = await this.besideUntrained(evaluation.metrics, trained.parameters, 'test');
     return { evaluation: { ...evaluation, metrics }, said };
   }
 
   /** Saves the adapter, writes the report around the result and ends the run. */
   async *finish(
-    parameters: Float32Array,
+    { parameters, words = null }: Trained,
     results: Partial<Record<'federated' | 'localOnly' | 'centralised' | 'test', Metrics>>,
   ): AsyncGenerator<RunEvent, void, void> {
     const { plan, executor, registered, definition } = this.prepared;
     if (plan.federation === null)
       registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
     const adapter = join(this.folder.path, 'adapter');
-    await saveRunAdapter(adapter, this.prepared, parameters, this.state.decision);
+    await saveRunAdapter(
+      adapter,
+      { ...this.prepared, definition: definition.withWords(words) },
+      parameters,
+      this.state.decision,
+    );
     await writeProfile(adapter, profileOf(this.prepared.texts.train, plan.privacy !== undefined));
     const result: RunResult = {
       kind: 'result',

@@ -251,6 +251,7 @@ export async function readRunOptions(
     restarts: null,
     readsMean: false,
     readsWhole: false,
+    headFirst: false,
     keepsPeople: false,
     maskStyle: 'padded',
     arithmetic: 'float32',

@@ -4,7 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { briefly } from '../protocol/case-figures.ts';
 import { withBaseline } from '../training/baseline.ts';
 import { fitDecision, type Decision } from '../training/decision.ts';
-import { evenlySpread, judgeModel, type Evaluation, type Judgement } from '../training/evaluation.ts';
+import { evenlySpread, judgeLogits, judgeModel, type Evaluation, type Judgement } from '../training/evaluation.ts';
+import type { Learned } from '../training/head-first/head-first.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import type { PreparedRun } from './prepare-run.ts';
 
@@ -12,6 +13,9 @@ export type Split = 'validation' | 'test';
 
 /** With the label that each row was given. */
 export type Judged = { readonly evaluation: Evaluation; readonly said: readonly number[] };
+
+/** What a training ends with. Only a head that was fitted first brings more than parameters. */
+export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
 
 export class RunJudge {
   readonly #prepared: PreparedRun;
@@ -27,13 +31,14 @@ export class RunJudge {
   }
 
   async #judgement(
-    parameters: Float32Array,
+    { parameters, logits }: Trained,
     split: Split,
     limit: number,
     decision: Decision | null,
   ): Promise<Judgement> {
     const { session, texts, labels } = this.#prepared;
     const chosen = evenlySpread(texts[split], limit);
+    if (logits !== undefined) return judgeLogits(await logits(chosen), chosen, labels, decision);
     const judging = [evaluationBatch, this.#signal, this.#onSign, decision] as const;
     const judgement = await judgeModel(session, chosen, labels, parameters, ...judging);
     if (chosen === texts.validation && labels.length > 0)
@@ -42,30 +47,31 @@ export class RunJudge {
   }
 
   /** On a split, or on at most `limit` of its rows, evenly spread. */
-  async judge(parameters: Float32Array, split: Split, limit: number, decision: Decision | null): Promise<Judged> {
-    const { metrics, confusion, said } = await this.#judgement(parameters, split, limit, decision);
+  async judge(trained: Trained, split: Split, limit: number, decision: Decision | null): Promise<Judged> {
+    const { metrics, confusion, said } = await this.#judgement(trained, split, limit, decision);
     return { evaluation: { metrics: briefly(metrics), confusion }, said };
   }
 
   /** On all test rows, with curves and the baseline. */
-  async test(parameters: Float32Array, decision: Decision | null): Promise<Judged> {
+  async test(trained: Trained, decision: Decision | null): Promise<Judged> {
     const { texts, labels } = this.#prepared;
-    const judgement = await this.#judgement(parameters, 'test', Infinity, decision);
+    const judgement = await this.#judgement(trained, 'test', Infinity, decision);
     const { confusion, said } = judgement;
     const patience = { signal: this.#signal, onSign: this.#onSign };
     const metrics = await withBaseline(judgement, { ...texts, labels }, patience);
     return { evaluation: { metrics, confusion }, said };
   }
 
-  /** Fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */
-  async decisionOf(parameters: Float32Array, limit = Infinity): Promise<Decision | null> {
+  /** Its own, else fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */
+  async decisionOf({ parameters, decision }: Trained, limit = Infinity): Promise<Decision | null> {
+    if (decision !== undefined) return decision;
     const { texts, labels } = this.#prepared;
     if (labels.length === 0 || texts.validation.length === 0) return null;
     const last = limit >= texts.validation.length ? this.#last : null;
     const { logits } =
       last !== null && isDeepStrictEqual(last.parameters, parameters)
         ? last
-        : await this.#judgement(parameters, 'validation', limit, null);
+        : await this.#judgement({ parameters }, 'validation', limit, null);
     const truth = evenlySpread(texts.validation, limit).map(({ label }) => label);
     return fitDecision(logits, truth, labels);
   }

@@ -58,7 +58,7 @@ function moduleNames(targets: readonly string[], config: ModelConfig): readonly 
   ];
 }
 
-export type SharedOptions = Omit<TrainOptions, 'patience' | 'shielded' | 'newHead'>;
+export type SharedOptions = Omit<TrainOptions, 'patience' | 'shielded' | 'newHead' | 'folds'>;
 
 type AdapterChoices = Pick<
   SharedOptions,

@@ -45,6 +45,8 @@ export type RunState = {
   best: Float32Array | null;
   /** Of `train`: how often it began again, and the sum of losses where it was last looked at whether it learns. */
   watch: WatchState;
+  /** Of cross-validation: for each fold that is done, the logits [rows, classes] of the model and of counting words. */
+  folds: { readonly model: Float32Array; readonly words: Float32Array }[];
   /** The result has been written: there is nothing left to do. */
   isFinished: boolean;
 };
@@ -65,6 +67,7 @@ export function initialRunState(inputsSha256: string): RunState {
     earlyStopping: initialEarlyStopping,
     best: null,
     watch: initialWatch,
+    folds: [],
     isFinished: false,
   };
 }
@@ -122,6 +125,8 @@ export function encodeRunState(state: RunState): Uint8Array {
     );
   }
   if (state.best) put('best', new Map([['parameters', flat(state.best)]]));
+  for (const [fold, { model, words }] of state.folds.entries())
+    tensors.set(`fold model/${fold}`, flat(model)).set(`fold words/${fold}`, flat(words));
   const header: z.infer<typeof headerSchema> = {
     eventsBytes: state.eventsBytes,
     inputsSha256: state.inputsSha256,
@@ -162,6 +167,10 @@ export function decodeRunState(bytes: Uint8Array): RunState {
     return {
       ...kept,
       shared: round === null || adapter.size === 0 ? null : { round, adapter },
+      folds: Array.from({ length: take('fold model').size }, (_, fold) => ({
+        model: expectDefined(tensors?.get(`fold model/${fold}`), 'logits').values,
+        words: expectDefined(tensors?.get(`fold words/${fold}`), 'logits').values,
+      })),
       best: take('best').get('parameters')?.values ?? null,
       coordinator: header.coordinator && {
         state: header.coordinator,

@@ -17,10 +17,10 @@ import type { Decision } from '../protocol/decision.ts';
 import { maskingOfEarlierRun } from '../protocol/masking.ts';
 import { planSchema, type RunPlan } from '../protocol/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
-import { openSession } from '../training/kept-states.ts';
+import { ModelSession } from '../training/model-session.ts';
+import { chosenOptions } from './chosen-options.ts';
 import type { AdapterOrigin } from './run-adapter.ts';
-import { chosenOptions } from './run-context.ts';
-import { defineModel, initialParameters, openNamedModel, sparseOf, splitOf, startPrefix } from './run-model.ts';
+import { defineModel, initialParameters, openNamedModel, sparseOf, startPrefix } from './run-model.ts';
 import { decodeRunState } from './run-state.ts';
 
 export type StoredRun = AdapterOrigin & {
@@ -82,7 +82,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
         `The model ${plan.model.name} is not the one that this run was trained on. Put that one back.`,
       );
     const { task, labels } = plan.data;
-    const base = { ...sparseOf(options), ...('hospitals' in options ? splitOf(options, checkpoint.config) : {}) };
+    const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };
     const { definition, parameters: adapter } =
       state.shared === null
         ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
@@ -95,7 +95,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       weightSource(checkpoint.weights),
       options.threads,
     );
-    const session = openSession(definition, executor, base.keptLayers ?? 0, []);
+    const session = new ModelSession(definition, executor);
     const initial = initialParameters(definition, plan.seed, checkpoint);
     await startPrefix(session, checkpoint.tokenizer(), initial);
     const parameters = flatParameters(definition.layout, adapter);

@@ -9,51 +9,47 @@ import type { OpenDatasets } from '../registry/dataset-access.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
 import { cutLimits } from '../training/cut-parts.ts';
 import type { EncodedText } from '../training/encode.ts';
+import type { Learned, Tune } from '../training/head-first/head-first.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { linearSchedule } from '../training/schedule.ts';
 import { Diverged, Trainer } from '../training/trainer.ts';
 import { gentlerRate } from '../training/watch.ts';
+import { chosenOptions } from './chosen-options.ts';
 import { computeStates, statesFolder } from './compute-states.ts';
+import { crossValidate, crossValidated } from './cross-validation.ts';
 import { centralTrainer } from './trainer-options.ts';
 import { withRecipe } from './fitting-batch.ts';
+import { learnInOnePlace, readOnce } from './one-place.ts';
 import { hiding, learningUpTo, whose, withPersonalPrivacy } from './personal-privacy.ts';
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './run-engine.ts';
-import { chosenOptions, RunContext, type RunHandles } from './run-context.ts';
+import { RunContext, type RunHandles } from './run-context.ts';
+import type { Trained } from './run-judge.ts';
 import { beginAgain, watchTraining } from './watch-training.ts';
 
 const name = 'train';
 
-/** The training rows as the layers in front, which stay as they are, leave them. */
-async function* behindCut(
-  context: RunContext,
-  cache: HiddenStates,
-  cut: number,
-  batch: number,
-): AsyncGenerator<RunEvent, { readonly texts: readonly EncodedText[]; readonly session: ModelSession }, void> {
-  const { definition, executor, texts } = context.prepared;
-  const split = { cut, format: 'fp32', noise: 0 } as const;
-  const computed = yield* computeStates(context, cache, split, batch, new Map([[name, texts.train]]));
-  return { texts: computed.texts, session: new ModelSession(definition, executor, computed.states) };
-}
+type Rows = { readonly texts: readonly EncodedText[]; readonly session: ModelSession };
 
 /** The whole training; from its beginning, more gently, as often as it learns nothing and may begin again. */
 async function* trainToEnd(
   context: RunContext,
   options: TrainOptions,
-  behind: { readonly texts: readonly EncodedText[]; readonly session: ModelSession } | null,
+  { texts, session }: Rows,
+  { start, labelOffsets }: { readonly start: Float32Array; readonly labelOffsets: Float32Array | null },
 ): AsyncGenerator<RunEvent, Trainer, void> {
   const { state, prepared } = context;
-  const { plan, texts, initial } = prepared;
+  const { plan } = prepared;
   const { warmupFraction, restarts: mostRestarts = 0 } = plan.training;
-  const steps = options.epochs * Trainer.stepsPerEpoch(texts.train.length, options.batch);
+  const steps = options.epochs * Trainer.stepsPerEpoch(texts.length, options.batch);
   const { privacy } = plan;
   const noisy = privacy?.parties[name];
   const hidden = noisy && hiding(noisy, await noiseKeyIn(context.folder.path));
   const asked = {
     ...centralTrainer(plan, options.epochs, linearSchedule(hidden?.privacy.steps ?? steps, warmupFraction)),
     ...hidden,
+    ...(labelOffsets && { roundRules: { labelOffsets } }),
   };
   for (;;) {
     const { restarts } = state.watch;
@@ -68,11 +64,11 @@ async function* trainToEnd(
           name: restarts === 0 ? name : `${name} ${restarts}`,
           isRound: false,
           learningOf: noisy && ((taken) => learningUpTo(noisy, whose(plan, name), taken)),
-          ...(behind && { session: behind.session }),
+          session,
         },
-        behind?.texts ?? texts.train,
+        texts,
         gentler,
-        { initial },
+        { initial: start },
         (step, seconds) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step, seconds }),
         watchTraining(context, options),
       );
@@ -83,6 +79,45 @@ async function* trainToEnd(
       await context.journal();
     }
   }
+}
+
+/** With `--cut`, what the layers in front make of the rows lies sealed on the disk meanwhile, where memory does not hold it. */
+function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
+  return async function* (texts, start, labelOffsets) {
+    const { definition, executor, session, plan } = context.prepared;
+    const cache = new HiddenStates(join(context.folder.path, statesFolder), cutLimits(definition, plan.data));
+    try {
+      let rows: Rows = { texts, session };
+      if (options.cut !== null && session.states === null) {
+        const split = { cut: options.cut, format: 'fp32', noise: 0 } as const;
+        const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
+        rows = { texts: computed.texts, session: new ModelSession(definition, executor, computed.states) };
+      }
+      const trainer = yield* trainToEnd(context, options, rows, { start, labelOffsets });
+      return context.state.best ?? trainer.parameters;
+    } finally {
+      await cache.remove(name);
+    }
+  };
+}
+
+function whatIsKept({ isTuned, words }: Learned): string {
+  const head = words === null ? 'the fitted head' : 'the fitted head with word counts';
+  return isTuned
+    ? `Kept: the trained adapter${words === null ? '' : ', with word counts'}.`
+    : `Kept: ${head}. Held-out rows show nothing to gain from training more of the model.`;
+}
+
+async function* learn(context: RunContext, options: TrainOptions): AsyncGenerator<RunEvent, Trained, void> {
+  const { plan, texts, initial } = context.prepared;
+  const tune = watchedTuning(context, options);
+  if (plan.training.headFirst === undefined) return { parameters: yield* tune(texts.train, initial, null) };
+  const isTuningAsked = !options.open.includes('epochs') || options.patience > 0;
+  yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
+  if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
+  const learned = yield* learnInOnePlace(context, { ...texts, tune, isTuningAsked, isOwn: true });
+  yield* context.emit({ kind: 'status', message: whatIsKept(learned) });
+  return learned;
 }
 
 /** Trains, evaluates on validation after each epoch and on test at the end, and leaves a run folder. */
@@ -110,17 +145,9 @@ export async function* train(
     yield* context.start();
     const finished = await context.finishedResult();
     if (finished) return yield finished;
-    const { definition } = prepared;
-    const cache = new HiddenStates(join(context.folder.path, statesFolder), cutLimits(definition, prepared.plan.data));
-    let trainer: Trainer;
-    try {
-      const behind = options.cut === null ? null : yield* behindCut(context, cache, options.cut, options.batch);
-      trainer = yield* trainToEnd(context, options, behind);
-    } finally {
-      await cache.remove(name);
-    }
-    const parameters = context.state.best ?? trainer.parameters;
-    const { evaluation } = await context.test(parameters);
+    const trained = yield* learn(context, options);
+    const tested = await context.test(trained);
+    const evaluation = context.state.folds.length > 0 ? crossValidated(context) : tested.evaluation;
     yield* context.emit({
       kind: 'evaluation',
       setting: 'train',
@@ -130,7 +157,7 @@ export async function* train(
       ...evaluation,
     });
     await forgetNoiseKey(context.folder.path);
-    yield* context.finish(parameters, { test: evaluation.metrics });
+    yield* context.finish(trained, { test: evaluation.metrics });
   } finally {
     await context.close();
   }

@@ -4,14 +4,13 @@ import { Failure } from '../base/failure.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import { readingOf } from '../protocol/reading.ts';
 import { formatPercent } from '../report/format.ts';
 import type { GenerateOptions } from '../protocol/run-options.ts';
 import { streamAnswer } from '../training/answers.ts';
 import { decide } from '../training/decision.ts';
 import { encodeExamples } from '../training/encode.ts';
 import { ModelSession } from '../training/model-session.ts';
-import { expectRoom } from './choose-reading.ts';
+import { readingToAsk } from './choose-reading.ts';
 import { openAnswerer, type Answerer } from './open-adapter.ts';
 import { cutQuestion } from './run-warnings.ts';
 
@@ -63,8 +62,7 @@ async function* classesOf(
       'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',
     );
   const example = { row: 0, first: text, second: null, label: 0, answer: null };
-  const reading = readingOf(sidecar ?? { maxTokens: Math.min(128, checkpoint.config.maxPositions) });
-  expectRoom(session.definition, reading);
+  const reading = readingToAsk({ sidecar, published, definition: session.definition });
   const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, {
     ...reading,
     task,

@@ -60,6 +60,7 @@ function steppingOf({ steps, recipe, rounds }: StudyTerms): SteppingPlan | null 
     ...steppingPlan({ task, rounds, passes: steps.passes, batch, open: steps.fitted }),
     leastRows: steps.leastRows,
     restarts: steps.restarts,
+    head: steps.head,
     isLengthOpen: steps.fitted.includes('epochs'),
     startMs: steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000,
     rateOf: (tensor) => steps.rates[tensor] ?? learningRate,

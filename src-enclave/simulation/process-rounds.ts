@@ -1,7 +1,5 @@
 // The rounds of a simulation on processes, as the run's own events: each is in the run's folder before anyone sees it.
 
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { toHex } from '../attestation/bytes.ts';
 import { expectDefined } from '../base/expect.ts';
 import { EngineLender } from '../engine/lent/engine-lender.ts';
@@ -9,15 +7,12 @@ import { flatParameters } from '../engine/parameter-layout.ts';
 import type { Exchanged, RunEvent } from '../protocol/run-events.ts';
 import { simulatedMeasurement } from '../server/evidence/simulated.ts';
 import { executorToLend } from '../training/kept-states.ts';
-import { hasRoundRules } from '../training/round-rules.ts';
-import type { TrainerSnapshot } from '../training/trainer.ts';
-import { readTrainingPosition } from '../training/training-position.ts';
 import { endRound } from './end-round.ts';
 import { FaultSchedule } from './faults.ts';
 import { placeOf, ProcessFederation, type ToldBefore } from './process-federation.ts';
 import { OrderedTurns } from './ordered-turns.ts';
 import type { RunRounds } from './simulation-parts.ts';
-import { openSimulatedStudy, type SimulatedStudy } from './simulated-study.ts';
+import { openSimulatedStudy } from './simulated-study.ts';
 import type { Learning } from '../protocol/personal-privacy.ts';
 
 /** The turn of this process, which evaluates what is shared. */
@@ -71,9 +66,6 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
     }
     yield* schedule?.conclusions(context, federation) ?? [];
   }
-  // Alone, a hospital trains without the rules of a round, and without noise.
-  const isAsAlone = !hasRoundRules(options.aggregate) && prepared.plan.privacy === undefined;
-  return isAsAlone ? await firstRounds(study, hospitals) : new Map();
 };
 
 type Contribution = Extract<RunEvent, { kind: 'contribution' }>;
@@ -84,19 +76,6 @@ function addExchange(rest: Exchanged, contributed: readonly Contribution[]): Exc
   const told = contributed.find(({ hospital }) => hospital === rest.hospital);
   if (told === undefined) return rest;
   return { ...rest, bytesUp: told.bytesUp + rest.bytesUp, bytesDown: told.bytesDown + rest.bytesDown };
-}
-
-async function firstRounds(
-  { folder }: SimulatedStudy,
-  hospitals: readonly string[],
-): Promise<ReadonlyMap<string, TrainerSnapshot>> {
-  const found = new Map<string, TrainerSnapshot>();
-  for (const hospital of hospitals) {
-    // Without it the hospital's own training begins anew.
-    const bytes = await readFile(join(folder, hospital, 'rounds', '1.training')).catch(() => null);
-    if (bytes !== null) found.set(hospital, readTrainingPosition(bytes).snapshot);
-  }
-  return found;
 }
 
 /** What was told before the run was stopped, by the events in its folder. */

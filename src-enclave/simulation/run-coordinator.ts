@@ -53,7 +53,7 @@ export function runCoordinator(
 
 /** Null where hospitals train by themselves. */
 function steppingOf({ plan, definition }: Planned): SteppingPlan | null {
-  const { rounds, together } = expectDefined(plan.federation, 'federation');
+  const { rounds, together, headSteps } = expectDefined(plan.federation, 'federation');
   if (together === undefined) return null;
   const { epochs, batchSize: batch, restarts, isLengthOpen } = plan.training;
   const passes = Math.round(rounds * epochs);
@@ -62,5 +62,6 @@ function steppingOf({ plan, definition }: Planned): SteppingPlan | null {
     rateOf: tensorRates(definition, plan.training),
     restarts,
     isLengthOpen,
+    head: headSteps,
   };
 }

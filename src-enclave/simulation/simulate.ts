@@ -6,41 +6,32 @@ import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
 import { forgetNoiseKey } from '../privacy/noise-key.ts';
 import type { RunEvent } from '../protocol/run-events.ts';
 import type { SimulateOptions } from '../protocol/run-options.ts';
+import { chosenOptions } from '../runs/chosen-options.ts';
 import { aloneRows, evaluationBatch, glanceRows } from '../runs/evaluated-rows.ts';
-import { trainingHospitals } from '../runs/fitting-batch.ts';
-import { centralTrainer } from '../runs/trainer-options.ts';
+import { readOnce } from '../runs/one-place.ts';
 import { withHiddenHospitals } from '../runs/personal-privacy.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/round-budget.ts';
-import { chosenOptions, RunContext } from '../runs/run-context.ts';
+import { RunContext } from '../runs/run-context.ts';
 import { evenlySpread } from '../training/evaluation.ts';
-import { linearSchedule } from '../training/schedule.ts';
-import { besideShared } from '../training/paired.ts';
-import { Trainer, type TrainerSnapshot } from '../training/trainer.ts';
+import { eachAlone, inOnePlace } from './comparisons.ts';
 import { worseThanAlone } from './early-comparison.ts';
-import { asFirstLook } from './first-look.ts';
 import { meanMetrics } from './mean-metrics.ts';
 import { measured } from './measured.ts';
 import type { RunRounds, SimulationParts } from './simulation-parts.ts';
 import { splitRounds } from './split-rounds.ts';
-import { hospitalsOf, roundsOfHospitals, type VirtualHospital } from './virtual-hospitals.ts';
+import { roundsOfHospitals } from './virtual-hospitals.ts';
 import { withWayTogether } from './way-together.ts';
 
 class Simulation {
   readonly #context: RunContext;
   readonly #options: SimulateOptions;
-  readonly #hospitals: readonly VirtualHospital[];
-  readonly #steps: number;
-  /** Where each hospital stood after round 1: what it does alone begins the same way. Lost on a restart, then redone. */
-  #afterRoundOne: ReadonlyMap<string, TrainerSnapshot> = new Map();
   /** What the shared model says to the test rows that hospitals are tried on alone. */
   #sharedSaid: readonly number[] = [];
 
   constructor(context: RunContext, options: SimulateOptions) {
     this.#context = context;
     this.#options = options;
-    this.#steps = Math.round(options.rounds * options.epochs);
-    this.#hospitals = hospitalsOf(context.prepared, options);
   }
 
   /**
@@ -69,7 +60,7 @@ class Simulation {
   async *#testShared(parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
     const { state } = this.#context;
     if (state.results.federated) return;
-    const { evaluation, said } = await this.#context.test(parameters);
+    const { evaluation, said } = await this.#context.test({ parameters });
     this.#sharedSaid = evenlySpread(said, aloneRows);
     const round = this.#options.rounds;
     yield* this.#context.emit(measured('federated', null, round, 'test', evaluation));
@@ -82,6 +73,9 @@ class Simulation {
   async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Float32Array, void> {
     const { prepared, state } = this.#context;
     const { layout } = prepared.definition;
+    // Hospitals that fit a head together read their texts with the engine of the run.
+    if (prepared.plan.federation?.headSteps !== undefined && (state.shared?.round ?? 0) === 0)
+      yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
       yield* this.#followShared(prepared.initial, 0);
       state.shared = { round: 0, adapter: splitParameters(layout, prepared.initial) };
@@ -90,80 +84,24 @@ class Simulation {
     }
     if (state.unfollowedRound !== null)
       yield* this.#followRound(flatParameters(layout, state.shared.adapter), state.unfollowedRound);
-    this.#afterRoundOne = yield* runRounds(this.#context, this.#options, (parameters, round) =>
-      this.#followRound(parameters, round),
-    );
+    yield* runRounds(this.#context, this.#options, (parameters, round) => this.#followRound(parameters, round));
     const parameters = flatParameters(layout, state.shared.adapter);
     yield* this.#testShared(parameters);
     return parameters;
   }
 
-  /** Each hospital by itself, over as many epochs as it has in the federation. */
-  async *localOnly(together: Float32Array): AsyncGenerator<RunEvent, void, void> {
+  /** What the shared model says of the test rows that hospitals are tried on alone. */
+  async sharedAnswers(together: Float32Array): Promise<Parameters<typeof eachAlone>[2]> {
     const { prepared, state } = this.#context;
     // A run that was gone on with after its test has lost it.
     if (this.#sharedSaid.length === 0 && prepared.labels.length > 0)
       this.#sharedSaid = (await this.#context.judge(together, 'test', aloneRows, state.decision)).said;
-    const answers = {
+    return {
       labels: prepared.labels,
       truth: evenlySpread(prepared.texts.test, aloneRows).map(({ label }) => label),
       said: this.#sharedSaid,
       metrics: expectDefined(state.results.federated, 'federated metrics'),
     };
-    for (const hospital of this.#hospitals.slice(state.results.localOnly.length)) {
-      const start = this.#afterRoundOne.get(hospital.id);
-      // These steps are in the events of round 1, whether they are repeated here or not. With noise they were others.
-      const { epochs, batch } = this.#options;
-      const isRepeated = trainingHospitals(prepared.plan) !== null && prepared.plan.privacy === undefined;
-      const shared = isRepeated ? epochs * Trainer.stepsPerEpoch(hospital.texts.length, batch) : 0;
-      const options = centralTrainer(prepared.plan, this.#steps, hospital.schedule, hospital.index);
-      const trainer = yield* this.#context.train(
-        { name: `localOnly ${hospital.id}`, isRound: false },
-        hospital.texts,
-        options,
-        start ? { snapshot: start } : { initial: prepared.initial },
-        (step, seconds) =>
-          step.step <= shared
-            ? null
-            : { kind: 'step', setting: 'localOnly', hospital: hospital.id, round: null, ...step, seconds },
-      );
-      const { evaluation, said } = await this.#context.testOther(trainer.parameters, aloneRows);
-      const metrics = { ...evaluation.metrics, ...besideShared(said, answers) };
-      yield* this.#context.emit(measured('localOnly', hospital.id, null, 'test', { ...evaluation, metrics }));
-      state.results.localOnly.push(metrics);
-      state.progress = null;
-      await this.#context.journal();
-      await this.#context.pausePoint();
-    }
-  }
-
-  async *centralised(): AsyncGenerator<RunEvent, void, void> {
-    const { prepared, state } = this.#context;
-    if (state.results.centralised) return;
-    const { texts, plan, initial } = prepared;
-    const schedule = linearSchedule(
-      this.#steps * Trainer.stepsPerEpoch(texts.train.length, this.#options.batch),
-      plan.training.warmupFraction,
-    );
-    const trainer = yield* this.#context.train(
-      { name: 'centralised', isRound: false },
-      texts.train,
-      centralTrainer(plan, this.#steps, schedule),
-      { initial },
-      (step, seconds) => ({
-        kind: 'step',
-        setting: 'centralised',
-        hospital: null,
-        round: null,
-        ...step,
-        seconds,
-      }),
-    );
-    const { evaluation } = await this.#context.testOther(trainer.parameters);
-    yield* this.#context.emit(measured('centralised', null, null, 'test', evaluation));
-    state.results.centralised = evaluation.metrics;
-    state.progress = null;
-    await this.#context.journal();
   }
 }
 
@@ -180,9 +118,9 @@ export async function* simulate(
     onReading,
   }: SimulationParts = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const { options: asked, resumed } = await chosenOptions(asFirstLook(given));
+  const { options: asked, resumed } = await chosenOptions(given);
   const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
-  const whole = await withHiddenHospitals(withWayTogether({ prepared: ready, options: asked }));
+  const whole = await withHiddenHospitals(await withWayTogether({ prepared: ready, options: asked }));
   // A run that goes on keeps its plan.
   const { prepared, options, warnings } =
     resumed === null
@@ -198,15 +136,18 @@ export async function* simulate(
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
     // Hospitals with accelerators are parts of the process that has them.
     const parameters = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
-    if (options.local) yield* simulation.localOnly(parameters);
-    if (options.compare) yield* simulation.centralised();
+    if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(parameters));
+    if (options.compare) yield* inOnePlace(context, options);
     await forgetNoiseKey(context.folder.path);
     const { federated, localOnly, centralised } = context.state.results;
-    yield* context.finish(parameters, {
-      federated: expectDefined(federated, 'federated metrics'),
-      ...(localOnly.length > 0 ? { localOnly: meanMetrics(localOnly) } : {}),
-      ...(centralised ? { centralised } : {}),
-    });
+    yield* context.finish(
+      { parameters },
+      {
+        federated: expectDefined(federated, 'federated metrics'),
+        ...(localOnly.length > 0 ? { localOnly: meanMetrics(localOnly) } : {}),
+        ...(centralised ? { centralised } : {}),
+      },
+    );
   } finally {
     await context.close();
   }

@@ -42,7 +42,8 @@ function termsOf(prepared: PreparedRun, options: SimulateOptions): StudyTerms {
   const passes = Math.round(options.rounds * options.epochs);
   const { restarts, isLengthOpen } = plan.training;
   const fitted: TrainingNumber[] = isLengthOpen ? ['epochs'] : [];
-  const length = { passes, fitted, ...(restarts === undefined ? {} : { restarts }) };
+  const head = plan.federation?.headSteps;
+  const length = { passes, fitted, ...(restarts === undefined ? {} : { restarts }), ...(head && { head }) };
   const recipe = {
     ...readingOf(plan.data),
     ...recipeOf(options, labels, {

@@ -3,7 +3,6 @@
 import type { RunEvent } from '../protocol/run-events.ts';
 import type { SimulateOptions } from '../protocol/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
-import type { TrainerSnapshot } from '../training/trainer.ts';
 import type { PausePoint, RunContext } from '../runs/run-context.ts';
 import type { DataControls } from '../runs/run-data.ts';
 import type { OpenEngine } from '../runs/run-engine.ts';
@@ -13,13 +12,13 @@ export type FollowRound = (parameters: Float32Array, round: number) => AsyncGene
 
 /**
  * Runs all rounds that are left, under a coordinator: in this process, or in a server of its own. The context's state has what
- * hospitals share. Returns where each of them stood after its first round, where it is known and it would stand there alone too.
+ * hospitals share.
  */
 export type RunRounds = (
   context: RunContext,
   options: SimulateOptions,
   followRound: FollowRound,
-) => AsyncGenerator<RunEvent, ReadonlyMap<string, TrainerSnapshot>, void>;
+) => AsyncGenerator<RunEvent, void, void>;
 
 export type SimulationParts = {
   readonly pausePoint?: PausePoint;

@@ -29,7 +29,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
   const { definition, executor, plan, initial } = prepared;
   const split = expectDefined(plan.federation?.split, 'split');
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
-  if (state.shared?.round === rounds) return new Map();
+  if (state.shared?.round === rounds) return;
   const cache = new HiddenStates(join(folder.path, statesFolder), cutLimits(definition, plan.data));
   try {
     const { sent, texts, states } = yield* computeStates(context, cache, split, batch, hospitals);
@@ -72,5 +72,4 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
   } finally {
     for (const hospital of hospitals.keys()) await cache.remove(hospital);
   }
-  return new Map();
 };

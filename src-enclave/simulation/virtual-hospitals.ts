@@ -9,70 +9,59 @@ import type { SimulateOptions } from '../protocol/run-options.ts';
 import { glanceRows } from '../runs/evaluated-rows.ts';
 import { roundTrainer } from '../runs/trainer-options.ts';
 import { hiddenRound } from '../runs/personal-privacy.ts';
-import type { PreparedRun } from '../runs/prepare-run.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import type { EncodedText } from '../training/encode.ts';
 import { roundRules, toldLabels } from '../training/round-rules.ts';
-import { linearSchedule, type Schedule } from '../training/schedule.ts';
+import { linearSchedule } from '../training/schedule.ts';
 import { StepGradients } from '../training/step-gradients.ts';
-import { Trainer, type TrainerSnapshot } from '../training/trainer.ts';
+import { Trainer } from '../training/trainer.ts';
 import { countLabels } from '../training/watch.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import { measured } from './measured.ts';
 import type { RunRounds } from './simulation-parts.ts';
 
-export type VirtualHospital = {
+type VirtualHospital = {
   readonly id: string;
   readonly index: number;
   readonly texts: readonly EncodedText[];
-  /** Over all rounds. */
-  readonly schedule: Schedule;
 };
 
-export function hospitalsOf(
-  { hospitals, plan }: PreparedRun,
-  { rounds, epochs, batch }: SimulateOptions,
-): readonly VirtualHospital[] {
-  return [...expectDefined(hospitals, 'hospitals')].map(([id, texts], index) => {
-    // Together, a round may be a part of a pass.
-    const steps = Math.round(rounds * epochs) * Trainer.stepsPerEpoch(texts.length, batch);
-    return { id, index, texts, schedule: linearSchedule(steps, plan.training.warmupFraction) };
-  });
-}
-
 export const roundsOfHospitals: RunRounds = async function* (context, options, followRound) {
-  const firstRounds = new Map<string, TrainerSnapshot>();
-  const participants = hospitalsOf(context.prepared, options).map((hospital) => ({
-    id: hospital.id,
-    train:
-      options.together === 'steps'
-        ? stepping(context, hospital)
-        : (round: number, _: number, adapter: NamedTensors, __?: AbortSignal, allLabels?: readonly number[]) =>
-            trainRound(context, options, hospital, { round, adapter, allLabels: allLabels ?? null, firstRounds }),
-  }));
+  const hospitals = [...expectDefined(context.prepared.hospitals, 'hospitals')];
+  const participants = hospitals
+    .map(([id, texts], index) => ({ id, index, texts }))
+    .map((hospital) => ({
+      id: hospital.id,
+      train:
+        options.together === 'steps'
+          ? stepping(context, hospital)
+          : (round: number, _: number, adapter: NamedTensors, __?: AbortSignal, allLabels?: readonly number[]) =>
+              trainRound(context, options, hospital, { round, adapter, allLabels: allLabels ?? null }),
+    }));
   yield* coordinatedRounds(context, { participants, followRound });
-  return firstRounds;
 };
 
 type Round = {
   readonly round: number;
   readonly adapter: NamedTensors;
   readonly allLabels: readonly number[] | null;
-  /** Where each hospital stood after its first, if it would stand there alone too. */
-  readonly firstRounds: Map<string, TrainerSnapshot>;
 };
 
 async function* trainRound(
   context: RunContext,
-  { aggregate, rounds, epochs, batch, local }: SimulateOptions,
-  { id, index, texts, schedule }: VirtualHospital,
-  { round, adapter, allLabels, firstRounds }: Round,
+  { aggregate, rounds, epochs, batch }: SimulateOptions,
+  { id, index, texts }: VirtualHospital,
+  { round, adapter, allLabels }: Round,
 ): AsyncGenerator<RunEvent, TrainingResult, void> {
   const { prepared, state, folder } = context;
   const { plan, definition } = prepared;
   const hidden = await hiddenRound(plan, { folder: folder.path, hospital: id, round, rounds });
   const start = flatParameters(definition.layout, adapter);
   const classes = prepared.labels.length;
+  const schedule = linearSchedule(
+    rounds * epochs * Trainer.stepsPerEpoch(texts.length, batch),
+    plan.training.warmupFraction,
+  );
   const options = {
     ...roundTrainer(plan, index, round, schedule),
     ...roundRules(aggregate, { round, start, texts, allLabels }, classes),
@@ -96,7 +85,6 @@ async function* trainRound(
     }),
   );
   state.progress = null;
-  if (round === 1 && local && options.roundRules === undefined && !hidden) firstRounds.set(id, trainer.snapshot());
   if (prepared.texts.validation.length > 0) {
     const evaluation = await context.evaluate(trainer.parameters, 'validation', glanceRows);
     yield* context.emit(measured('federated', id, round, 'validation', evaluation));
@@ -111,8 +99,9 @@ async function* trainRound(
 
 /** What a hospital does in each step: its event is in the run's folder before the answer is on its way. */
 function stepping(context: RunContext, { id, index, texts }: VirtualHospital): Stepping<RunEvent> {
-  const { session, plan } = context.prepared;
-  const source = new StepGradients({ texts, seed: plan.seed, stream: index });
+  const { session, plan, frozen } = context.prepared;
+  const read = frozen === null ? undefined : () => Promise.resolve(frozen);
+  const source = new StepGradients({ texts, seed: plan.seed, stream: index, frozen: read });
   return {
     rows: texts.length,
     ...(plan.training.restarts === undefined ? {} : { labels: countLabels(texts, plan.data.labels.length) }),

@@ -8,21 +8,25 @@ import { warmupFraction } from '../training/recipe.ts';
 import { steppingPlan } from '../training/stepping-plan.ts';
 import { withFittingBatch } from '../runs/fitting-batch.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
+import { planHeadSteps } from '../training/head-first/head-plan.ts';
+import { areLong } from '../training/windows.ts';
 
 type Whole = { readonly prepared: PreparedRun; readonly options: SimulateOptions };
 
 /** The run whose hospitals train together, with the numbers of the recipe for all their rows. */
-function inSteps({ prepared, options }: Whole): Whole {
-  const { plan } = prepared;
+async function inSteps({ prepared, options }: Whole): Promise<Whole> {
+  const { plan, frozen, texts } = prepared;
   const { rounds, open } = options;
-  const federation = { ...expectDefined(plan.federation, 'federation'), together: 'steps' as const };
+  const head = frozen && { headSteps: await planHeadSteps(frozen.session, frozen.initial) };
+  const federation = { ...expectDefined(plan.federation, 'federation'), together: 'steps' as const, ...head };
   const passes = Math.round(rounds * options.epochs);
-  // A run that goes on, or is done again, keeps what it began with. The embedded sample is a first look that people wait for, and is
-  // known to be learned in three passes (docs/accuracy.md).
-  const isSample = options.data === null && options.dataset === null;
-  const fitted = options.resume.kind === 'no' && !isSample ? open : [];
+  // A run that goes on, or is done again, keeps what it began with.
+  const fitted = options.resume.kind === 'no' ? open : [];
+  // Versions that cut every text gave their sample a length of its own.
+  const wasFirstLook = !options.readsWhole && options.data === null && options.dataset === null;
   const { task, train: rows } = plan.data;
-  const length = steppingPlan({ task, rounds, passes, batch: options.batch, open: fitted }).lengthFor(rows);
+  const isLong = frozen !== null && areLong(texts.train);
+  const length = steppingPlan({ task, rounds, passes, batch: options.batch, open: fitted, isLong }).lengthFor(rows);
   const { batch } = length;
   const numbers = {
     epochs: length.passes / rounds,
@@ -31,7 +35,7 @@ function inSteps({ prepared, options }: Whole): Whole {
   };
   // What follows from the losses needs labels to compare them with.
   const watched = options.restarts && task !== 'generation' ? { restarts: options.restarts } : null;
-  const isLengthOpen = watched !== null && !isSample && open.includes('epochs');
+  const isLengthOpen = watched !== null && !wasFirstLook && !isLong && open.includes('epochs');
   const followed = { ...watched, ...(isLengthOpen ? { isLengthOpen } : {}) };
   const training = { ...plan.training, ...numbers, ...followed, batchSize: batch, warmupFraction };
   return {
@@ -42,24 +46,24 @@ function inSteps({ prepared, options }: Whole): Whole {
 
 function proposalFor({ prepared, options }: Whole): Proposal {
   const { plan, definition } = prepared;
-  const { hospitals } = expectDefined(plan.federation, 'federation');
+  const { hospitals, headSteps } = expectDefined(plan.federation, 'federation');
   const { rounds, epochs, batch, line } = options;
   // Every round has as many.
   const perRound = Math.ceil((Math.round(rounds * epochs) * Math.ceil(plan.data.train / batch)) / rounds);
   return proposeTogether({
     labelCounts: hospitals.map(({ labelCounts }) => labelCounts),
-    steps: rounds * perRound,
+    steps: (headSteps?.steps ?? 0) + rounds * perRound,
     adapterBytes: definition.layout.length * Float32Array.BYTES_PER_ELEMENT,
     megabitsPerSecond: line,
   });
 }
 
 /** With the way that the rows ask for, and the numbers that fit them. `reason` is a sentence; null where a person chose. */
-export function withWayTogether(whole: Whole): Whole & { readonly reason: string | null } {
+export async function withWayTogether(whole: Whole): Promise<Whole & { readonly reason: string | null }> {
   const { options } = whole;
-  if (options.together === 'steps') return { ...inSteps(whole), reason: null };
+  if (options.together === 'steps') return { ...(await inSteps(whole)), reason: null };
   if (options.together === 'rounds') return { ...withFittingBatch(whole.prepared, options), reason: null };
-  const together = inSteps(whole);
+  const together = await inSteps(whole);
   const proposal = proposalFor(together);
   const reason = describeTogether(proposal, options.line, null);
   if (proposal.together === 'steps') return { ...together, reason };

@@ -32,7 +32,10 @@ import {
 import { expectHideable } from '../runs/personal-privacy.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
 import type { Reading } from '../protocol/reading.ts';
+import type { HeadSteps } from '../protocol/run-events.ts';
 import { chooseReading } from '../runs/choose-reading.ts';
+import { hasLinearHead } from '../training/head-first/frozen-model.ts';
+import { planHeadSteps } from '../training/head-first/head-plan.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;
@@ -144,8 +147,12 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
     if (recipe.privacy !== undefined) expectHideable(definition);
     const initial = initialParameters(definition, recipe.seed, checkpoint);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
+    let head: HeadSteps | undefined;
     try {
-      await startPrefix(new ModelSession(definition, executor), checkpoint.tokenizer(), initial);
+      const session = new ModelSession(definition, executor);
+      await startPrefix(session, checkpoint.tokenizer(), initial);
+      // Where nobody chose a learning rate.
+      if (together?.restarts !== undefined && hasLinearHead(definition)) head = await planHeadSteps(session, initial);
     } finally {
       await executor.dispose();
     }
@@ -163,7 +170,7 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
         ? {}
         : {
             steps: {
-              ...stepsOf(definition, recipe, { ...length, passes }),
+              ...stepsOf(definition, recipe, { ...length, passes, ...(head && { head }) }),
               ...(startSeconds === null ? {} : { startSeconds }),
             },
           }),

@@ -14,7 +14,15 @@ import { leadProgram } from '../model/lead-program.ts';
 import { gradientNorm } from './clip.ts';
 import { KeptPrograms } from './kept-programs.ts';
 import { TextGenerator } from './generation.ts';
-import { addScaled, addWindowGradients, joined, overWindows, windowsAtOnce, type WindowModel } from './window-steps.ts';
+import {
+  addScaled,
+  addWindowGradients,
+  joined,
+  overWindows,
+  rowsIn,
+  windowsAtOnce,
+  type WindowModel,
+} from './window-steps.ts';
 
 type Prediction = {
   /** [texts, classes], and perhaps rows that only fill the batch; none where text is written. */
@@ -29,11 +37,6 @@ type Dropout = { readonly seed: number; readonly step: number };
 const noDropout: Dropout = { seed: 0, step: 0 };
 const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
 const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
-
-/** The first rows of a matrix, each by itself. */
-function rowsOf(matrix: Float32Array, rows: number, width: number): readonly Float32Array[] {
-  return Array.from({ length: rows }, (_, row) => matrix.slice(row * width, (row + 1) * width));
-}
 
 const keptPrograms = 64;
 
@@ -242,7 +245,7 @@ export class ModelSession {
     const width = name === 'logits' ? this.#classes : this.definition.config.hiddenSize;
     return await overWindows(texts, async (windows) => {
       const { outputs } = await this.#evaluate(windows, windowsAtOnce, parameters, signal);
-      return rowsOf(expectDefined(outputs.get(name), name), windows.length, width);
+      return rowsIn(expectDefined(outputs.get(name), name), width, windows.length);
     });
   }
 
@@ -262,7 +265,7 @@ export class ModelSession {
       const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
       const logits = outputs.get('logits') ?? new Float32Array();
       const rowLosses = expectDefined(outputs.get('rowLosses'), 'rowLosses');
-      return { logits, rowLosses, batch, windowLogits: rowsOf(logits, texts.length, classes) };
+      return { logits, rowLosses, batch, windowLogits: rowsIn(logits, classes, texts.length) };
     }
     const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal);
     const logits = texts.map((text, place) =>

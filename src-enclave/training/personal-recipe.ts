@@ -2,8 +2,7 @@
 // batches are large; few steps of them are enough. docs/accuracy.md has what each number comes from.
 
 import type { TrainingNumber } from '../protocol/run-events.ts';
-
-type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
+import type { TrainingNumbers } from './recipe.ts';
 
 /** Over the data, in all rounds together. */
 export const personalPasses = 16;

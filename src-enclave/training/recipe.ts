@@ -4,10 +4,10 @@
 // recipe, so it may be worked out again wherever it is needed. docs/accuracy.md has the table that each number comes from.
 
 import type { Task, TrainingNumber } from '../protocol/run-events.ts';
-import { usualBatch } from '../protocol/run-options.ts';
+import { usualBatch } from '../protocol/usual-numbers.ts';
 
 /** What the options say: defaults for plenty of rows, and what a person chose. */
-type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
+export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
 
 type ToTrain = {
   readonly rows: number;
@@ -16,6 +16,8 @@ type ToTrain = {
   readonly open: readonly TrainingNumber[];
   /** Batches are not made smaller than this. */
   readonly leastBatch?: number;
+  /** The texts are long, and the head has been fitted on them. */
+  readonly isLong?: boolean;
 };
 
 /** Of the steps, in which the rates go up from 0. */
@@ -25,6 +27,7 @@ export const warmupFraction = 0.06;
 const enoughSteps = { classes: 400, generation: 60 } as const;
 /** Passes that few rows are worth: with more, a model learns them by heart. */
 const mostPasses = { classes: 16, generation: 8 } as const;
+const passesOverLongTexts = 2;
 /** With few rows, batches are halved before there are more passes, and again when those do not suffice. */
 const [smallBatch, smallestBatch] = [8, 4];
 
@@ -34,7 +37,7 @@ const [smallBatch, smallestBatch] = [8, 4];
  */
 export function trainingRecipe(
   given: TrainingNumbers,
-  { rows, task, open, leastBatch = smallestBatch }: ToTrain,
+  { rows, task, open, leastBatch = smallestBatch, isLong = false }: ToTrain,
 ): TrainingNumbers {
   const kind = task === 'generation' ? 'generation' : 'classes';
   const enough = enoughSteps[kind];
@@ -48,10 +51,11 @@ export function trainingRecipe(
     if (isOpen('epochs'))
       epochs = Math.max(epochs, Math.min(mostPasses[kind], Math.ceil(enough / Math.ceil(rows / batch))));
   };
+  if (isLong && isOpen('epochs')) epochs = passesOverLongTexts;
   halveTo(smallBatch);
   // Long answers are not read again before smaller batches have been tried.
-  if (kind === 'classes') addPasses();
-  halveTo(smallestBatch);
+  if (kind === 'classes' && !isLong) addPasses();
+  if (!isLong) halveTo(smallestBatch);
   if (kind === 'generation') addPasses();
   // A person's own batches go with the rates that they always had.
   const share = isOpen('batch') ? Math.sqrt(batch / usualBatch(task)) : 1;

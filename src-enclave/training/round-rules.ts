@@ -45,7 +45,7 @@ export function roundRules(
 }
 
 /** Whether hospitals train otherwise in rounds than by themselves. */
-export function hasRoundRules(aggregation: Aggregation): boolean {
+function hasRoundRules(aggregation: Aggregation): boolean {
   if (aggregation === 'fedavg') return false;
   const { proximal, factors, adjustsLosses } = aggregation;
   return proximal !== undefined || factors !== undefined || adjustsLosses === true;

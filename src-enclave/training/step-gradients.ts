@@ -9,12 +9,23 @@ import { planEpoch } from './batches.ts';
 import { gradientNorm } from './clip.ts';
 import { labelledCount } from './batch-inputs.ts';
 import type { EncodedText } from './encode.ts';
+import { priorOffsets } from './head-first/blend.ts';
+import type { FrozenModel } from './head-first/frozen-model.ts';
 import type { ModelSession } from './model-session.ts';
 
 type Source = {
   readonly texts: readonly EncodedText[];
   readonly seed: number;
   readonly stream: number;
+  /** Where the head is fitted first: the model as it was before any step. Without it, no label weighs more than another. */
+  readonly frozen?: (() => Promise<FrozenModel>) | undefined;
+};
+
+type Question = {
+  readonly part: number;
+  readonly batch: number;
+  readonly labelWeights?: readonly number[] | undefined;
+  readonly isHeadOnly?: true | undefined;
 };
 
 type StepGradient = {
@@ -46,26 +57,40 @@ export class StepGradients {
   /** Of batch number `part`, counted from 0 over all passes. @throws Failure engine-failed, cancelled. */
   async of(
     session: ModelSession,
-    { part, batch }: { readonly part: number; readonly batch: number },
+    { part, batch, labelWeights, isHeadOnly }: Question,
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepGradient> {
-    const { texts, seed, stream } = this.#source;
+    const { texts, seed, stream, frozen } = this.#source;
     const perPass = Math.max(1, Math.floor(texts.length / batch));
     const batches = this.#batches(batch, Math.floor(part / perPass));
     const rows = expectDefined(batches[part % perPass], 'batch').map((index) => expectDefined(texts[index], 'text'));
-    const examples = Math.max(1, labelledCount(rows, session.definition.head));
+    const { head } = session.definition;
+    const isWeighed = frozen && head.kind === 'classification' && labelWeights?.length === head.classes;
+    const prior = isWeighed ? labelWeights.map((weight) => -Math.log(weight)) : null;
+    if (isWeighed && prior && isHeadOnly) {
+      const model = await frozen();
+      await model.read(rows, signal);
+      const step = model.headStep(rows, labelWeights, priorOffsets(prior, 'balanced'), parameters);
+      return { ...step, examples: rows.length, tokens: rows.reduce((sum, { ids }) => sum + ids.length, 0) };
+    }
+    const offsets = prior && priorOffsets(prior, 'plain');
+    const examples = Math.max(1, labelledCount(rows, head));
     const dropout = { seed: seed * 65_536 + stream, step: part * 1024 };
-    const { loss, gradients, tokens } = await session.step(rows, rows.length, examples, parameters, dropout, signal);
+    const { loss, gradients, tokens } = await session.step(
+      rows,
+      rows.length,
+      examples,
+      parameters,
+      dropout,
+      signal,
+      offsets,
+    );
     return { gradients, loss, examples, tokens };
   }
 
   /** As a hospital answers the server's question, and what it tells of the step. Bears being asked again, as `of` does. */
-  async answer(
-    session: ModelSession,
-    question: { readonly part: number; readonly batch: number; readonly values: NamedTensors },
-    signal?: AbortSignal,
-  ) {
+  async answer(session: ModelSession, question: Question & { readonly values: NamedTensors }, signal?: AbortSignal) {
     const { layout } = session.definition;
     const values = flatParameters(layout, question.values);
     const { gradients, loss, examples, tokens } = await this.of(session, question, values, signal);

@@ -17,6 +17,8 @@ type ToTrain = {
   readonly passes: number;
   readonly batch: number;
   readonly open: readonly TrainingNumber[];
+  /** As in a recipe; a server does not know. */
+  readonly isLong?: boolean;
 };
 
 type StepLength = {
@@ -29,7 +31,7 @@ type StepLength = {
   readonly rateShare: number;
 };
 
-export function steppingPlan({ task, rounds, passes, batch: given, open }: ToTrain) {
+export function steppingPlan({ task, rounds, passes, batch: given, open, isLong = false }: ToTrain) {
   return {
     leastRows,
     warmupFraction,
@@ -37,7 +39,7 @@ export function steppingPlan({ task, rounds, passes, batch: given, open }: ToTra
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
         { batch: given, epochs: passes, ...rates },
-        { rows, task, open, leastBatch: smallestBatch },
+        { rows, task, open, isLong, leastBatch: smallestBatch },
       );
       const { batch } = recipe;
       const steps = Math.ceil((recipe.epochs * Math.ceil(rows / batch)) / rounds);

@@ -34,6 +34,11 @@ export async function overWindows(
   return texts.map((text) => joined(windowsOf(text).map((window) => expectDefined(known.get(window), 'window'))));
 }
 
+/** The first rows of a matrix, each by itself. */
+export function rowsIn(matrix: Float32Array, width: number, rows = matrix.length / width): readonly Float32Array[] {
+  return Array.from({ length: rows }, (_, row) => matrix.slice(row * width, (row + 1) * width));
+}
+
 export function joined(parts: readonly Float32Array[]): Float32Array {
   const all = new Float32Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;

@@ -27,17 +27,13 @@ export function cutIntoWindows(
   const tokenize = (text: string): readonly number[] => tokenizer.encode(text, { addSpecialTokens: false }).ids;
   const cut = task === 'context' ? 'second-only' : 'longest-first';
   const specials = tokenizer.join([], second === null ? null : [], { maxTokens, cut }).ids.length;
-  const isOneSequence = window >= maxTokens && whole === undefined;
-  // A token is seldom longer than this: what is surely long is not tokenized twice.
-  const mayFit = isOneSequence || first.length + (second?.length ?? 0) <= 16 * window;
-  if (mayFit) {
-    const [firstIds, secondIds] = [tokenize(first), second === null ? null : tokenize(second)];
-    const length = specials + firstIds.length + (secondIds?.length ?? 0);
-    if (isOneSequence || length <= window) {
-      const { ids, typeIds } = tokenizer.join(firstIds, secondIds, { maxTokens, cut });
-      return { windows: [{ ids, typeIds, source: second ?? first }], unread: length - ids.length };
-    }
+  const [firstIds, secondIds] = [tokenize(first), second === null ? null : tokenize(second)];
+  const length = specials + firstIds.length + (secondIds?.length ?? 0);
+  if (length <= window || (window >= maxTokens && whole === undefined)) {
+    const { ids, typeIds } = tokenizer.join(firstIds, secondIds, { maxTokens, cut });
+    return { windows: [{ ids, typeIds, source: second ?? first }], unread: length - ids.length };
   }
+  const isFirstShorter = firstIds.length <= (secondIds?.length ?? 0);
   const join = (one: Passage, other: Passage | null, source: string): Window => {
     const { ids, typeIds } = tokenizer.join(one.ids, other?.ids ?? null, { maxTokens: window, cut });
     return { ids, typeIds, source };
@@ -48,18 +44,20 @@ export function cutIntoWindows(
         passagesOf(first, tokenize, Math.floor(window / 2) - specials).map((passage) =>
           join(passage, null, first.slice(passage.start, passage.end)),
         )
-      : pairedPassages(first, second, tokenize, window - specials).map((paired) => join(...paired));
+      : pairedPassages({ first, second, isFirstShorter }, tokenize, window - specials).map((paired) => join(...paired));
   return upTo(maxTokens, windows, specials);
 }
 
 /** Where both texts are long, each passage of the longer meets the one at the same place in the shorter. */
 function pairedPassages(
-  first: string,
-  second: string,
+  {
+    first,
+    second,
+    isFirstShorter,
+  }: { readonly first: string; readonly second: string; readonly isFirstShorter: boolean },
   tokenize: (text: string) => readonly number[],
   room: number,
 ): readonly (readonly [first: Passage, second: Passage, source: string])[] {
-  const isFirstShorter = first.length <= second.length;
   const [shorter, longer] = isFirstShorter ? [first, second] : [second, first];
   const few = passagesOf(shorter, tokenize, Math.floor(room / 2));
   const many = passagesOf(longer, tokenize, room - few.reduce((most, { ids }) => Math.max(most, ids.length), 0));
@@ -103,3 +101,9 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
   known.set(text, windows);
   return windows;
 }
+
+export const windowCount = (texts: readonly EncodedText[]): number =>
+  texts.reduce((count, { windows }) => count + (windows?.length ?? 1), 0);
+
+/** Letters rather than sentences: a pass over them costs several times as much, and teaches more. */
+export const areLong = (texts: readonly EncodedText[]): boolean => windowCount(texts) >= 2 * Math.max(1, texts.length);

@@ -32,7 +32,6 @@ it('tries its own model also when the process before had trained it to the end',
           batchSize: 4,
           microBatchSize: 4,
         }),
-        keep: async () => await Promise.resolve(),
         withSession: (work) => work(session),
       },
       {

@@ -12,7 +12,12 @@ it('gives no gradient of fewer rows than the terms promise, whatever the server 
   const { hospitals, recipe } = sampleTerms();
   const of = async (rows: number, batch: number): Promise<number> => {
     const train = tinyTexts(head, rows);
-    const { answer } = stepAnswers({ train, session: () => session }, { hospitals, recipe, steps: plan }, 'ash', null);
+    const { answer } = stepAnswers(
+      { train, session: () => session, initial: () => Promise.resolve(someParameters(definition)) },
+      { hospitals, recipe, steps: plan },
+      'ash',
+      null,
+    );
     const place = { round: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, rate: 1 };
     const values = splitParameters(definition.layout, someParameters(definition));
     const answering = answer({ ...place, batch, values }, new AbortController().signal);

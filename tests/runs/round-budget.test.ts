@@ -10,7 +10,7 @@ import { adapterDigest } from '../support/cli-runs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
-const work: RunWork = { roundSteps: 50, roundBatches: 20, laterRoundSteps: 50, steadyBatches: 200 };
+const work: RunWork = { roundSteps: 100, roundBatches: 20, steadyBatches: 200 };
 const cost: RunCost = { step: 0.1, batch: 0.05, spent: 1 };
 
 describe('the rounds that fit into a budget', () => {

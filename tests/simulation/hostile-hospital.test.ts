@@ -17,7 +17,6 @@ import { resolveRunOptions, simulateSchema, type SimulateOptions } from '../../s
 import { withFittingBatch } from '../../src-enclave/runs/fitting-batch.ts';
 import { roundTrainer } from '../../src-enclave/runs/trainer-options.ts';
 import { prepareRun, type PreparedRun } from '../../src-enclave/runs/prepare-run.ts';
-import { asFirstLook } from '../../src-enclave/simulation/first-look.ts';
 import { runCoordinator } from '../../src-enclave/simulation/run-coordinator.ts';
 import { withWayTogether } from '../../src-enclave/simulation/way-together.ts';
 import type { EncodedText } from '../../src-enclave/training/encode.ts';
@@ -107,11 +106,11 @@ async function inRounds({ prepared, options }: Ready, attack: string | null): Pr
 
 /** The sample at eight hospitals, as a first simulation has it. What its frozen layers make of the texts is computed once. */
 async function prepareSample(together: 'steps' | 'rounds'): Promise<Ready> {
-  const choices = simulateSchema.parse({ hospitals: 8, together, partition: 'iid', maxTokens: 48 });
+  const choices = simulateSchema.parse({ hospitals: 8, together, partition: 'iid', maxTokens: 48, cut: 3 });
   const around = { cores: 2, storeRoot: temporaryFolder(), given: [] };
-  const options = asFirstLook(resolveRunOptions('simulate', choices, around));
+  const options = resolveRunOptions('simulate', choices, around);
   const whole = { prepared: await prepareRun(options, null), options };
-  return together === 'steps' ? withWayTogether(whole) : withFittingBatch(whole.prepared, options);
+  return together === 'steps' ? await withWayTogether(whole) : withFittingBatch(whole.prepared, options);
 }
 
 async function accuracyUnder(ready: Ready, attack: string | null): Promise<number> {

@@ -20,6 +20,7 @@ from flwr.app import Array, ArrayRecord, Context, Message, MetricRecord, RecordD
 from flwr.clientapp import ClientApp
 
 from .averaging import WEIGHT
+from .windows import pooled, windows
 
 app = ClientApp()
 
@@ -114,17 +115,15 @@ class Model:
 
     def logits(self, rows: Rows) -> Any:
         """Of each row, for each label."""
-        encoded = self.tokenizer(
-            rows.texts,
-            rows.pairs,
-            truncation=True,
-            max_length=self.card["maxTokens"],
-            padding=True,
-            return_tensors="pt",
-        )
+        texts = [rows.texts] if rows.pairs is None else [rows.texts, rows.pairs]
+        return self.torch.stack([self.logits_of(*of_row) for of_row in zip(*texts)])
+
+    def logits_of(self, *texts: str) -> Any:
+        """Of one text or pair, which is read whole."""
+        encoded = windows(self.tokenizer, self.card, *texts)
         mask = encoded["attention_mask"]
         hidden = self.encoder(**encoded).last_hidden_state * mask.unsqueeze(-1)
-        return self.torch.nn.functional.linear(hidden.sum(1) / mask.sum(1, keepdim=True), *self.head)
+        return pooled(self.torch.nn.functional.linear(hidden.sum(1) / mask.sum(1, keepdim=True), *self.head))
 
     def train(self, rows: Rows, seed: int) -> float:
         """As many passes as the terms say; returns the mean loss."""

@@ -4,7 +4,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
-import { openJournal } from '../../base/journal.ts';
+import { openJournal, type Journal } from '../../base/journal.ts';
 import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts';
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
@@ -12,17 +12,23 @@ import { briefly } from '../../protocol/case-figures.ts';
 import { asTrained } from '../../protocol/decision.ts';
 import type { HospitalEvent } from '../../protocol/hospital-events.ts';
 import type { HospitalJob } from '../../protocol/hospital-job.ts';
+import { isReadWhole } from '../../protocol/reading.ts';
+import { trainingNumberSchema } from '../../protocol/run-events.ts';
 import type { InvitationBody } from '../../protocol/study.ts';
+import { usualNumbers } from '../../protocol/usual-numbers.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { roundTrainer } from '../../runs/trainer-options.ts';
-import { judgeModel, type Judgement } from '../../training/evaluation.ts';
+import { judgeLogits, judgeModel, type Judgement } from '../../training/evaluation.ts';
 import { batchInStudy } from '../../training/fitting-batch.ts';
+import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
+import { learnHeadFirst, type Tune } from '../../training/head-first/head-first.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { trainingRecipe, warmupFraction } from '../../training/recipe.ts';
 import { linearSchedule } from '../../training/schedule.ts';
 import { besideShared } from '../../training/paired.ts';
 import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
+import { areLong } from '../../training/windows.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledTraining } from './round-training.ts';
@@ -32,16 +38,19 @@ import { adapterFolderIn, whileOpen } from './while-open.ts';
 /**
  * As long and as fast as the terms have it, for so many rows in one place: with as many passes in all where hospitals or the server
  * trained in rounds, and by the recipe of the steps that they took together, which fits itself to the rows.
+ * @param usual By the recipe of `cloister train` instead.
  */
 export function aloneOptions(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   rows: number,
+  usual: { readonly isLong: boolean } | null = null,
 ): TrainerOptions {
   const { recipe, rounds, steps, hospitals } = terms;
   const { seed, task, learningRate, headLearningRate } = recipe;
   const rates = { learningRate, headLearningRate };
-  const { batch, ...training } =
-    steps === undefined
+  const { batch, ...training } = usual
+    ? trainingRecipe(usualNumbers(recipe), { ...usual, rows, task, open: trainingNumberSchema.options })
+    : steps === undefined
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
       : trainingRecipe({ ...rates, batch: recipe.batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
   const total = training.epochs * Trainer.stepsPerEpoch(rows, batch);
@@ -49,8 +58,55 @@ export function aloneOptions(
     { seed, training: { ...training, batchSize: batch, weightDecay: 0, maxGradientNorm: 1 } },
     hospitals.indexOf(hospital),
     1,
-    linearSchedule(total, steps === undefined ? 0 : warmupFraction),
+    linearSchedule(total, steps === undefined && !usual ? 0 : warmupFraction),
   );
+}
+
+/** As `cloister train` would on these rows, where the terms are of a version that reads whole texts; else with the terms' numbers. */
+async function* triedAlone(
+  invitation: Pick<InvitationBody, 'terms' | 'hospital'>,
+  model: HospitalModel,
+  journal: Journal,
+  signal: AbortSignal,
+): AsyncGenerator<HospitalEvent, Judgement, void> {
+  const { definition, train, validation, test, labels, inputsSha256 } = model;
+  const { layout } = definition;
+  const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
+  const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets) {
+    const options = {
+      ...aloneOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts) } : null),
+      ...(labelOffsets && { roundRules: { labelOffsets } }),
+    };
+    const training = journalledTraining<HospitalEvent>(
+      {
+        layout,
+        texts,
+        inputsSha256,
+        journal,
+        trainerOptions: async () => await Promise.resolve(options),
+        withSession: (work) => work(model.session()),
+      },
+      {
+        step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }),
+        after: async function* () {
+          yield* [];
+        },
+      },
+    );
+    return flatParameters(layout, (yield* training(1, 1, splitParameters(layout, start), signal)).adapter);
+  };
+  const initial = await model.initial();
+  if (!isHeadFirst) {
+    const values = yield* tune(train, initial, null);
+    const judge: Judge = (parameters, texts, decision) =>
+      judgeModel(model.session(), texts, labels, parameters, evaluationBatch, signal, undefined, decision);
+    return await judge(values, test, await ownDecision(model, judge, values));
+  }
+  const frozen = new FrozenModel(model.session(), initial);
+  await frozen.read([...train, ...validation, ...test], signal);
+  const rows = { labels, train, validation };
+  const learned = yield* learnHeadFirst({ ...rows, frozen, tune, countsWords: true, isTuningAsked: false, signal });
+  return judgeLogits(await learned.logits(test), test, labels, learned.decision);
 }
 
 /** The study's adapter on the rows that neither model has learned from. */
@@ -101,36 +157,16 @@ export async function compareAlone(
     },
     work: async ({ invitation, folder, model, job }) => {
       const { terms } = invitation;
-      const { definition, train, test, labels, inputsSha256 } = model;
+      const { test, labels } = model;
       if (test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
       const own = join(folder.path, 'alone');
       await mkdir(own, { recursive: true, mode: 0o700 });
-      const training = journalledTraining<HospitalEvent>(
-        {
-          layout: definition.layout,
-          texts: train,
-          inputsSha256,
-          journal: await openJournal(own, 'training'),
-          trainerOptions: async () => await Promise.resolve(aloneOptions(invitation, train.length)),
-          keep: async () => {},
-          withSession: (work) => work(model.session()),
-        },
-        {
-          step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }),
-          after: async function* () {
-            yield* [];
-          },
-        },
-      );
-      const running = training(1, 1, splitParameters(definition.layout, await model.initial()), signal);
+      const running = triedAlone(invitation, model, await openJournal(own, 'training'), signal);
       let next = await running.next();
       for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
-      const values = flatParameters(definition.layout, next.value.adapter);
-      const judge: Judge = (parameters, texts, decision) =>
-        judgeModel(model.session(), texts, labels, parameters, evaluationBatch, signal, undefined, decision);
-      const alone = await judge(values, test, await ownDecision(model, judge, values));
+      const alone = next.value;
       // Two engines at once would need twice the memory.
       await model.releaseEngine();
       const together = await judgeTogether(job, { adapter, model: terms.model.name, test: model }, signal);

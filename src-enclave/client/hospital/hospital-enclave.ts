@@ -180,7 +180,6 @@ class HospitalRun {
         journal: this.#folder.training,
         trainerOptions,
         ...toldLabels(aggregation, train, labels.length),
-        keep: async (round, position) => await this.#keepRound(`${round}.training`, position),
         withSession: (work) => this.#inTurn(work),
       },
       {

@@ -24,8 +24,6 @@ export type RoundTrainingOptions = {
   ) => Promise<TrainerOptions>;
   /** How many texts have each label, where the terms ask for it. */
   readonly labels?: readonly number[];
-  /** Given the journalled state at the end of each round. */
-  readonly keep: (round: number, position: Uint8Array) => Promise<void>;
   /** Opens the engine for one piece of work and closes it after. Waits for a turn where hospitals take turns. */
   readonly withSession: <T>(
     work: (session: ModelSession) => AsyncGenerator<T, TrainingResult, void>,
@@ -45,7 +43,7 @@ export function journalledTraining<Event>(
     ) => AsyncGenerator<Event, void, void>;
   },
 ): Train<Event> {
-  const { layout, texts, inputsSha256, journal, trainerOptions, keep, withSession } = options;
+  const { layout, texts, inputsSha256, journal, trainerOptions, withSession } = options;
   return async function* (round, _rounds, adapter: NamedTensors, signal, allLabels) {
     const base = adapterHash(adapter);
     const entry = await journal.read();
@@ -62,7 +60,6 @@ export function journalledTraining<Event>(
         yield events.step(round, { ...step, seconds: (now - last) / 1000 });
         last = now;
         const position = writeTrainingPosition({ round, base, inputs: inputsSha256 }, trainer.snapshot());
-        if (step.step === trainer.steps) await keep(round, position);
         await journal.write([position]);
       }
       yield* events.after(round, session, trainer.parameters);

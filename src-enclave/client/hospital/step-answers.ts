@@ -4,6 +4,7 @@
 import type { Stepping } from '../../federation/participant.ts';
 import type { HospitalEvent } from '../../protocol/hospital-events.ts';
 import type { StudyTerms } from '../../protocol/study.ts';
+import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import { StepGradients } from '../../training/step-gradients.ts';
 import { countLabels } from '../../training/watch.ts';
 import type { DataQuestions } from './data-questions.ts';
@@ -16,12 +17,18 @@ const permittedForMs = 2000;
 
 /** @param data Null: the rows are no registered dataset's, and nobody has to be asked. */
 export function stepAnswers(
-  { train, session }: Pick<HospitalModel, 'train' | 'session'>,
+  { train, session, initial }: Pick<HospitalModel, 'train' | 'session' | 'initial'>,
   { hospitals, recipe, steps: plan }: Pick<StudyTerms, 'hospitals' | 'recipe' | 'steps'>,
   hospital: string,
   data: DataQuestions | null,
 ): Stepping<StepEvent> {
-  const source = new StepGradients({ texts: train, seed: recipe.seed, stream: hospitals.indexOf(hospital) });
+  let read: FrozenModel | null = null;
+  const frozen = async (): Promise<FrozenModel> => {
+    if (read?.session !== session()) read = new FrozenModel(session(), await initial());
+    return read;
+  };
+  const stream = hospitals.indexOf(hospital);
+  const source = new StepGradients({ texts: train, seed: recipe.seed, stream, frozen: plan?.head && frozen });
   // The terms promise it to this hospital: a server that asks for fewer does not get them.
   const fewest = Math.min(plan?.leastRows ?? 1, train.length);
   let permittedAt = -Infinity;

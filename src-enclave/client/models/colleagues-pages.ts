@@ -8,6 +8,7 @@ import type { TimedEvent } from '../../protocol/hospital-events.ts';
 import { usualGuesses } from '../../protocol/gaussian-noise.ts';
 import { hospitalName } from '../../protocol/hospital-names.ts';
 import { usualDelta } from '../../protocol/personal-privacy.ts';
+import { isReadWhole } from '../../protocol/reading.ts';
 import type { SignedCertificate } from '../../protocol/records.ts';
 import type { ResultLanguage } from '../../protocol/result-numbers.ts';
 import { compareWithAlone, mainMetrics, verdictOn } from '../../protocol/run-finding.ts';
@@ -164,7 +165,7 @@ export function pageOfStudy(
       ...(recipe.dora === true ? { dora: true as const } : {}),
     },
     trainedNumbers: null,
-    maxTokens: recipe.maxTokens,
+    maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
     seed: recipe.seed,
     hiding: wanted === null ? null : { ...wanted, rightGuesses: usualGuesses(wanted.epsilon, wanted.delta) },
     version: productVersion(),

@@ -13,6 +13,7 @@ type AdapterCard = {
   readonly summary: RunSummary;
   readonly plan: RunPlan;
   readonly round: number;
+  readonly hasWords: boolean;
   /** On test rows, read back from the exported files; null where the rows are gone. */
   readonly metrics: Metrics | null;
 };
@@ -25,7 +26,7 @@ function resultLines(metrics: Metrics | null): readonly string[] {
   return [`${showsLearning(found) ? '' : '**Not fit for use.** '}${said.sentence} ${said.detail}`];
 }
 
-export function adapterCard({ summary, plan, round, metrics }: AdapterCard): string {
+export function adapterCard({ summary, plan, round, metrics, hasWords }: AdapterCard): string {
   const { federation, data, model, seed } = plan;
   const combined = combinedBy({ plan, say: en });
   const isFinished = summary.state === 'finished';
@@ -65,9 +66,14 @@ export function adapterCard({ summary, plan, round, metrics }: AdapterCard): str
     ...(federation === null ? [] : [`- Rounds: ${round}, data dealt ${federation.partition}`]),
     ...(combined === null ? [] : [`- Aggregation: ${combined}`]),
     `- Data: ${data.name}, SHA-256 \`${data.sha256}\`; ${data.train} rows to train, ${data.validation} held out, ${data.test} to test`,
-    `- Length of texts: at most ${data.maxTokens} tokens`,
+    `- Length of texts: at most ${data.maxTokens} tokens${data.window === undefined ? '' : `, in windows of at most ${data.window} whose logits are pooled`}`,
     '',
     'Files: PEFT’s `adapter_config.json` and `adapter_model.safetensors`, and `cloister.json` for what PEFT has no field for.',
+    ...(hasWords
+      ? [
+          '`word_head.safetensors` adds the logits of word counts. **It tells which words occur in the training rows of two people or more.**',
+        ]
+      : []),
     '',
   ].join('\n');
 }

@@ -95,7 +95,13 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
           const metrics = await measureAgain(made, stored, openDataset);
           await writeFile(
             join(made, 'README.md'),
-            adapterCard({ summary, plan: stored.plan, round: stored.round, metrics }),
+            adapterCard({
+              summary,
+              plan: stored.plan,
+              round: stored.round,
+              metrics,
+              hasWords: stored.definition.words !== null,
+            }),
           );
           return { ...saved, checkedAccuracy: measureOf(metrics) === 'accuracy' ? (metrics?.accuracy ?? null) : null };
         } catch (error) {

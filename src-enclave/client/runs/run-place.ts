@@ -160,6 +160,7 @@ export class RunPlace {
 
   /** One hospital after the other; those before it have sent. */
   #sends({ hospital, doneBytes, totalBytes }: EventOf<'states'>, nowMs: number): void {
+    if (hospital === null) return;
     const hospitals = this.#now.hospitals.map((one): HospitalNow =>
       one.state === 'sending' && one.id !== hospital ? { ...one, state: 'sent', sentAtMs: nowMs } : one,
     );

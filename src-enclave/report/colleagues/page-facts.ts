@@ -1,6 +1,7 @@
 // What the page for colleagues and the ethics board says, before it is said: facts of a run or of a study, each taken from what was
 // written down. Counts and names of settings only.
 
+import { isReadWhole } from '../../protocol/reading.ts';
 import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/run-events.ts';
 import type { ResultLanguage } from '../../protocol/result-numbers.ts';
 
@@ -46,6 +47,7 @@ export type PageFacts = {
   readonly model: { readonly name: string; readonly sha256: string | null };
   readonly adapter: Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' | 'dora'>;
   readonly trainedNumbers: number | null;
+  /** Null where no text is cut. */
   readonly maxTokens: number | null;
   readonly seed: number;
   /** Noise that hid each person while it learned; null: there was none. */
@@ -62,7 +64,7 @@ export function modelFactsOf(
     labels: data.labels,
     model: { name: model.name, sha256: model.sha256 },
     trainedNumbers: adapter.trainableParameters,
-    maxTokens: data.maxTokens,
+    maxTokens: isReadWhole(data) ? null : data.maxTokens,
     seed,
   };
 }

@@ -2,6 +2,7 @@
 
 import { integerBits } from '../../protocol/run-events.ts';
 import { noteInWords } from '../../protocol/note-words.ts';
+import { isReadWhole } from '../../protocol/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
@@ -53,7 +54,7 @@ function dataGroup(view: RunView): Html {
       [say.validationRows, numbers.count(data.validation)],
       [say.testRows, numbers.count(data.test)],
       [say.labels, data.labels.length === 0 ? null : data.labels.join(', ')],
-      [say.longest, say.tokens(data.maxTokens, data.truncated)],
+      [say.longest, isReadWhole(data) ? say.whole : say.tokens(data.maxTokens, data.truncated)],
       ['SHA-256', hash(data.sha256, view)],
     ]),
   );

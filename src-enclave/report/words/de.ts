@@ -264,6 +264,7 @@ export const de: ReportWords = {
     testRows: 'Testzeilen',
     labels: 'Antworten',
     longest: 'Länge der Texte',
+    whole: 'jeder Text wird ganz gelesen',
     tokens: (tokens, cut) =>
       `höchstens ${count(tokens)} Token; gekürzt: ${cut === 0 ? 'keiner' : counted('Text', 'Texte')(cut)}`,
     kind: 'Art',

@@ -264,6 +264,7 @@ export const en = {
     labels: 'Labels',
     longest: 'Length of texts',
     /** @param cut Texts that were. */
+    whole: 'every text is read whole',
     tokens: (tokens: number, cut: number) =>
       `at most ${count(tokens)} tokens; cut: ${cut === 0 ? 'none' : counted('text', 'texts')(cut)}`,
     kind: 'Kind',

@@ -14,7 +14,7 @@ import {
   type PredictionSummary,
 } from '../../protocol/predictions.ts';
 import { readingOf } from '../../protocol/reading.ts';
-import { usualBatch } from '../../protocol/run-options.ts';
+import { usualBatch } from '../../protocol/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
 import { predictTexts, type Prediction } from './predict-texts.ts';

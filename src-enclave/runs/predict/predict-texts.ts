@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
-import { usualBatch } from '../../protocol/run-options.ts';
+import { usualBatch } from '../../protocol/usual-numbers.ts';
 import { writeAnswers } from '../../training/answers.ts';
 import { planEvaluation } from '../../training/batches.ts';
 import { decide } from '../../training/decision.ts';

@@ -180,7 +180,10 @@ function useTogetherTerms(
   const { t, format } = useTexts();
   if (steps === undefined) return null;
   return {
-    trains: t('studies.terms.trainsSteps', { adapter, batch, passes: format.count(rounds * recipe.epochs) }),
+    trains: [
+      t('studies.terms.trainsSteps', { adapter, batch, passes: format.count(rounds * recipe.epochs) }),
+      ...(steps.head === undefined ? [] : [t('studies.terms.headSteps', { steps: format.count(steps.head.steps) })]),
+    ].join('; '),
     leaves: t(steps.restarts === undefined ? 'studies.terms.leavesSteps' : 'studies.terms.leavesStepsLabels', {
       // In halves.
       size: format.bytes(adapterBytes / 2),

@@ -108,6 +108,8 @@ export const studies: Texts<typeof english> = {
       '{{adapter}}: {{rounds}} Runden, {{batch}} Ihrer Zeilen auf einmal; Durchgänge durch sie in jeder: {{epochs}}',
     trainsSteps:
       '{{adapter}}: gemeinsam mit den anderen Krankenhäusern, Schritt für Schritt; ein Schritt hat {{batch}} Zeilen aller Krankenhäuser; Durchgänge durch Ihre Zeilen: {{passes}}',
+    headSteps:
+      'davor {{steps}} Schritte nur der letzten Schicht über viele Ihrer Zeilen; dafür erfahren alle Krankenhäuser ungefähr, wie selten jedes Label ist',
     upTo: 'bis zu {{batch}}',
     leaves: 'Geht hinaus',
     leavesValue: 'je Runde: der Adapter (etwa {{size}}), aus wie vielen Beispielen er lernte und der mittlere Verlust',

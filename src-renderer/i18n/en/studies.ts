@@ -100,6 +100,8 @@ export const studies = defineTexts({
       '{{adapter}}: {{rounds}} rounds, {{batch}} of your rows at a time; passes over them in each: {{epochs}}',
     trainsSteps:
       '{{adapter}}: together with the other hospitals, step by step; a step has {{batch}} rows of all hospitals; passes over your rows: {{passes}}',
+    headSteps:
+      'before these, {{steps}} steps of the last layer alone over many of your rows, for which all hospitals learn roughly how rare each label is',
     upTo: 'up to {{batch}}',
     leaves: 'Leaves',
     leavesValue: 'each round: the adapter (about {{size}}), how many examples it learned from, and the mean loss',

@@ -1,0 +1,65 @@
+"""A long text as the windows that Cloister reads it in. The same lines stand in docs/adapter-format.md."""
+
+import re
+from collections.abc import Callable, Iterator
+from typing import Any
+
+Ids = list[int]
+# Where a sentence ends, else a line, else a word.
+BOUNDARIES = [r"(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)", r"(?=\n)", r"(?<=\S)(?=\s)"]
+
+
+def pieces(text: str, tokenize: Callable[[str], Ids], room: int, level: int = 0) -> Iterator[Ids]:
+    for piece in filter(None, re.split(BOUNDARIES[level], text)):
+        ids = tokenize(piece)
+        if len(ids) <= room or level == 2:
+            yield from (ids[start : start + room] for start in range(0, len(ids), room))
+        else:
+            yield from pieces(piece, tokenize, room, level + 1)
+
+
+def passages(text: str, tokenize: Callable[[str], Ids], room: int) -> list[Ids]:
+    found: list[Ids] = [[]]
+    for ids in pieces(text, tokenize, room):
+        if len(found[-1]) + len(ids) > room:
+            found.append([])
+        found[-1] += ids
+    return found
+
+
+def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials: int) -> list[list[Ids]]:
+    """For each window, its ids of one text or of both."""
+    whole, room = [tokenize(text) for text in texts], window - specials
+    if sum(map(len, whole)) <= room:
+        return [whole]
+    if len(texts) == 1:
+        return [[ids] for ids in passages(texts[0], tokenize, window // 2 - specials)]
+    order = 1 if len(whole[0]) <= len(whole[1]) else -1
+    shorter, longer = texts[::order]
+    few = passages(shorter, tokenize, room // 2)
+    many = passages(longer, tokenize, room - max(map(len, few)))
+    count = max(len(few), len(many))
+    return [[some[place * len(some) // count] for some in (few, many)][::order] for place in range(count)]
+
+
+def windows(tokenizer: Any, card: dict[str, Any], *texts: str) -> Any:
+    """One text, or a pair, as a batch for the model: a row for each window."""
+    if "window" not in card or card["window"] >= card["maxTokens"] and not card.get("whole"):
+        how = "only_second" if card["task"] == "context" else True
+        return tokenizer(*texts, truncation=how, max_length=card["maxTokens"], return_tensors="pt")
+    shape = tokenizer(*["a"] * len(texts))
+    slots = shape.sequence_ids()
+    rows: list[dict[str, Ids]] = []
+    for parts in cut(list(texts), lambda text: tokenizer.encode(text, add_special_tokens=False), card["window"], slots.count(None)):
+        lengths = [1 if slot is None else len(parts[slot]) for slot in slots]
+        row = {name: [value for value, length in zip(values, lengths) for _ in range(length)] for name, values in shape.items()}
+        row["input_ids"] = [id for own, slot in zip(shape["input_ids"], slots) for id in ([own] if slot is None else parts[slot])]
+        if rows and sum(len(one["input_ids"]) for one in [*rows, row]) > card["maxTokens"]:
+            break
+        rows.append(row)
+    return tokenizer.pad(rows, return_tensors="pt")
+
+
+def pooled(window_logits: Any) -> Any:
+    """A text's logits from those of its windows, [windows, labels]: their log-mean-exp."""
+    return ((4 * window_logits).logsumexp(0) - window_logits.new_tensor(len(window_logits)).log()) / 4

@@ -1,0 +1,64 @@
+// The steps that a first round begins with where the head is fitted first: every hospital answers each of them with the gradient of the
+// head over many of its rows, which it has read once. That is gradient descent on all rows as if they lay in one place, however the
+// labels are spread.
+
+import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
+import { federatedAverage } from '../aggregation/fedavg.ts';
+import { labelWeightRange } from '../protocol/federation-messages.ts';
+import { balancedWeights } from '../training/linear/logistic-regression.ts';
+import { linearSchedule, scheduleFactor } from '../training/schedule.ts';
+import { warmupFraction } from '../training/recipe.ts';
+import type { CombinedStep, Gradient } from './combine-step.ts';
+import type { Stepping } from './coordinator-snapshot.ts';
+import type { Share } from './shares.ts';
+
+export const isHeadStep = ({ step, headSteps }: Stepping, round: number): boolean => round === 1 && step <= headSteps;
+
+export const rateOfHeadStep = ({ step, headSteps }: Stepping): number =>
+  scheduleFactor(linearSchedule(headSteps, warmupFraction), step - 1);
+
+/** Balanced, and rounded to powers of √2: hospitals learn from them how rare a label is, and not each other's counts. */
+export function labelWeightsOf(counts: readonly number[]): number[] {
+  const [least, most] = labelWeightRange;
+  return balancedWeights(counts).map((weight) =>
+    weight === 0 ? most : Math.min(most, Math.max(least, 2 ** (Math.round(2 * Math.log2(weight)) / 2))),
+  );
+}
+
+/**
+ * The mean by rows. Near the optimum the gradients of a small hospital are long for good reason, and at first a large one's part of the
+ * sum is: only what stands out in both ways is cut back. A hospital's rows are counted for the round once.
+ */
+export function combineHeadStep(
+  shares: readonly Share[],
+  gradients: ReadonlyMap<string, Gradient>,
+  clip: number | undefined,
+): CombinedStep {
+  const counted = shares.flatMap(({ participant, rows }) => {
+    const gradient = gradients.get(participant);
+    if (gradient === undefined) return [];
+    const square = followSquare(null, gradient.tensors);
+    return [{ ...gradient, participant, rows, square, ofSum: square * rows * rows }];
+  });
+  const [squares, ofSums] = [counted.map(({ square }) => square), counted.map(({ ofSum }) => ofSum)];
+  const mean = federatedAverage(
+    counted.map(({ participant, rows, tensors, square, ofSum }) => {
+      const times = Math.min(timesUsual(square, squares), timesUsual(ofSum, ofSums));
+      return {
+        participant,
+        examples: rows,
+        tensors: clip === undefined ? tensors : clipGradient(tensors, times, clip),
+      };
+    }),
+  );
+  const allRows = counted.reduce((sum, { rows }) => sum + rows, 0);
+  return {
+    mean,
+    loss: counted.reduce((sum, { rows, loss }) => sum + loss * (rows / allRows), 0),
+    shares: shares.map((share) => {
+      const gradient = gradients.get(share.participant);
+      if (gradient === undefined) return share;
+      return { ...share, examples: gradient.examples, lossSum: gradient.examples * gradient.loss };
+    }),
+  };
+}

@@ -1,0 +1,101 @@
+// What a federation is compared with: each hospital by itself, and all rows in one place. Both train as `cloister train` would on their
+// rows. A run whose plan has no `headFirst` trains them with the numbers of its federation.
+
+import { expectDefined } from '../base/expect.ts';
+import type { RunEvent, Setting } from '../protocol/run-events.ts';
+import type { SimulateOptions } from '../protocol/run-options.ts';
+import { usualNumbers } from '../protocol/usual-numbers.ts';
+import { aloneRows } from '../runs/evaluated-rows.ts';
+import { trainingHospitals } from '../runs/fitting-batch.ts';
+import { learnInOnePlace, plainTuning, readOnce } from '../runs/one-place.ts';
+import type { RunContext } from '../runs/run-context.ts';
+import type { Judged } from '../runs/run-judge.ts';
+import type { EncodedText } from '../training/encode.ts';
+import { evenlySpread } from '../training/evaluation.ts';
+import { besideShared } from '../training/paired.ts';
+import { trainingRecipe, type TrainingNumbers } from '../training/recipe.ts';
+import { Trainer, type TrainingStep } from '../training/trainer.ts';
+import { areLong } from '../training/windows.ts';
+import { measured } from './measured.ts';
+
+type Party = {
+  readonly setting: Setting;
+  readonly hospital: string | null;
+  readonly stream: number;
+  readonly train: readonly EncodedText[];
+  readonly validation: readonly EncodedText[];
+  /** Test rows that it is tried on. */
+  readonly limit: number;
+  /** Its first so many steps are in the events of round 1. */
+  readonly toldSteps: number;
+};
+
+async function* tried(
+  context: RunContext,
+  options: SimulateOptions,
+  { setting, hospital, stream, limit, toldSteps, ...rows }: Party,
+): AsyncGenerator<RunEvent, Judged, void> {
+  const { plan, initial, texts } = context.prepared;
+  const name = hospital === null ? setting : `${setting} ${hospital}`;
+  const toEvent = (step: TrainingStep, seconds: number): RunEvent | null =>
+    step.step <= toldSteps ? null : { kind: 'step', setting, hospital, round: null, ...step, seconds };
+  const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
+  if (plan.training.headFirst === undefined) {
+    const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });
+    return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
+  }
+  // Whoever names rounds has chosen the passes.
+  const open = options.open.filter((number) => number !== 'epochs' || options.together === 'steps');
+  const usual = usualNumbers(options);
+  const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
+  const numbers = (own: readonly EncodedText[]): TrainingNumbers =>
+    trainingRecipe(given, { rows: own.length, task: plan.data.task, open, isLong: areLong(own) });
+  const tune = plainTuning(context, { name, stream, numbers, toEvent });
+  yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);
+  const learned = yield* learnInOnePlace(context, { ...rows, tune, isTuningAsked: !open.includes('epochs') });
+  return await context.testOther(learned, limit);
+}
+
+/** The hospitals that are left. @param shared What the shared model said of the test rows that they are tried on. */
+export async function* eachAlone(
+  context: RunContext,
+  options: SimulateOptions,
+  shared: Parameters<typeof besideShared>[1],
+): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, state } = context;
+  const { plan } = prepared;
+  // With noise, or with a fitted head, its steps are others than those of round 1.
+  const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.training.headFirst;
+  for (const [stream, [hospital, train]] of [...expectDefined(prepared.hospitals, 'hospitals')].entries()) {
+    if (stream < state.results.localOnly.length) continue;
+    const toldSteps = isRepeated ? options.epochs * Trainer.stepsPerEpoch(train.length, options.batch) : 0;
+    const party = {
+      setting: 'localOnly',
+      hospital,
+      stream,
+      train,
+      validation: [],
+      limit: aloneRows,
+      toldSteps,
+    } as const;
+    const { evaluation, said } = yield* tried(context, options, party);
+    const metrics = { ...evaluation.metrics, ...besideShared(said, shared) };
+    yield* context.emit(measured('localOnly', hospital, null, 'test', { ...evaluation, metrics }));
+    state.results.localOnly.push(metrics);
+    state.progress = null;
+    await context.journal();
+    await context.pausePoint();
+  }
+}
+
+export async function* inOnePlace(context: RunContext, options: SimulateOptions): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, state } = context;
+  if (state.results.centralised) return;
+  const { train, validation } = prepared.texts;
+  const party = { setting: 'centralised', hospital: null, stream: 0, limit: Infinity, toldSteps: 0 } as const;
+  const { evaluation } = yield* tried(context, options, { ...party, train, validation });
+  yield* context.emit(measured('centralised', null, null, 'test', evaluation));
+  state.results.centralised = evaluation.metrics;
+  state.progress = null;
+  await context.journal();
+}

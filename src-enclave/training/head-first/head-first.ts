@@ -1,0 +1,194 @@
+// How a classifier learns where all its rows are in one place and nobody chose otherwise: the texts are read once, the head is fitted
+// and blended with word counts, the adapter is trained from there, and held-out rows say which of the two is kept. docs/accuracy.md has
+// what that gives. The same bits for the same rows, so that a run that goes on works it out again.
+
+import { expectDefined } from '../../base/expect.ts';
+import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
+import { planEvaluation } from '../batches.ts';
+import { fitDecision, type Decision } from '../decision.ts';
+import type { EncodedText } from '../encode.ts';
+import { foldsOf } from '../folds.ts';
+import type { Patience } from '../linear/lbfgs.ts';
+import { countLabels, lossOfMix } from '../watch.ts';
+import { fitWordModel, type WordModel } from '../word-model.ts';
+import {
+  costOfNumber,
+  fitBlend,
+  logPrior,
+  lossOf,
+  priorOffsets,
+  priorShare,
+  type Blend,
+  type HeldOut,
+} from './blend.ts';
+import { fitHead } from './fit-head.ts';
+import type { FrozenModel } from './frozen-model.ts';
+
+export type Learned = {
+  readonly parameters: Float32Array;
+  readonly words: WordHead | null;
+  /** Fitted on rows that it did not learn from. */
+  readonly decision: Decision | null;
+  /** Whether more than the head was trained, and kept. */
+  readonly isTuned: boolean;
+  /** Of texts that the frozen model has read, before the decision. */
+  readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float64Array[]>;
+};
+
+/** Trains adapter and head from `start`, on logits that `labelOffsets` are added to. */
+export type Tune<Event> = (
+  texts: readonly EncodedText[],
+  start: Float32Array,
+  labelOffsets: Float32Array | null,
+) => AsyncGenerator<Event, Float32Array, void>;
+
+type ToLearn<Event> = Patience & {
+  /** It has read both parts. */
+  readonly frozen: FrozenModel;
+  readonly labels: readonly string[];
+  readonly train: readonly EncodedText[];
+  /** Without any, an eighth of the training rows stands in while the adapter is tried. */
+  readonly validation: readonly EncodedText[];
+  readonly countsWords: boolean;
+  /** Null: the head is all there is to train. */
+  readonly tune: Tune<Event> | null;
+  /** Somebody chose how long the adapter is trained: it is, however little is left to learn. */
+  readonly isTuningAsked: boolean;
+  /** Told the logits of the validation rows once the head is fitted. */
+  readonly onHead?: (logits: readonly Float64Array[]) => AsyncGenerator<Event, void, void>;
+};
+
+/** The numbers of a blend, which are fitted on the very rows that judge the adapter. */
+const margin = 3 * costOfNumber;
+/** Of the loss of knowing only the mix of labels: a head that is no better has learned its rows by heart, and is no start. */
+const worthless = 0.95;
+const standInFolds = 8;
+const textsAtOnce = 64;
+
+/** The blend as one model: its scale is left to the decision. Without its words it is still the best that it can be by itself. */
+function assemble(
+  frozen: FrozenModel,
+  parameters: Float32Array,
+  { plain, best }: { readonly plain: Blend; readonly best: Blend },
+  { prior, wordModel }: { readonly prior: Float64Array; readonly wordModel: WordModel | null },
+) {
+  const shiftOf = (blend: Blend, label: number): number =>
+    ((blend.prior - (1 - priorShare)) * (prior[label] ?? 0)) / blend.scale;
+  const head = frozen.headOf(parameters);
+  const bias = head.subarray(-prior.length);
+  bias.set(bias.map((value, label) => value + shiftOf(plain, label)));
+  const counted = best.words === 0 ? undefined : wordModel?.head;
+  const words = counted && {
+    ...counted,
+    weight: counted.weight.map((weight) => best.words * weight),
+    bias: counted.bias.map((value, label) => best.words * value + shiftOf(best, label) - shiftOf(plain, label)),
+  };
+  const logitsOf = (row: HeldOut): Float64Array =>
+    prior.map((_, label) => (row.model[label] ?? 0) + best.words * (row.words?.[label] ?? 0) + shiftOf(best, label));
+  return { parameters: frozen.withHead(head, parameters), words: words ?? null, logitsOf };
+}
+
+async function fitFrozen<Event>(toLearn: ToLearn<Event>) {
+  const { frozen, labels, train, validation, countsWords } = toLearn;
+  const counts = countLabels(train, labels.length);
+  const prior = logPrior(counts);
+  const { head, outOfFold } = await fitHead(frozen, train, toLearn);
+  const wordModel = countsWords ? await fitWordModel(train, labels.length, toLearn) : null;
+  const wordsOutOfFold = await wordModel?.outOfFold();
+  const folded = train.map(({ label }, place) => ({
+    label,
+    model: expectDefined(outOfFold[place], 'logits'),
+    words: wordsOutOfFold?.[place] ?? null,
+  }));
+  const blends = await fitBlend(folded, prior);
+  const { parameters, words, logitsOf } = assemble(frozen, frozen.withHead(head), blends, { prior, wordModel });
+  const heldOut = validation.map((text) => ({
+    label: text.label,
+    model: frozen.logits(text, head),
+    words: wordModel?.logits(text) ?? null,
+  }));
+  const all = [...folded, ...heldOut];
+  const truth = all.map(({ label }) => label);
+  const own = frozen.headOf(parameters);
+  const learned: Learned = {
+    parameters,
+    words,
+    decision: fitDecision(all.map(logitsOf), truth, labels),
+    isTuned: false,
+    logits: (texts) => Promise.resolve(texts.map((text) => plusWords(frozen.logits(text, own), words, text.words))),
+  };
+  const hasLearned = (blend: Blend): boolean =>
+    lossOf(folded, blend, prior) < worthless * train.length * (lossOfMix(counts) ?? 0);
+  return {
+    learned,
+    prior,
+    wordModel: words && wordModel,
+    validationLoss: lossOf(heldOut, blends.best, prior),
+    isStart: hasLearned(blends.plain),
+    isOfUse: hasLearned(blends.best),
+  };
+}
+
+async function logitsOfModel(
+  { session, features: { classes } }: FrozenModel,
+  parameters: Float32Array,
+  texts: readonly EncodedText[],
+  { signal, onSign }: Patience,
+): Promise<readonly Float64Array[]> {
+  const all: Float64Array[] = texts.map(() => new Float64Array());
+  const lengths = texts.map(({ ids }) => ids.length);
+  for (const places of planEvaluation(lengths, textsAtOnce)) {
+    const batch = places.map((place) => expectDefined(texts[place], 'text'));
+    const { logits } = await session.predict(batch, textsAtOnce, parameters, signal);
+    for (const [row, place] of places.entries())
+      all[place] = Float64Array.from(logits.subarray(row * classes, (row + 1) * classes));
+    onSign?.();
+  }
+  return all;
+}
+
+/** Null where the head by itself does better on the validation rows. */
+async function* tuned<Event>(
+  toLearn: ToLearn<Event>,
+  tune: Tune<Event>,
+  { learned, prior, wordModel, validationLoss, isStart, isOfUse }: Awaited<ReturnType<typeof fitFrozen>>,
+): AsyncGenerator<Event, Learned | null, void> {
+  const { frozen, labels, train, validation, isTuningAsked } = toLearn;
+  if (validationLoss < 2 * margin && isOfUse && !isTuningAsked) return null;
+  const offsets = priorOffsets(prior, 'plain');
+  const trained = yield* tune(train, isStart ? learned.parameters : frozen.initial, offsets);
+  const logits = await logitsOfModel(frozen, trained, validation, toLearn);
+  const heldOut = validation.map((text, place) => ({
+    label: text.label,
+    model: expectDefined(logits[place], 'logits'),
+    words: wordModel?.logits(text) ?? null,
+  }));
+  const blends = await fitBlend(heldOut, prior);
+  if (isOfUse && lossOf(heldOut, blends.best, prior) + margin >= validationLoss) return null;
+  const { parameters, words, logitsOf } = assemble(frozen, trained, blends, { prior, wordModel });
+  const truth = heldOut.map(({ label }) => label);
+  return {
+    parameters,
+    words,
+    decision: fitDecision(heldOut.map(logitsOf), truth, labels),
+    isTuned: true,
+    logits: async (texts) =>
+      (await logitsOfModel(frozen, parameters, texts, toLearn)).map((row, at) =>
+        plusWords(row, words, texts[at]?.words),
+      ),
+  };
+}
+
+/** @throws Failure cancelled, and what `tune` throws. */
+export async function* learnHeadFirst<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
+  const { train, validation, tune, onHead } = toLearn;
+  if (tune !== null && validation.length === 0 && train.length >= standInFolds) {
+    const folds = foldsOf(train, standInFolds);
+    const [rest, standIn] = [train.filter((_, at) => folds[at] !== 0), train.filter((_, at) => folds[at] === 0)];
+    const divided = { ...toLearn, train: rest.length > 0 ? rest : train, validation: standIn };
+    return (yield* tuned(divided, tune, await fitFrozen(divided))) ?? (await fitFrozen(toLearn)).learned;
+  }
+  const fitted = await fitFrozen(toLearn);
+  if (onHead && validation.length > 0) yield* onHead(await fitted.learned.logits(validation));
+  return (tune && (yield* tuned(toLearn, tune, fitted))) ?? fitted.learned;
+}
