@@ -26,10 +26,10 @@ export function pointToFind<Point extends Pick<OperatingPoint, 'found'>>(
 
 export const decisionSchema = z.object({
   schema: z.literal(1),
-  /** Logits are multiplied by it: the inverse of a temperature. */
-  scale: z.number().positive(),
   /** Held-out rows that it was fitted on. */
   rows: count,
+  /** Logits are multiplied by it: the inverse of a temperature. */
+  scale: z.number().positive(),
   /** Of two labels, the one that is looked for. Null with more labels: the likeliest is given. */
   finding: z
     .object({

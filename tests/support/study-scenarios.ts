@@ -2,6 +2,7 @@
 
 import type { DatasetEntry, Permission, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
+import { findingScenarios } from './finding-scenarios.ts';
 import { datasetEntry, dayMs, triageStudy, withData } from './data-samples.ts';
 import {
   comparedStudy,
@@ -116,6 +117,7 @@ export const studyScenarios: readonly Scenario[] = [
   { name: 'study-leave', place: `#/studies/${studyView().id}/leave`, state: () => withStudies(studyView()) },
   { name: 'study-refused', place: `#/studies/${studyView().id}`, state: () => withStudies(refusedStudy()) },
   { name: 'study-finished', place: `#/studies/${studyView().id}`, state: () => withStudies(finishedStudy()) },
+  ...findingScenarios,
   { name: 'study-compared', place: `#/studies/${id}`, state: () => withStudies(comparedStudy()) },
   { name: 'study-invited-noise', place: `#/studies/${id}`, state: () => withStudies(noisyStudy()) },
   { name: 'study-sending', place: `#/studies/${id}`, state: () => withStudies(sendingStudy()) },

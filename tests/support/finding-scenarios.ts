@@ -1,0 +1,81 @@
+// Runs and studies of a rare finding. Scores are invented and seeded; all figures are the product's own of them.
+
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
+import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
+import { simulationChoiceSchema } from '../../src-enclave/protocol/enclave-contract.ts';
+import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { meanMetrics } from '../../src-enclave/simulation/mean-metrics.ts';
+import { besideWords } from '../../src-enclave/training/baseline.ts';
+import { fitDecision } from '../../src-enclave/training/decision.ts';
+import { judgeLogits } from '../../src-enclave/training/evaluation.ts';
+import { besideShared } from '../../src-enclave/training/paired.ts';
+import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
+import { simulateEvents } from './run-events.ts';
+import { scoredRows } from './scored-rows.ts';
+import { finishedStudy } from './study-views.ts';
+
+const labels = ['no', 'yes'];
+const id = '2026-11-27-0928-3f2a';
+
+function judged(apart: number, seed: number, cases = 36) {
+  const rows = { cases, others: 264, apart };
+  const heldOut = scoredRows({ ...rows, seed: 50 + seed });
+  const { logits, texts, truth } = scoredRows({ ...rows, seed });
+  return { ...judgeLogits(logits, texts, labels, fitDecision(heldOut.logits, heldOut.truth, labels)), texts, truth };
+}
+
+function saysNo(cases: number, others: number) {
+  const { logits, texts } = scoredRows({ cases, others, apart: 0, seed: 1, logit: () => -3 });
+  const { metrics, confusion } = judgeLogits(logits, texts, labels, null);
+  return { metrics: { ...metrics, unread: 0.55 }, confusion };
+}
+
+/** A whole simulation of three rounds. */
+export function rareFindingEvents(): readonly RunEvent[] {
+  const shared = judged(3, 1);
+  const federated = besideWords(shared, judged(2.2, 2), { test: shared.texts, labels });
+  const alone = [3, 4, 5, 6].map((seed) => {
+    const { metrics, said } = judged(seed / 3, seed);
+    return { ...metrics, ...besideShared(said, { ...shared, labels }) };
+  });
+  const left = [...alone];
+  return simulateEvents({ dataName: 'letters.xlsx', stepsPerRound: 8, testRows: 300, heldOutRows: 300 }).map((event) => {
+    if (event.kind === 'result') return { ...event, federated, localOnly: meanMetrics(alone), centralised: judged(3.1, 7).metrics };
+    if (event.kind !== 'evaluation') return event;
+    if (event.setting === 'localOnly') return { ...event, metrics: expectDefined(left.shift(), 'hospital') };
+    const { metrics, confusion } = event.split === 'test' ? { ...shared, metrics: federated } : judged(event.round ?? 0, 9);
+    return { ...event, metrics, confusion };
+  });
+}
+
+function withRun(events: readonly RunEvent[], state: 'stopped' | 'finished'): AppState {
+  const fold = new RunFold(expectedOf(simulationChoiceSchema.parse({})), pictureNowMs, events);
+  const times = { createdAtMs: pictureNowMs - 90_000, finishedAtMs: state === 'finished' ? pictureNowMs : null };
+  const summary = { ...fold.facts, ...times, id, name: null, state, failure: null, trial: null };
+  return { ...emptyState(), runs: [fold.record(summary, null)] };
+}
+
+function stoppedEarly(): readonly RunEvent[] {
+  const events = rareFindingEvents();
+  const end = events.findIndex((event) => event.kind === 'evaluation' && event.round === 1);
+  const note = { code: 'cases-few', args: { count: 12, all: 36, label: 'yes' } };
+  return [
+    ...events.slice(0, end),
+    { kind: 'warning', code: note.code, message: 'Too few cases.', note },
+    { kind: 'evaluation', setting: 'federated', hospital: null, round: 1, split: 'validation', ...saysNo(12, 87) },
+  ];
+}
+
+function studyThatSaysNo(): AppState {
+  const study = finishedStudy();
+  const { metrics, confusion } = saysNo(3, 27);
+  const rounds = study.progress.rounds.map((round) => ({ ...round, own: metrics, shared: metrics }));
+  return { ...emptyState(), studies: [{ ...study, progress: { ...study.progress, rounds, test: metrics, confusion } }] };
+}
+
+export const findingScenarios: readonly Scenario[] = [
+  { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
+  { name: 'run-says-no-so-far', place: `#/runs/${id}`, state: () => withRun(stoppedEarly(), 'stopped') },
+  { name: 'study-says-no', place: `#/studies/${finishedStudy().id}`, state: studyThatSaysNo },
+];
