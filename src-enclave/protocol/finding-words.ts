@@ -335,4 +335,7 @@ function sayWritten(
 }
 
 /** What to change where a model learned nothing. */
-export const learningAdvice = (language: ResultLanguage): string => texts[language].advice;
+export function learningAdvice(language: ResultLanguage, { unread = 0 }: Pick<Finding, 'unread'> = {}): string {
+  if (unread < muchUnread) return texts[language].advice;
+  return verdictWords[language].suspect(resultNumbers(language).percent(unread));
+}

@@ -2,7 +2,7 @@
 // claimed about patients or care.
 
 import { caseWords, largeFigures } from '../protocol/case-words.ts';
-import { sayFinding } from '../protocol/finding-words.ts';
+import { findingLines } from '../protocol/finding-words.ts';
 import { findingOf, type Finding as Found } from '../protocol/run-finding.ts';
 import { mainTest, scoreOf, type RunView } from './run-view.ts';
 
@@ -12,6 +12,8 @@ export type Finding = {
   readonly figureLabel: string;
   readonly sentence: string;
   readonly detail: string;
+  /** A paragraph each: the baseline, cross-validation, what was cut. */
+  readonly more?: readonly string[];
 };
 
 function figureOf(
@@ -61,8 +63,9 @@ export function findMain(view: RunView): Finding {
     };
   const localOnly = view.result?.localOnly ?? null;
   const found = findingOf({ test: main.metrics, localOnly, guessing: main.guessing, hiding: view.plan.privacy });
-  const said = sayFinding(found, view.language);
-  if (found.kind === 'none' || said === null) throw new TypeError('a measured run has a finding');
+  if (found.kind === 'none') throw new TypeError('a measured run has a finding');
+  const [sentence = '', detail = '', ...more] = findingLines(found, view.language);
+  const said = { sentence, detail, more };
   const [large] = largeFigures(main.metrics, view.language) ?? [];
   const figure = figureOf(found, view);
   // A gain of a rare finding stands behind the cases that were found.

@@ -97,7 +97,7 @@ export function earlyWarning(heldOut: Metrics): RunWarning | null {
   if (measured === null) return null;
   return {
     code: 'learns-nothing-yet',
-    message: `There is no clear sign yet that it learns: ${measured}. It may still come. ${learningAdvice('en')}`,
+    message: `There is no clear sign yet that it learns: ${measured}. It may still come. ${learningAdvice('en', found)}`,
   };
 }
 

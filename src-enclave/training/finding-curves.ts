@@ -19,6 +19,14 @@ function allPoints(rows: readonly Row[]): readonly OperatingPoint[] {
 
 const precisionAt = ({ found, falseAlarms }: OperatingPoint): number => found / (found + falseAlarms);
 
+/** Rows of one probability lie on a straight line, as in the area under the curve. */
+function foundAt(points: readonly OperatingPoint[], alarms: number): number {
+  const last = points.findLastIndex(({ falseAlarms }) => falseAlarms <= alarms);
+  const [from = { found: 0, falseAlarms: 0 }, to] = [points[last], points[last + 1]];
+  if (to === undefined) return from.found;
+  return from.found + ((to.found - from.found) * (alarms - from.falseAlarms)) / (to.falseAlarms - from.falseAlarms);
+}
+
 const byHundredths = (at: (hundredths: number) => number): number[] =>
   Array.from({ length: 101 }, (_, hundredths) => Math.round(1000 * at(hundredths)) / 1000);
 
@@ -46,9 +54,7 @@ export function findingCurves(
     ...chosen,
     averagePrecision: gains.reduce((sum, gain) => sum + gain, 0) / cases,
     curves: {
-      roc: byHundredths(
-        (rate) => (points.findLast(({ falseAlarms }) => 100 * falseAlarms <= rate * others)?.found ?? 0) / cases,
-      ),
+      roc: byHundredths((rate) => foundAt(points, (rate * others) / 100) / cases),
       precisionRecall: byHundredths((recall) => {
         const point = points.find(({ found }) => found > 0 && 100 * found >= recall * cases);
         return point === undefined ? 0 : precisionAt(point);

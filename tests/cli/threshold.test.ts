@@ -17,7 +17,8 @@ let folder = '';
 let trained: CliEnd;
 const at = (...names: readonly string[]): string => join(folder, ...names);
 const run = async (line: string) => await runHere(line.split(' '), folder);
-const data = '--data notes.csv --task classification --text note --label found --split 60/20/20 --model tiny --threads 1';
+const data =
+  '--data notes.csv --task classification --text note --label found --split 60/20/20 --model tiny --threads 1';
 const answersOf = ({ accuracy, macroF1, matthews, mostGiven, finding }: Partial<Metrics> = {}) => ({
   accuracy,
   macroF1,
@@ -46,7 +47,10 @@ describe('a training on a rare finding', () => {
     const told = trained.events.findIndex((event) => event.kind === 'warning' && event.code === 'cases-few');
     expect(trained.events[told]).toMatchObject({ note: { args: { count: 10, all: 50, label: 'fever' } } });
     expect(trained.events.slice(0, told).map(({ kind }) => kind)).not.toContain('step');
-    expect(resultOf(trained).test).toMatchObject({ finding: { label: 'fever' }, baseline: { paired: { measure: 'f1' } } });
+    expect(resultOf(trained).test).toMatchObject({
+      finding: { label: 'fever' },
+      baseline: { paired: { measure: 'f1' } },
+    });
   });
 
   it('saves nothing that was fitted without noise beside a model with noise', async () => {

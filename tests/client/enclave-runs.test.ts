@@ -373,6 +373,11 @@ describe('training here, without hospitals', () => {
     expect(readFileSync(join(out, saved.fileName, 'README.md'), 'utf8')).not.toMatch(/virtual|simulated/i);
     const { html } = await second.client.runs.page({ id, title: 'Here', language: 'en' });
     expect(html).toContain('It was trained on one computer.');
+    expect(html).toContain('Counting words');
+    const { threshold } = await second.client.models.moveThreshold({ id, from: 'run', find: 50 });
+    const moved = await second.client.runs.get({ id });
+    expect(moved.summary.test?.finding).toMatchObject({ threshold, movedToFind: 50 });
+    expect(moved.confusion?.counts[1]?.[1]).toBe(moved.summary.test?.finding?.found);
     expect(html.slice(html.indexOf('<main'))).not.toMatch(/virtual|simulated/i);
   });
 });

@@ -13,8 +13,15 @@ function of(counts: number[][], more: Partial<Metrics> = {}): Metrics {
   return withConfusion(metrics, { labels: ['no', 'yes', 'maybe'].slice(0, counts.length), counts });
 }
 const cases = (found: number, missed: number, alarms: number, cleared: number, more?: Partial<Metrics>): Metrics =>
-  of([[cleared, alarms], [missed, found]], more);
-const said = (test: Metrics, language: 'en' | 'de' = 'en'): readonly string[] => findingLines(findingOf({ test }), language);
+  of(
+    [
+      [cleared, alarms],
+      [missed, found],
+    ],
+    more,
+  );
+const said = (test: Metrics, language: 'en' | 'de' = 'en'): readonly string[] =>
+  findingLines(findingOf({ test }), language);
 
 describe('the verdict on a rare finding', () => {
   it('is cases found and false alarms, also where accuracy is hardly above the commonest label', () => {
@@ -33,7 +40,15 @@ describe('the verdict on a rare finding', () => {
       'It says “no” to all 30 test rows. It found 0 of 3 cases of “yes”, with no false alarm among 27 other rows.',
     );
     expect(hasLearnedNothing(findingOf({ test }))).toBe(true);
-    expect(said(of([[0, 40, 0], [0, 30, 0], [0, 30, 0]]))[0]).toBe('It says “yes” to all 100 test rows.');
+    expect(
+      said(
+        of([
+          [0, 40, 0],
+          [0, 30, 0],
+          [0, 30, 0],
+        ]),
+      )[0],
+    ).toBe('It says “yes” to all 100 test rows.');
   });
 
   it('goes by the cases, not the rows, for whether there are enough', () => {
@@ -70,7 +85,13 @@ describe('behind a verdict', () => {
   });
 
   it('what was cut is the first suspect of a poor model, in place of more rows', () => {
-    const writer = { examples: 80, loss: 2, perplexity: 7, besideUntrained: { trained: 7, untrained: 7 }, unread: 0.73 };
+    const writer = {
+      examples: 80,
+      loss: 2,
+      perplexity: 7,
+      besideUntrained: { trained: 7, untrained: 7 },
+      unread: 0.73,
+    };
     for (const poor of [cases(0, 12, 0, 87, { unread: 0.73 }), writer]) {
       expect(said(poor)[1]).toMatch(/^Suspect this first: 73\.0% of the text was cut off/);
       expect(said(poor).join(' ')).not.toContain('more rows');
@@ -83,9 +104,16 @@ describe('in large type', () => {
 
   it('accuracy stands only where the commonest label would not give it', () => {
     expect(large(cases(90, 10, 10, 90))).toBeUndefined();
-    expect(large(cases(0, 3, 0, 27))).toEqual([['Cases found', '0'], ['False alarms', '0']]);
+    expect(large(cases(0, 3, 0, 27))).toEqual([
+      ['Cases found', '0'],
+      ['False alarms', '0'],
+    ]);
     expect(large(cases(0, 90, 0, 110))).toEqual([['Macro F1', '35.5%']]);
-    const skewed = of([[90, 0, 0], [5, 0, 0], [5, 0, 0]]);
+    const skewed = of([
+      [90, 0, 0],
+      [5, 0, 0],
+      [5, 0, 0],
+    ]);
     expect([measureOf(skewed), sayBriefly(skewed, 'en')]).toEqual(['macroF1', 'macro F1 31.6%']);
   });
 });

@@ -40,13 +40,17 @@ export function rareFindingEvents(): readonly RunEvent[] {
     return { ...metrics, ...besideShared(said, { ...shared, labels }) };
   });
   const left = [...alone];
-  return simulateEvents({ dataName: 'letters.xlsx', stepsPerRound: 8, testRows: 300, heldOutRows: 300 }).map((event) => {
-    if (event.kind === 'result') return { ...event, federated, localOnly: meanMetrics(alone), centralised: judged(3.1, 7).metrics };
-    if (event.kind !== 'evaluation') return event;
-    if (event.setting === 'localOnly') return { ...event, metrics: expectDefined(left.shift(), 'hospital') };
-    const { metrics, confusion } = event.split === 'test' ? { ...shared, metrics: federated } : judged(event.round ?? 0, 9);
-    return { ...event, metrics, confusion };
-  });
+  return simulateEvents({ dataName: 'letters.xlsx', stepsPerRound: 8, testRows: 300, heldOutRows: 300 }).map(
+    (event) => {
+      if (event.kind === 'result')
+        return { ...event, federated, localOnly: meanMetrics(alone), centralised: judged(3.1, 7).metrics };
+      if (event.kind !== 'evaluation') return event;
+      if (event.setting === 'localOnly') return { ...event, metrics: expectDefined(left.shift(), 'hospital') };
+      const { metrics, confusion } =
+        event.split === 'test' ? { ...shared, metrics: federated } : judged(event.round ?? 0, 9);
+      return { ...event, metrics, confusion };
+    },
+  );
 }
 
 function withRun(events: readonly RunEvent[], state: 'stopped' | 'finished'): AppState {
@@ -71,7 +75,10 @@ function studyThatSaysNo(): AppState {
   const study = finishedStudy();
   const { metrics, confusion } = saysNo(3, 27);
   const rounds = study.progress.rounds.map((round) => ({ ...round, own: metrics, shared: metrics }));
-  return { ...emptyState(), studies: [{ ...study, progress: { ...study.progress, rounds, test: metrics, confusion } }] };
+  return {
+    ...emptyState(),
+    studies: [{ ...study, progress: { ...study.progress, rounds, test: metrics, confusion } }],
+  };
 }
 
 export const findingScenarios: readonly Scenario[] = [

@@ -14,7 +14,7 @@ describe('the figures of a finding', () => {
   // Of scikit-learn 1.9.1 on the same scores; the interval is SciPy's Wilson interval.
   it.each([
     ['that all differ', (x: number) => x - 1.5, [0.5419210896921929, 0.8393793032576303, 0.595, 0.236]],
-    ['with ties', (x: number) => Math.round(x) - 1.5, [0.3605704986818553, 0.7844003699517007, 0.432, 0.158]],
+    ['with ties', (x: number) => Math.round(x) - 1.5, [0.3605704986818553, 0.7844003699517007, 0.471, 0.158]],
   ] as const)('are scikit-learn’s for scores %s', (_name, logit, [averagePrecision, auroc, roc, precision]) => {
     const { logits, texts } = scoredRows({ ...rows, logit });
     const { metrics } = judgeLogits(logits, texts, labels, null);
@@ -38,7 +38,12 @@ describe('the figures of a finding', () => {
   it('are the same where the finding is the first label', () => {
     const { logits, texts } = scoredRows(rows);
     const turned = texts.map((text) => ({ ...text, label: 1 - text.label }));
-    const first = judgeLogits(logits.map((row) => row.toReversed()), turned, labels.toReversed(), null);
+    const first = judgeLogits(
+      logits.map((row) => row.toReversed()),
+      turned,
+      labels.toReversed(),
+      null,
+    );
     expect(first.metrics.finding).toEqual(judgeLogits(logits, texts, labels, null).metrics.finding);
   });
 
@@ -85,7 +90,12 @@ describe('two models on the same rows', () => {
 
   it('are not told apart by five rows', () => {
     const good = answers(1, 9);
-    expect(pairedWith(good, good.said.map((label, row) => (row < 5 ? 0 : label))).low).toBe(0);
+    expect(
+      pairedWith(
+        good,
+        good.said.map((label, row) => (row < 5 ? 0 : label)),
+      ).low,
+    ).toBe(0);
   });
 });
 

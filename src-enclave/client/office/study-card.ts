@@ -69,6 +69,7 @@ export function studyCard(terms: StudyTerms, round: OfficeRound, view: OfficeVie
     `- Complete since ${round.completedAt}`,
     '',
     'Files: PEFT’s `adapter_config.json` and `adapter_model.safetensors`, and `cloister.json` for what PEFT has no field for.',
+    'It is not calibrated and has no threshold: each hospital fits those on its own held-out rows, and keeps them with its copy.',
     '',
   ].join('\n');
 }

@@ -69,6 +69,7 @@ export function adapterCard({ summary, plan, round, metrics, hasWords }: Adapter
     `- Length of texts: at most ${data.maxTokens} tokens${data.window === undefined ? '' : `, in windows of at most ${data.window} whose logits are pooled`}`,
     '',
     'Files: PEFT’s `adapter_config.json` and `adapter_model.safetensors`, and `cloister.json` for what PEFT has no field for.',
+    'Where there is a `decision.json`, the result is that of its calibration and threshold, which PEFT does not apply.',
     ...(hasWords
       ? [
           '`word_head.safetensors` adds the logits of word counts. **It tells which words occur in the training rows of two people or more.**',

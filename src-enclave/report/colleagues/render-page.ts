@@ -4,7 +4,7 @@
 import { accuracyOf, findingOf } from '../../protocol/run-finding.ts';
 import { rareFinding } from '../../protocol/case-figures.ts';
 import { intervalOf } from '../../protocol/certainty.ts';
-import { sayFinding } from '../../protocol/finding-words.ts';
+import { findingLines } from '../../protocol/finding-words.ts';
 import { mixesOf, sayCalibration, sayMix } from '../../protocol/mistake-words.ts';
 import { resultNumbers } from '../../protocol/result-numbers.ts';
 import { html, type Html } from '../html-escape.ts';
@@ -51,7 +51,7 @@ function goodness(facts: PageFacts, words: PageWords): Html {
   const { language, metrics, localOnly, worseOff, hiding } = facts;
   const isStudy = facts.kind === 'study';
   const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding });
-  const said = sayFinding(finding, language, isStudy ? 'own' : 'each');
+  const [sentence = words.noResult, ...details] = findingLines(finding, language, isStudy ? 'own' : 'each');
   const { rightOf, interval } = resultNumbers(language);
   const groups = (metrics?.groups ?? []).map(({ group, examples, right }) => {
     const measured = { share: right / examples, examples };
@@ -60,8 +60,8 @@ function goodness(facts: PageFacts, words: PageWords): Html {
   const [group, right, range] = words.groupColumns;
   return section(
     words.heads.good,
-    html`<p class="lead">${said === null ? words.noResult : said.sentence}</p>
-      ${said === null ? null : html`<p>${said.detail}</p>`}
+    html`<p class="lead">${sentence}</p>
+      ${paragraphs(details)}
       ${metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
       ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
       ${

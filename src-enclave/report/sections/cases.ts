@@ -16,17 +16,17 @@ export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
     title(metrics.finding?.label ?? ''),
     [
       textColumn(columns.figure),
+      textColumn(columns.meaning),
       numberColumn(columns.model),
       numberColumn(range),
       ...beside,
-      textColumn(columns.meaning),
     ],
     figureRows(metrics, language).map(({ name, value, interval, words, meaning }) => [
       name,
+      meaning,
       value,
       interval,
       ...(words === null ? [] : [words]),
-      meaning,
     ]),
   );
 }

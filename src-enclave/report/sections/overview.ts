@@ -55,7 +55,7 @@ export function headline(view: RunView): Html {
     </div>
     <div class="finding">
       <h2 id="headline">${finding.sentence}</h2>
-      <p>${finding.detail}</p>
+      ${[finding.detail, ...(finding.more ?? [])].map((line) => html`<p>${line}</p>`)}
     </div>
   </section>`;
 }

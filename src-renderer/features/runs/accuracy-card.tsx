@@ -117,6 +117,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
       hasEndLabels={summary.hospitals <= mostNamed}
       hasEndValues={result === null}
       yBounds={isGeneration ? undefined : [0, 1]}
+      {...(measure === 'f1' && { yRange: [0, 1] as const })}
       view={view}
       onViewChange={onViewChange}
       isSimulated={summary.kind === 'simulate'}

@@ -61,7 +61,7 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
       </Card>
       <ThresholdCard key={tried.id} finding={finding} tried={tried} />
       {curves.length === 0 ? null : (
-        <div className="split wide-side">
+        <div className="split even">
           {curves.map((curve) => (
             <CurveCard key={curve.id} curve={curve} of={tried.id} isSimulated={isSimulated} />
           ))}
@@ -95,7 +95,7 @@ function CurveCard({ curve, of, isSimulated }: CurveCardProps): ReactElement {
           ? []
           : [{ id: 'threshold', label: `${words.atThreshold} ${format.percent(atThreshold, 0)}`, value: atThreshold }]
       }
-      yBounds={[0, 1]}
+      yRange={[0, 1]}
       hasEndValues={false}
       view={view}
       onViewChange={onViewChange}

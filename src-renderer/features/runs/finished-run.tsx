@@ -2,6 +2,7 @@
 
 import type { ReactElement } from 'react';
 import {
+  findingLines,
   findingOf,
   hasLearnedNothing,
   mainMetrics,
@@ -37,12 +38,12 @@ type FinishedRunProps = {
 };
 
 export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const words = useRunWords();
   const results = useResultWords();
   const { summary } = record;
   const finding = findingOf(summary);
-  const said = results.finding(finding);
+  const [sentence, detail, ...more] = findingLines(finding, language);
   const worse = worseOff(hospitalRows(record));
   const isRare = finding.cases !== undefined;
   const tried = { id: summary.id, from: 'run' } as const;
@@ -71,9 +72,12 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
         })}
         actions={<RunPageActions run={summary} />}
       />
-      {said === null ? null : (
-        <Note tone={findingTones[finding.kind]} title={said.sentence}>
-          {said.detail}
+      {sentence === undefined ? null : (
+        <Note tone={findingTones[finding.kind]} title={sentence}>
+          {detail}
+          {more.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
         </Note>
       )}
       {worse.length === 0 ? null : (

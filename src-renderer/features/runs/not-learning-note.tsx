@@ -22,7 +22,7 @@ export function NotLearningNote({ points }: Pick<RunRecord, 'points'>): ReactEle
           perplexity: results.perplexity(finding.perplexity),
           untrained: results.perplexity(finding.untrained),
         })}{' '}
-        {learningAdvice(language)}
+        {learningAdvice(language, finding)}
       </Note>
     );
   }
@@ -38,7 +38,7 @@ export function NotLearningNote({ points }: Pick<RunRecord, 'points'>): ReactEle
             commonest: format.percent(commonest),
             examples: format.count(measured.examples),
           })}{' '}
-      {learningAdvice(language)}
+      {learningAdvice(language, finding)}
     </Note>
   );
 }

@@ -267,6 +267,7 @@ function RoundsChart({ study }: { readonly study: StudyView }): ReactElement | n
       series={series}
       xMax={study.terms.rounds}
       yBounds={isShare ? [0, 1] : undefined}
+      {...(measure === 'f1' && { yRange: [0, 1] as const })}
       hasEndValues={result === null}
       references={
         result === null
