@@ -20,7 +20,7 @@ export const triedModelSchema = z.object({
 });
 export type TriedModel = z.infer<typeof triedModelSchema>;
 
-const mostTyped = 20_000;
+const mostTyped = 100_000;
 const typedCaseSchema = triedModelSchema.extend({
   text: z.string().max(mostTyped),
   pair: z.string().max(mostTyped).nullable(),
@@ -36,7 +36,7 @@ const tryItSchema = z.object({
   adapter: z.array(z.number()),
   /** What each writes, for a run that was trained to answer questions; there are no labels then. */
   answers: z.object({ base: z.string(), adapter: z.string() }).nullable(),
-  /** Where in the text the answer was decided; empty where that cannot be said. */
+  /** Where in a long text the answer was decided; empty for one that is read at once. */
   passage: z.string(),
   tokens: count,
   isTruncated: z.boolean(),

@@ -89,6 +89,21 @@ describe('the table', () => {
     expect(readFileSync(at('names.csv'), 'utf8')).not.toMatch(/Okafor|Lindqvist/);
   });
 
+  it('names the passage that decided a long text, and refuses one past the limit in its line', async () => {
+    const calm = Array.from({ length: 12 }, (_, row) => note(3 * row + 1)).join(' ');
+    const texts = [`${calm} ${'Confused and agitated at night. '.repeat(20)}${calm}`, 'a '.repeat(66_000), note(1)];
+    const rows = texts.map((text, id) => ({ id, text }));
+    const { last } = await predict(write('letters.jsonl', rows), 'letters.csv');
+    expect(last).toMatchObject({ rows: 3, tooLong: 1, truncated: 0, mostTokens: 65_536 });
+    const [long, refused, short] = table('letters.csv');
+    expect(long?.['passage']?.length).toBeLessThan(400);
+    expect(long?.['passage']).toContain(long?.['label'] === 'yes' ? 'Confused' : 'Calm');
+    expect(refused).toMatchObject({ label: '', note: 'not answered: longer than the model can read' });
+    expect(short?.['passage']).toBe('Dr. [NAME] saw the patient on day 1. Calm and sleeping well.');
+    const alone = await predict(write('alone.jsonl', rows.slice(1, 2)), 'alone.csv');
+    expect(alone).toMatchObject({ exitCode: 2, last: { message: expect.stringContaining('65,536 tokens') } });
+  });
+
   it('keeps ids as text, in a CSV and in a workbook', async () => {
     const ids = ['=1+1', '@SUM(A1)', '+49 30', '00123', '12345678901234567890', 'a "b", <c> & d', '-5', '_x0041_'];
     const rows = ids.map((id) => ({ id, text: note(1) }));

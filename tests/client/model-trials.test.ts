@@ -69,5 +69,9 @@ it('tries what a study has learned', async () => {
   expect(id).toBe('"007"');
   expect(Number(share.replace(',', '.'))).toBeCloseTo(shares[0] ?? 0, 3);
   expect(lines[2]).toBe('2;"008";;;;;false;nicht beantwortet: kein Text');
-  expect((await handlers.predict(asked)).saved.fileName).toBe('answers-cases-2.csv');
+  writeFileSync(path, `Case no,Question,Truth\n1,${typed.text.repeat(20)},true\n`);
+  expect(await handlers.predict(asked)).toMatchObject({
+    saved: { fileName: 'answers-cases-2.csv' },
+    summary: { truncated: 1 },
+  });
 });

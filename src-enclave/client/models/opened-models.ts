@@ -82,7 +82,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
     return {
       task,
       labels,
-      ...askedReading(task, run.plan.data, run.definition),
+      ...askedReading(task, { sidecar: run.plan.data, published: null, definition: run.definition }),
       masking: run.plan.data.masking ?? null,
       profile,
       checkpoint,

@@ -3,12 +3,15 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
+import { plusWords, wordLogits, wordsOf } from '../../model/heads/word-head.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/tried-models.ts';
 import { formatCount } from '../../report/format.ts';
 import { predictTexts, type Case, type Prediction } from '../../runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
+import { softmax } from '../../training/decision.ts';
 import { contrastOf, tokenShares } from '../../training/deciding-words.ts';
 import { wordsIn } from '../../training/text-words.ts';
+import { windowsOf } from '../../training/windows.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
@@ -23,6 +26,14 @@ async function predicted(model: Predictor, given: Case): Promise<Extract<Predict
   return prediction;
 }
 
+type Labelled = Extract<Prediction, { kind: 'label' }>;
+
+/** A head that counts words was trained too, and is no part of the base model. */
+function withoutWords({ session }: Predictor, { probabilities, read }: Labelled): number[] {
+  const ofWords = plusWords(new Float64Array(probabilities.length), session.definition.words, read.encoded.words);
+  return [...softmax(probabilities.map((share, label) => Math.log(share) - (ofWords[label] ?? 0)))];
+}
+
 /** @throws Failure option-invalid, data-invalid. */
 export async function tryCase(model: OpenedModel, given: Case): Promise<TryItResult> {
   const adapter = await predicted(model, given);
@@ -30,33 +41,53 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
   const { encoded, isTruncated } = adapter.read;
   return {
     labels: [...model.labels],
-    base: base.kind === 'label' ? [...base.probabilities] : [],
+    base: base.kind === 'label' ? withoutWords(model, base) : [],
     adapter: adapter.kind === 'label' ? [...adapter.probabilities] : [],
     answers:
       base.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
-    passage: adapter.kind === 'label' ? adapter.passage : '',
+    passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',
     tokens: encoded.ids.length,
     isTruncated,
   };
 }
 
-/** Null where words cannot be told apart from the answer: the model writes, or is steered by words of its own. */
+/** The texts of the window that decided: of a pair, the shorter stands beside a passage of the longer. */
+function textsOfPassage({ read: { text, pair, encoded }, passage }: Labelled): readonly string[] {
+  if (encoded.windows === undefined) return pair === null ? [text] : [text, pair];
+  if (pair === null) return [passage.text];
+  return text.length <= pair.length ? [text, passage.text] : [passage.text, pair];
+}
+
+/**
+ * Of the passage that decided. Null where words cannot be told apart from the answer: the model writes, or is steered by words of its
+ * own.
+ */
 export async function wordsOfCase(model: OpenedModel, given: Case): Promise<DecidingWords | null> {
   const { parameters, labels, session, checkpoint } = model;
   if (labels.length < 2) return null;
   const prediction = await predicted(model, given);
   if (prediction.kind !== 'label') return null;
-  const { read, label, probabilities } = prediction;
+  const { read, label, probabilities, passage } = prediction;
   const tokenizer = checkpoint.tokenizer();
-  const text = read.encoded;
+  const windows = windowsOf(read.encoded);
+  const window = expectDefined(windows[passage.window], 'window');
   const contrast = contrastOf(Float32Array.from(probabilities, (share, index) => (index === label ? 2 : share)));
-  const shares = await tokenShares(session, tokenizer, text, contrast, parameters);
+  const shares = await tokenShares(session, tokenizer, window, contrast, parameters);
   if (shares === null) return null;
-  const written = [read.text, ...(read.pair === null ? [] : [read.pair])];
-  const texts = wordsIn(written, [...text.ids], tokenizer).map((words) =>
+  const found = wordsIn(textsOfPassage(prediction), Array.from(window.ids), tokenizer);
+  const head = session.definition.words;
+  /** What a head that counts words makes of the passage without one of them, weighed as `decidingPassage` does. */
+  const countedLead = (without: object | null): number => {
+    if (head === null) return 0;
+    const left = found.map((words) => words.flatMap((word) => (word === without ? [] : [word.text])).join(' '));
+    const lead = wordLogits(head, wordsOf(...left)).reduce((sum, logit, own) => sum + logit * (contrast[own] ?? 0), 0);
+    return lead / Math.sqrt(windows.length);
+  };
+  const counted = countedLead(null);
+  const texts = found.map((words) =>
     words.map((word) => ({
       text: word.text,
-      share: shares.subarray(word.from, word.to).reduce((sum, share) => sum + share, 0),
+      share: shares.subarray(word.from, word.to).reduce((sum, share) => sum + share, counted - countedLead(word)),
     })),
   );
   const largest = Math.max(Number.MIN_VALUE, ...texts.flat().map(({ share }) => Math.abs(share)));

@@ -45,8 +45,10 @@ export async function planPrediction(
 }
 
 function fingerprintOf({ model, survey, format, language }: PredictionJob): string {
-  const { task, labels, masking, decision, checkpoint, parameters } = model;
-  const adapter = sha256Hex(new Uint8Array(parameters.buffer, parameters.byteOffset, parameters.byteLength));
+  const { task, labels, masking, decision, checkpoint, parameters, session } = model;
+  const adapter = [parameters, ...Object.values(session.definition.words ?? {})].map((values) =>
+    sha256Hex(new Uint8Array(values.buffer, values.byteOffset, values.byteLength)),
+  );
   const base = [checkpoint.sha256(), checkpoint.weightFormat];
   const reading = [task, labels, readingOf(model), masking, decision];
   return sha256OfJson([productVersion(), base, adapter, reading, survey.sha256, format, language]);

@@ -8,6 +8,7 @@ import { writeAnswers } from '../../training/answers.ts';
 import { planEvaluation } from '../../training/batches.ts';
 import { decide } from '../../training/decision.ts';
 import { encodeExamples, type EncodedText } from '../../training/encode.ts';
+import { decidingPassage, type DecidingPassage } from '../../training/passage.ts';
 import type { Predictor } from './predictor.ts';
 
 export type Case = { readonly text: string; readonly pair: string | null };
@@ -21,7 +22,7 @@ type Answer =
       readonly kind: 'label';
       readonly label: number;
       readonly probabilities: readonly number[];
-      readonly passage: string;
+      readonly passage: DecidingPassage;
     }
   | { readonly kind: 'written'; readonly answer: string };
 
@@ -44,6 +45,14 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => string)
   }
 }
 
+function passageOf(model: Predictor, read: ReadCase, windowLogits: Float32Array, label: number): DecidingPassage {
+  const { text, pair, encoded, isTruncated } = read;
+  // Of one sequence that was cut, no part stands out, and the whole was not read.
+  if (encoded.windows === undefined) return { window: 0, text: isTruncated ? '' : (pair ?? text).trim() };
+  const reader = { definition: model.session.definition, tokenizer: model.checkpoint.tokenizer(), reading: model };
+  return decidingPassage(reader, { first: text, second: pair }, windowLogits, label);
+}
+
 async function answersTo(model: Predictor, batch: readonly ReadCase[], signal?: AbortSignal): Promise<Answer[]> {
   const { session, parameters, checkpoint, task, labels, decision } = model;
   if (task === 'generation') {
@@ -53,10 +62,11 @@ async function answersTo(model: Predictor, batch: readonly ReadCase[], signal?: 
     return written.map((answer) => ({ kind: 'written', answer }));
   }
   const texts = batch.map(({ encoded }) => encoded);
-  const { logits } = await session.predict(texts, usualBatch(task), parameters, signal);
-  return batch.map((_, row) => {
+  const { logits, windowLogits } = await session.predict(texts, usualBatch(task), parameters, signal);
+  return batch.map((read, row) => {
     const { label, probabilities } = decide(logits.subarray(row * labels.length, (row + 1) * labels.length), decision);
-    return { kind: 'label', label, probabilities: [...probabilities], passage: '' };
+    const passage = passageOf(model, read, expectDefined(windowLogits[row], 'logits'), label);
+    return { kind: 'label', label, probabilities: [...probabilities], passage };
   });
 }
 

@@ -4,17 +4,16 @@ import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
-import type { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import type { Decision } from '../../protocol/decision.ts';
 import type { Masking } from '../../protocol/masking.ts';
 import type { TextProfile } from '../../protocol/predictions.ts';
-import { readingOf, type Reading } from '../../protocol/reading.ts';
+import type { Reading } from '../../protocol/reading.ts';
 import type { Task } from '../../protocol/run-events.ts';
 import type { EvaluateOptions } from '../../protocol/run-options.ts';
 import type { ModelFacts } from '../../protocol/tried-models.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { chooseReading } from '../choose-reading.ts';
+import { chooseReading, readingToAsk } from '../choose-reading.ts';
 import { computingFor } from '../model-computing.ts';
 import { adapterFolder, openAnswerer } from '../open-adapter.ts';
 import { readProfile } from './text-profile.ts';
@@ -41,16 +40,12 @@ type PredictorChoice = Pick<
   readonly maskIdentifiers?: boolean;
 };
 
-/**
- * As it was trained; but a model that writes is asked with as much as it can hold, as `generate` asks it.
- * @param trained Null where that is not known.
- */
-export function askedReading(task: Task, trained: Reading | null, definition: ModelDefinition): Reading {
-  if (task === 'generation' && (trained === null || trained.whole === true)) {
-    const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
-    return { maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true };
-  }
-  return readingOf(trained ?? { maxTokens: Math.min(512, definition.config.maxPositions - definition.virtualTokens) });
+/** As it was trained; but a model that writes is asked with as much as it can hold, as `generate` asks it. */
+export function askedReading(task: Task, model: Parameters<typeof readingToAsk>[0]): Reading {
+  const { sidecar: trained, definition } = model;
+  if (task !== 'generation' || (trained !== null && trained.whole !== true)) return readingToAsk(model);
+  const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
+  return { maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true };
 }
 
 /** @throws Failure as `openAnswerer`, and engine-failed. */
@@ -69,7 +64,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       task,
       // As transformers calls labels that have no names.
       labels: sidecar?.labels ?? published?.labels ?? Array.from({ length: classes }, (_, row) => `LABEL_${row}`),
-      ...askedReading(task, sidecar, definition),
+      ...askedReading(task, { sidecar, published, definition }),
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? { style } : null),
       decision,
       profile,

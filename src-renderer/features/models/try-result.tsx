@@ -117,7 +117,7 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
             {believed}
           </Note>
         )}
-        {answer.passage === '' || answer.passage === typed.text.trim() ? null : (
+        {answer.passage === '' ? null : (
           <section className="stack" aria-label={t('results.words.passage')}>
             <h3 className="med">{t('results.words.passage')}</h3>
             <p className="written-answer">{answer.passage}</p>
