@@ -49,7 +49,7 @@ export function fewCasesWarnings({ texts, labels }: Pick<PreparedRun, 'texts' | 
   const [all = 0, count = 0, label = ''] = [counts[place], countLabels(texts.test, 2)[place], labels[place]];
   if (count >= fewCases || all >= rareBelow * rows.length) return [];
   const note = { code: 'cases-few', args: { count, all, label } };
-  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} Use --folds 5.`, note }];
+  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} Use cloister train --folds 5.`, note }];
 }
 
 export function warningsOf({

@@ -99,6 +99,10 @@ describe('a study in the app', () => {
     ]);
     await app.until(({ processId }) => processId === null);
 
+    expect(finished.progress.test?.baseline?.paired.measure).toBeDefined();
+    const { threshold } = await app.api.models.moveThreshold({ id: agreed.id, from: 'study', find: 90 });
+    await app.until(({ progress }) => progress.test?.finding?.threshold === threshold);
+
     const adapter = await app.api.studies.exportAdapter({ id: agreed.id });
     expect(await readdir(join(app.exportsFolder, adapter?.fileName ?? ''))).toContain('adapter_model.safetensors');
     expect(adapter?.fileName).toMatch(/^SIMULATED-/);
