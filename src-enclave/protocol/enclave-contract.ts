@@ -100,7 +100,11 @@ export type SimulationChoice = z.infer<typeof simulationChoiceSchema>;
 /** What a person chooses of training on rows of their own, here, without virtual hospitals. */
 export const trainingChoiceSchema = simulationChoiceSchema
   .omit({ method: true, hospitals: true, rounds: true, data: true, local: true, compare: true, budgetSeconds: true })
-  .extend({ kind: z.literal('train') });
+  .extend({
+    kind: z.literal('train'),
+    /** False: only where the test rows would hold too few cases of a rare finding. */
+    crossValidates: z.boolean().default(false),
+  });
 
 export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSchema]);
 export type ChosenRun = z.infer<typeof chosenRunSchema>;
@@ -109,9 +113,9 @@ export type ChosenRun = z.infer<typeof chosenRunSchema>;
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({ rounds: 3, budgetSeconds: 80 });
 
 /** Of a trial on somebody's own file, from the little that its person chooses. */
-export function trialRun(asked: Omit<z.infer<typeof startTrialSchema>, 'choice'>): ChosenRun {
+export function trialRun({ crossValidates, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>): ChosenRun {
   const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
-  return chosenRunSchema.parse({ ...asked, ...(asked.kind === 'simulate' ? federation : {}) });
+  return chosenRunSchema.parse({ ...asked, ...(asked.kind === 'simulate' ? federation : { crossValidates }) });
 }
 
 /** A run that is not started yet, with what is known of its rows. `tokens`: that are read of a row, on average. */

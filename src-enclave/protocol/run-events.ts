@@ -175,6 +175,9 @@ export const stepNumbers = {
 export const statesSchema = z.object({ doneBytes: z.int().nonnegative(), totalBytes: z.int().nonnegative() });
 export type StatesProgress = z.infer<typeof statesSchema>;
 
+/** How far a cross-validation is. */
+export const foldSchema = z.object({ done: z.int().nonnegative(), of: z.int().positive() });
+
 const exchangedSchema = z.object({
   hospital: z.string(),
   bytesUp: z.int().nonnegative(),
@@ -237,7 +240,7 @@ export const runEventSchema = z.discriminatedUnion('kind', [
    */
   z.object({ kind: z.literal('states'), hospital: z.string().nullable(), ...statesSchema.shape }),
   /** Whom we wait for, or what is being done: one truthful sentence. */
-  z.object({ kind: z.literal('status'), message: z.string() }),
+  z.object({ kind: z.literal('status'), message: z.string(), fold: foldSchema.optional() }),
   /** `note`: of the data, for who has words of their own. */
   z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: toldNoteSchema.optional() }),
   /** Last event of a run that finished: what `--json` prints last. */

@@ -7,6 +7,7 @@ import { hidingSchema } from './personal-privacy.ts';
 import {
   adapterKindSchema,
   confusionSchema,
+  foldSchema,
   methodSchema,
   metricsSchema,
   planSchema,
@@ -160,7 +161,9 @@ const runNowSchema = z.object({
   isTogether: z.boolean().optional(),
   step: count,
   steps: count,
-  /** While hospitals send hidden states to be trained on; else null. */
+  /** While it cross-validates. */
+  fold: foldSchema.optional(),
+  /** While texts are read once, or hospitals send hidden states to be trained on; else null. */
   states: statesSchema.nullable(),
   hospitals: z.array(hospitalNowSchema),
 });

@@ -53,7 +53,7 @@ const trialChoiceSchema = z.strictObject({
   /** "I may use this file here." */
   mayUse: z.literal(true),
 });
-export const trialTextsSchema = trialChoiceSchema.pick({ reading: true, task: true, text: true, pair: true });
+export const trialTextsSchema = trialChoiceSchema.omit({ mayUse: true });
 export type TrialChoice = z.infer<typeof trialChoiceSchema>;
 
 export const startTrialSchema = z.object({
@@ -61,6 +61,8 @@ export const startTrialSchema = z.object({
   /** `simulate`: virtual hospitals share its rows. */
   kind: z.enum(['train', 'simulate']).default('train'),
   maxTokens: lengthLimitSchema,
+  /** Of training here: as `crossValidates` of its choice. */
+  crossValidates: z.boolean().default(false),
   /** Noise hides the people in the rows so well; null: none does. */
   epsilon: hidingEpsilonSchema.nullable().default(null),
 });

@@ -164,7 +164,10 @@ export class DatasetRegistry {
     for await (const { first, second, outcome } of this.#rows(card)) {
       if (++row % every !== 0) continue;
       const answer = card.task === 'generation' ? outcome : null;
-      if (some.push({ row, first, second, label: answer === null ? 0 : null, answer }) === most) break;
+      if (
+        some.push({ row, first, second, label: answer === null ? card.labels.indexOf(outcome) : null, answer }) === most
+      )
+        break;
     }
     return some;
   }

@@ -14,6 +14,7 @@ import { fitWordModel } from '../training/word-model.ts';
 import { learnInOnePlace, plainTuning } from './one-place.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import type { RunContext } from './run-context.ts';
+import { fewCasesWarnings } from './run-warnings.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
@@ -37,6 +38,17 @@ function dealt({ texts, plan }: PreparedRun) {
     }));
 }
 
+/** `foldsIfFew`: taken without `folds`, where the test rows hold too few cases. */
+export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
+
+/** The run with folds where its test rows hold too few cases, if that is wanted and a head is fitted first. */
+export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
+  const { plan } = prepared;
+  if (folds === undefined || plan.training.headFirst === undefined || fewCasesWarnings(prepared).length === 0)
+    return prepared;
+  return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };
+}
+
 /** The folds that are left; each is journalled. For a run whose frozen model has read all texts. */
 export async function* crossValidate(
   context: RunContext,
@@ -48,7 +60,11 @@ export async function* crossValidate(
   const folds = dealt(prepared);
   for (const [fold, { train, test }] of folds.entries()) {
     if (fold < state.folds.length) continue;
-    yield { kind: 'status', message: `Cross-validation: fold ${fold + 1} of ${folds.length}.` };
+    yield {
+      kind: 'status',
+      message: `Cross-validation: fold ${fold + 1} of ${folds.length}.`,
+      fold: { done: fold, of: folds.length },
+    };
     const toEvent = (): null => (onSign?.(), null);
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
     const learned = yield* learnInOnePlace(context, { train, validation: [], tune, isTuningAsked });

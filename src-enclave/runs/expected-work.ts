@@ -6,7 +6,7 @@ import type { RunPlan, Task } from '../protocol/run-events.ts';
 import { trainingRecipe } from '../training/recipe.ts';
 
 /** In the order in which a run comes to them. */
-export const stages = ['reading', 'training', 'folds', 'localOnly', 'centralised'] as const;
+export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
 export type Stage = (typeof stages)[number];
 
 /** `isSure`: false where a fitted head may leave the adapter nothing to learn, so that the stage is over at once. */
@@ -29,12 +29,15 @@ export type RunShape = {
   readonly federation: { readonly hospitals: number; readonly local: boolean; readonly compare: boolean } | null;
 };
 
+/** Where the app cross-validates. */
+export const usualFolds = 5;
+
 /** Forward and backward through layers whose own weights are frozen. */
 const stepCost = 2.5;
 
-function recipePasses({ task }: RunShape, rows: number): number {
+function recipePasses({ task, isLong, isHeadFirst }: RunShape, rows: number): number {
   const given = { batch: usualBatch(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
-  return trainingRecipe(given, { rows, task, open: ['batch', 'epochs'] }).epochs;
+  return trainingRecipe(given, { rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst }).epochs;
 }
 
 export function expectedWork(shape: RunShape): Work {
@@ -64,12 +67,12 @@ export function shapeOfPlan({ data, training, federation }: RunPlan, isLocal: bo
     task: data.task,
     train: data.train,
     heldOut: data.validation + data.test,
-    isLong: false,
-    isHeadFirst: false,
+    isLong: data.window !== undefined && training.cut !== undefined,
+    isHeadFirst: training.headFirst !== undefined,
     // A plan does not say how many layers its model has.
-    trainedShare: cut === undefined ? 1 : 0.4,
+    trainedShare: cut === undefined ? 1 : 1 / 3,
     passes: training.epochs * (federation?.rounds ?? 1),
-    folds: 0,
+    folds: training.folds ?? 0,
     federation: federation && { hospitals: federation.hospitals.length, local: isLocal, compare: federation.compare },
   };
 }

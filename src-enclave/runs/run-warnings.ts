@@ -41,8 +41,12 @@ function stepsOfEach(plan: RunPlan): string {
 }
 
 /** Before the run: the test rows have too few cases of a rare finding for any verdict. */
-export function fewCasesWarnings({ texts, labels }: Pick<PreparedRun, 'texts' | 'labels'>): readonly RunWarning[] {
-  if (labels.length !== 2) return [];
+export function fewCasesWarnings({
+  plan,
+  texts,
+  labels,
+}: Pick<PreparedRun, 'plan' | 'texts' | 'labels'>): readonly RunWarning[] {
+  if (labels.length !== 2 || plan.training.folds !== undefined) return [];
   const rows = [...texts.train, ...texts.validation, ...texts.test];
   const counts = countLabels(rows, 2);
   const place = findingLabel(labels, counts);

@@ -16,7 +16,7 @@ import { Diverged, Trainer } from '../training/trainer.ts';
 import { gentlerRate } from '../training/watch.ts';
 import { chosenOptions } from './chosen-options.ts';
 import { computeStates, statesFolder } from './compute-states.ts';
-import { crossValidate, crossValidated } from './cross-validation.ts';
+import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './cross-validation.ts';
 import { centralTrainer } from './trainer-options.ts';
 import { withRecipe } from './fitting-batch.ts';
 import { learnInOnePlace, readOnce } from './one-place.ts';
@@ -122,7 +122,7 @@ async function* learn(context: RunContext, options: TrainOptions): AsyncGenerato
 
 /** Trains, evaluates on validation after each epoch and on test at the end, and leaves a run folder. */
 export async function* train(
-  given: TrainOptions,
+  given: FoldedOptions,
   signal: AbortSignal,
   datasets: OpenDatasets | null = null,
   openEngine?: OpenEngine,
@@ -130,7 +130,7 @@ export async function* train(
   { pausePoint = async () => undefined, onSign }: Partial<Omit<RunHandles, 'signal'>> = {},
 ): AsyncGenerator<RunEvent, void, void> {
   const { options: asked, resumed } = await chosenOptions(given);
-  const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
+  const ready = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
   const { prepared, options } =
     asked.epsilon === null ? withRecipe(ready, asked) : await withPersonalPrivacy(ready, asked);
   if (options.patience > 0 && prepared.texts.validation.length === 0) {

@@ -60,6 +60,15 @@ describe('the time that a run will take', () => {
     expect(ahead(here, {}, 2e-6).mostSeconds / mostSeconds).toBeCloseTo(2, 1);
   });
 
+  it('is sure only of the reading where a fitted head may be enough, and longer at most with folds', () => {
+    const [plain, folded] = [ahead(here), ahead({ ...here, crossValidates: true })];
+    expect(plain.leastSeconds).toBeLessThan(plain.mostSeconds / 2);
+    expect(folded.leastSeconds).toBe(plain.leastSeconds);
+    expect(folded.mostSeconds).toBeGreaterThan(3 * plain.mostSeconds);
+    const noisy = ahead({ ...here, epsilon: 8 });
+    expect(noisy.leastSeconds).toBe(noisy.mostSeconds);
+  });
+
   it('is longer with every comparison of a simulation', () => {
     const [plain = 0, alone = 0, both = 0] = [{ local: false }, {}, { compare: true }].map(
       (choice) => ahead(choice).mostSeconds,

@@ -59,7 +59,8 @@ async function open(home: string, nowMs = (): number => startMs) {
     nowMs,
     runs: () => runs,
     runFolder: (id) => files.folder(id),
-    measureLengths: async () => await Promise.resolve({ model: 'minilm-med', tokens: [70, 80, 90] }),
+    measureLengths: async () =>
+      await Promise.resolve({ model: 'minilm-med', tokens: [70, 80, 90], canFitHead: true, rarerShare: null }),
     beginImport: hospital.beginImport,
   });
   const until = async (id: string, state: string): Promise<void> =>
@@ -84,7 +85,7 @@ const choice: TrialChoice = {
   mayUse: true,
 };
 
-const plain = { kind: 'train', maxTokens: null, epsilon: null } as const;
+const plain = { kind: 'train', crossValidates: false, maxTokens: null, epsilon: null } as const;
 
 it('shows three masked rows, and runs on masked letters without any record', async () => {
   const home = temporaryFolder();

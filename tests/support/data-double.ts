@@ -89,7 +89,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
       saveRecoverySheet: () => ({ folderName: 'exports', fileName: 'recovery-sheet.html', checkedAccuracy: null }),
     },
     datasets: {
-      lengths: ({ model }) => ({ model, tokens: [60, 90, 120, 180, 300] }),
+      lengths: ({ model }) => ({ model, tokens: [60, 90, 120, 180, 300], canFitHead: true, rarerShare: null }),
       list: () => data.registered,
       privacy: () => data.privacy,
       limitPrivacy: ({ epsilon }) => {
@@ -122,7 +122,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
     },
     trials: {
       look: () => trialView,
-      lengths: () => ({ model: 'minilm-med', tokens: [60, 90, 120, 180, 300] }),
+      lengths: () => ({ model: 'minilm-med', tokens: [60, 90, 120, 180, 300], canFitHead: true, rarerShare: null }),
       start: () => ({ id: '2026-11-27-0928-3f2a' }),
       import: () => found(data.imports, () => true),
     },

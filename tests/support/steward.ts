@@ -153,7 +153,8 @@ export const trialInTest: TryTraining = async ({ examples }) =>
 /** What an import asks of models: texts of all lengths, and none that labels words. */
 export const modelsInTest = {
   tryTraining: trialInTest,
-  measureLengths: async (_texts, model) => await Promise.resolve({ model, tokens: [40, 60, 80, 100, 200, 300] }),
+  measureLengths: async (_texts, model) =>
+    await Promise.resolve({ model, tokens: [40, 60, 80, 100, 200, 300], canFitHead: true, rarerShare: null }),
   detectors: {
     list: async () => await Promise.resolve([]),
     open: async () => await Promise.reject(new TypeError('there is none')),

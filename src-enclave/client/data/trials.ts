@@ -47,15 +47,25 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
   const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
   const lengthsOf = async (
     path: string,
-    { reading, task, text, pair }: Pick<TrialChoice, 'reading' | 'task' | 'text' | 'pair'>,
+    { reading, task, text, pair, answer }: Omit<TrialChoice, 'mayUse'>,
   ): Promise<TextLengths> => {
     const records = await readFirst(path, readOptionsOf(readAs(reading)), mostMeasured);
+    const answers = records.map(({ fields }) => (fields.get(answer) ?? '').trim().toLowerCase());
     const examples = records.map(({ fields }, row): Example => {
       const first = defaultMasked(fields.get(text) ?? '');
-      return { row, first, second: pair === null ? null : (fields.get(pair) ?? ''), label: 0, answer: null };
+      return {
+        row,
+        first,
+        second: pair === null ? null : (fields.get(pair) ?? ''),
+        label: answers[row] === '' ? null : answers.indexOf(answers[row] ?? ''),
+        answer: null,
+      };
     });
     const { model } = simulationChoiceSchema.parse({});
-    return await measureLengths({ task, examples: examples.filter(({ first }) => first.trim() !== '') }, model);
+    return await measureLengths(
+      { task, examples: examples.filter(({ first, label }) => first.trim() !== '' && label !== null) },
+      model,
+    );
   };
   return {
     look: async ({ path, reading }) => {

@@ -3,15 +3,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { trialSource, type RunChoice } from './run-files.ts';
+import type { FoldedOptions } from '../../runs/cross-validation.ts';
+import { usualFolds } from '../../runs/expected-work.ts';
 import type { Task } from '../../protocol/run-events.ts';
 import { mostTrialRows, type KeptTrial } from '../../protocol/trial.ts';
-import {
-  resolveRunOptions,
-  simulateSchema,
-  trainSchema,
-  type SimulateOptions,
-  type TrainOptions,
-} from '../../protocol/run-options.ts';
+import { resolveRunOptions, simulateSchema, trainSchema, type SimulateOptions } from '../../protocol/run-options.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;
@@ -28,10 +24,10 @@ export function canContinue(folder: string): boolean {
 }
 
 /** A trial reads its file as the command line does; nothing but columns, shares and counts is kept of it. */
-function rowsOf(trial: KeptTrial, folder: string, kind: RunChoice['kind']) {
+function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
   const { reading, task, text, pair, answer } = trial.choice;
-  const test = Math.round(100 * trial.testShare);
-  const validation = kind === 'train' ? 10 : 0;
+  // Where folds test on all rows, the model that is kept learns from as many as it can.
+  const test = crossValidates ? 10 : Math.round(100 * trial.testShare);
   return {
     ...reading,
     task,
@@ -39,7 +35,7 @@ function rowsOf(trial: KeptTrial, folder: string, kind: RunChoice['kind']) {
     pair,
     data: trialSource(folder, trial),
     label: answer,
-    split: `${100 - validation - test}/${validation}/${test}`,
+    split: `${100 - test}/0/${test}`,
     maskIdentifiers: true,
     mostRows: mostTrialRows,
     ignoreCase: true,
@@ -51,17 +47,18 @@ export function optionsOf(
   { trial, ...choice }: RunChoice,
   folder: string,
   { cores, modelsFolder, datasetTask }: ChoiceSurroundings,
-): SimulateOptions | TrainOptions {
+): SimulateOptions | FoldedOptions {
   const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: [] };
   const place = {
     sample: 'letters',
-    ...(trial === undefined ? {} : rowsOf(trial, folder, choice.kind)),
+    ...(trial === undefined ? {} : rowsOf(trial, folder, choice.kind === 'train' && choice.crossValidates)),
     out: folder,
     resume: canContinue(folder) ? folder : false,
   };
   if (choice.kind === 'train') {
-    const { kind, ...same } = choice;
-    return resolveRunOptions(kind, trainSchema.parse({ ...same, ...place }), surroundings);
+    const { kind, crossValidates, ...same } = choice;
+    const choices = trainSchema.parse({ ...same, ...place, folds: crossValidates ? usualFolds : null });
+    return { ...resolveRunOptions(kind, choices, surroundings), foldsIfFew: usualFolds };
   }
   const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
   const { kind: method, ...ofMethod } = chosen;

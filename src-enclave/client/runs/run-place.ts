@@ -93,6 +93,7 @@ export class RunPlace {
   apply(event: RunEvent, nowMs: number): void {
     this.sign(nowMs);
     this.#timeLeft.apply(event, nowMs);
+    if (event.kind !== 'warning') this.#now = { ...this.#now, fold: event.kind === 'status' ? event.fold : undefined };
     if (event.kind === 'step') this.#step(event, nowMs);
     if (event.kind === 'states') this.#sends(event, nowMs);
     if (event.kind === 'evaluation' && event.hospital !== null) {
@@ -160,12 +161,11 @@ export class RunPlace {
 
   /** One hospital after the other; those before it have sent. */
   #sends({ hospital, doneBytes, totalBytes }: EventOf<'states'>, nowMs: number): void {
-    if (hospital === null) return;
     const hospitals = this.#now.hospitals.map((one): HospitalNow =>
       one.state === 'sending' && one.id !== hospital ? { ...one, state: 'sent', sentAtMs: nowMs } : one,
     );
     this.#now = { ...this.#now, states: doneBytes < totalBytes ? { doneBytes, totalBytes } : null, hospitals };
-    this.#change(hospital, { state: 'sending' });
+    if (hospital !== null) this.#change(hospital, { state: 'sending' });
   }
 
   /** Behind a cut, which it does once every hospital has sent. */

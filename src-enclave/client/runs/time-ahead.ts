@@ -2,12 +2,12 @@
 // nobody's text, and carried over to another by the size of its layers: that one may be too large to open for an estimate.
 
 import { createExecutor } from '../../engine/choose-engine.ts';
-import type { ModelConfig } from '../../model/config.ts';
+import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { sampleSimulation, type RunAhead, type TimeAhead } from '../../protocol/enclave-contract.ts';
 import { usualThreads } from '../../protocol/run-options.ts';
-import { expectedWork, type RunShape } from '../../runs/expected-work.ts';
+import { expectedWork, usualFolds, type RunShape } from '../../runs/expected-work.ts';
 import { computingFor } from '../../runs/model-computing.ts';
 import { initialParameters, openNamedModel } from '../../runs/run-model.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -16,6 +16,8 @@ import type { ChoiceSurroundings } from './choice-options.ts';
 const probe = { texts: 16, tokens: 64, times: 3 };
 /** What else the computer does changes. */
 const paceLastsMs = 60_000;
+/** Of a text that takes several windows. */
+const longTokens = 128;
 /** Opening rows and model, fitting heads, saving. */
 const steadySeconds = 5;
 /** Beside a plain step: docs/shielding.md. */
@@ -59,19 +61,25 @@ async function measurePace({ cores, modelsFolder: storeRoot }: ChoiceSurrounding
   }
 }
 
-function shapeOf({ choice, task, train, heldOut }: RunAhead, config: ModelConfig): RunShape {
+/** As runs/choose-recipe.ts will find of the texts themselves. */
+function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: ModelConfig): RunShape {
   const isSimulated = choice.kind === 'simulate';
-  const isInRounds = isSimulated && (choice.method.kind !== 'federated' || choice.epsilon !== null);
-  const cut = isSimulated && choice.method.kind === 'split' ? (choice.method.cut ?? config.layers / 2) : 0;
+  const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);
+  const isPlain = method.kind === 'federated' && choice.epsilon === null;
+  const isHeadFirst = task !== 'generation' && isEncoder(config) && (isSimulated || choice.epsilon === null);
+  const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
+  const isLong = task !== 'generation' && !isInOnePiece && tokens > longTokens;
+  const ofPlain = isLong && isHeadFirst && isPlain && choice.adapter === 'lora' ? 1 / 3 : 1;
+  const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : ofPlain;
   return {
     task,
     train,
     heldOut,
-    isLong: false,
-    isHeadFirst: false,
-    trainedShare: 1 - cut / config.layers,
-    passes: isInRounds ? choice.rounds : null,
-    folds: 0,
+    isLong,
+    isHeadFirst,
+    trainedShare: choice.adapter === 'head' && isHeadFirst && isPlain ? 0 : trainedShare,
+    passes: isSimulated && !isPlain ? choice.rounds : null,
+    folds: !isSimulated && choice.crossValidates ? usualFolds : 0,
     federation: isSimulated ? choice : null,
   };
 }

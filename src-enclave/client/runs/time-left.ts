@@ -24,9 +24,11 @@ function placeOfStep(plan: RunPlan, { setting, hospital, round, step, steps }: E
   const share = step / steps;
   if (setting === 'localOnly' || setting === 'centralised')
     return { stage: setting, share: shareOfTurns(plan, hospital, share) };
-  if (plan.federation === null || plan.federation.together === 'steps' || round === null)
-    return { stage: 'training', share };
-  const { rounds } = plan.federation;
+  if (plan.federation === null || round === null) return { stage: 'training', share };
+  const { rounds, together, headSteps } = plan.federation;
+  // Steps of the head alone take next to no time.
+  const quick = headSteps?.steps ?? 0;
+  if (together === 'steps') return { stage: 'training', share: Math.max(0, step - quick) / Math.max(1, steps - quick) };
   return {
     stage: 'training',
     share: (round - 1 + shareOfTurns(plan, hospital, share * rounds - (round - 1))) / rounds,
@@ -36,6 +38,7 @@ function placeOfStep(plan: RunPlan, { setting, hospital, round, step, steps }: E
 function placeOf(plan: RunPlan, event: RunEvent): Place | null {
   if (event.kind === 'step') return placeOfStep(plan, event);
   if (event.kind === 'states') return { stage: 'reading', share: event.doneBytes / Math.max(1, event.totalBytes) };
+  if (event.kind === 'status' && event.fold) return { stage: 'folds', share: event.fold.done / event.fold.of };
   return null;
 }
 

@@ -1,20 +1,20 @@
-// How far the reading of the texts is, or a training in one place.
+// How far the reading of the texts is, a cross-validation, or a training in one place.
 
 import type { ReactElement } from 'react';
 import type { RunNow } from '../../../src-main/contract/index.ts';
 import { ProgressLine } from '../../components/progress-line.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
+function progressOf({ states, fold, phase, step, steps }: RunNow) {
+  if (states !== null) return { of: 'reading', share: states.doneBytes / states.totalBytes } as const;
+  if (fold) return { of: 'folds', share: fold.done / fold.of } as const;
+  return phase === 'training' && steps > 0 ? ({ of: 'training', share: step / steps } as const) : null;
+}
+
 export function RunProgress({ now }: { readonly now: RunNow }): ReactElement | null {
   const { t, format } = useTexts();
-  const { states, phase, step, steps } = now;
-  if (states === null && (phase !== 'training' || steps === 0)) return null;
-  const share = states === null ? step / steps : states.doneBytes / states.totalBytes;
-  return (
-    <ProgressLine
-      label={t(states === null ? 'home.progress.training' : 'home.progress.reading')}
-      value={share}
-      count={format.percent(share, 0)}
-    />
-  );
+  const progress = progressOf(now);
+  if (progress === null) return null;
+  const { of, share } = progress;
+  return <ProgressLine label={t(`home.progress.${of}`)} value={share} count={format.percent(share, 0)} />;
 }

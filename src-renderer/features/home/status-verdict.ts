@@ -348,7 +348,7 @@ function phaseSentence(summary: RunSummary, now: RunNow): StatusSentence {
   const steps = worker === null ? {} : { step: count(worker.step), steps: count(worker.steps) };
   switch (now.phase) {
     case 'baseline':
-      return say('baseline');
+      return say(now.states === null ? 'baseline' : 'reading');
     case 'combining':
       return say('combining', { hospitals: count(summary.hospitals), ...roundOf(summary, now) });
     case 'testing':
@@ -363,6 +363,7 @@ function phaseSentence(summary: RunSummary, now: RunNow): StatusSentence {
         : say('centralisedPlain');
     case 'training':
       if (now.states !== null) return say('reading');
+      if (now.fold) return say('fold', { fold: count(now.fold.done + 1), folds: count(now.fold.of) });
       return now.step < now.steps
         ? say('training', { step: count(now.step), steps: count(now.steps) })
         : say('measuring');

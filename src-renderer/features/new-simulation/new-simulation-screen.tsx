@@ -27,6 +27,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
 import { DataFields, useDataChoice, useDataRefusal, useRows } from './data-fields.tsx';
+import { FoldsChoice, useFolds } from './folds-choice.tsx';
 import { KindChoice, type RunKind } from './kind-choice.tsx';
 import { LengthField } from './length-field.tsx';
 import { MethodCard, useCutProblem } from './method-card.tsx';
@@ -66,7 +67,9 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   // The sample is there to show hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
   const runOf = (asked: SimulationChoice): ChosenRun =>
-    isSimulation ? asked : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train' });
+    isSimulation
+      ? asked
+      : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
   const start = async (asked: SimulationChoice): Promise<void> => {
     setStarting(true);
     const started = await attempt(api.runs.start(runOf(asked)));
@@ -84,6 +87,10 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     setValue('study', comesWith.study);
   }, [comesWith?.dataset, comesWith?.study, setValue]);
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
+  const testRows = useApp(
+    ({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card.rows.test ?? 0,
+  );
+  const folds = useFolds(!isSimulation && (fields.epsilon ?? null) === null, lengths, testRows);
   const models = useApp((state) => state.models);
   const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
   const cutProblem = useCutProblem(fields.method ?? initial.method, model);
@@ -115,6 +122,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
         }}
       />
       {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
+      <FoldsChoice {...folds} />
       {isSimulation ? (
         <Controller
           control={control}

@@ -28,6 +28,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { SheetSelect } from '../dataset-import/sheet-select.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { Loading } from '../frame/loading.tsx';
+import { FoldsChoice, useFolds } from '../new-simulation/folds-choice.tsx';
 import { KindChoice, type RunKind } from '../new-simulation/kind-choice.tsx';
 import { LengthField } from '../new-simulation/length-field.tsx';
 import { TimeAhead } from '../new-simulation/time-ahead.tsx';
@@ -105,7 +106,8 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
   const { source } = view;
   const { rows, testShare } = trialRows(source.rowsEstimate);
   const heldOut = Math.floor(testShare * rows);
-  const asked = { kind, maxTokens, epsilon };
+  const folds = useFolds(kind === 'train' && epsilon === null, lengths, heldOut);
+  const asked = { kind, maxTokens, epsilon, crossValidates: folds.crossValidates };
   const people = Math.ceil(rows / (kind === 'train' ? 1 : trialHospitals));
   const answers = source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0;
   const blockedReason =
@@ -160,6 +162,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
       <Card title={t('trial.how')}>
         <div className="stack loose">
           <KindChoice value={kind} onChange={setKind} />
+          <FoldsChoice {...folds} />
           <div className="field-pair">
             <div className="stack">
               <HidingChoice value={epsilon} onChange={setEpsilon} people={people} answers={answers} />
@@ -234,9 +237,14 @@ function ReadOtherwise({ view, reading, onReading }: Omit<TrialFormProps, 'ticke
 }
 
 /** Null until they are measured, and where they cannot be. */
-function useLengths(ticket: string, reading: TrialReading, { task, text, pair }: TrialColumns): TextLengths | null {
+function useLengths(
+  ticket: string,
+  reading: TrialReading,
+  { task, text, pair, answer }: TrialColumns,
+): TextLengths | null {
   return useAnswer(
-    async () => (text === null ? null : await api.trials.lengths({ ticket, reading, task, text, pair })),
-    JSON.stringify({ ticket, reading, task, text, pair }),
+    async () =>
+      text === null || answer === null ? null : await api.trials.lengths({ ticket, reading, task, text, pair, answer }),
+    JSON.stringify({ ticket, reading, task, text, pair, answer }),
   ).answer;
 }

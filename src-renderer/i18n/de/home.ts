@@ -124,7 +124,7 @@ export const home: Texts<typeof english> = {
     aloneTitle: 'Jedes Krankenhaus allein, zum Vergleich',
   },
   roundFinished: 'Runde {{round}} fertig, {{hospitals}} von {{all}} Krankenhäusern, {{accuracy}}.',
-  progress: { reading: 'Texte lesen', training: 'Trainieren' },
+  progress: { reading: 'Texte lesen', folds: 'Kreuzvalidierung', training: 'Trainieren' },
   withoutThem: 'Sie lässt aus, wer herausgenommen wurde.',
   shorter: 'Dieser Computer ist langsamer als geplant: {{rounds}} Runden statt {{planned}}.',
   status: {
@@ -165,6 +165,7 @@ export const home: Texts<typeof english> = {
     centralisedPlain: 'Zum Vergleich wird mit allen Daten an einem Ort trainiert.',
     training: 'Trainingsschritt {{step}} von {{steps}}.',
     reading: 'Jeder Text wird einmal gelesen.',
+    fold: 'Prüfung an allen Zeilen: Teil {{fold}} von {{folds}}.',
     measuring: 'Aus dem Gelesenen wird gelernt und gemessen.',
     here: {
       preparingPlain: 'Zeilen und Modell werden vorbereitet.',

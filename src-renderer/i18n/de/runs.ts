@@ -227,7 +227,7 @@ export const runs: Texts<typeof english> = {
   kind: {
     label: 'Was mit den Zeilen geschieht',
     train: 'Hier trainieren',
-    trainHelp: 'Ein Modell aus allen Zeilen.',
+    trainHelp: 'Ein Modell, aus Ihren Zeilen, wie sie sind.',
     simulate: 'Eine Studie simulieren',
     simulateHelp: 'Virtuelle Krankenhäuser teilen sich die Zeilen und trainieren gemeinsam.',
   },
@@ -242,6 +242,14 @@ export const runs: Texts<typeof english> = {
   time: {
     about: 'Das dauert auf diesem Computer etwa {{time}}.',
     between: 'Das dauert auf diesem Computer zwischen {{least}} und {{most}}, je nachdem, wie viel es zu lernen gibt.',
+  },
+  folds: {
+    label: 'An allen Zeilen prüfen (Kreuzvalidierung)',
+    help: 'Es wird fünf weitere Male trainiert, jedes Mal ohne das Fünftel der Zeilen, an dem geprüft wird.',
+    taken_one:
+      'Die Testzeilen allein enthielten etwa {{cases}} Fall der selteneren Antwort. Deshalb wird an allen Zeilen geprüft, mit Kreuzvalidierung.',
+    taken_other:
+      'Die Testzeilen allein enthielten etwa {{cases}} Fälle der selteneren Antwort. Deshalb wird an allen Zeilen geprüft, mit Kreuzvalidierung.',
   },
   newTraining: {
     title: 'Mit eigenen Daten trainieren',

@@ -124,7 +124,7 @@ export const home = defineTexts({
   },
   // Said to screen readers when a round ends.
   roundFinished: 'Round {{round}} finished, {{hospitals}} of {{all}} hospitals, {{accuracy}}.',
-  progress: { reading: 'Reading the texts', training: 'Training' },
+  progress: { reading: 'Reading the texts', folds: 'Cross-validation', training: 'Training' },
   withoutThem: 'It leaves out whoever was taken out.',
   shorter: 'This computer is slower than planned: {{rounds}} rounds instead of {{planned}}.',
   status: {
@@ -164,6 +164,7 @@ export const home = defineTexts({
     centralisedPlain: 'For comparison all data is trained on in one place.',
     training: 'Training step {{step}} of {{steps}}.',
     reading: 'Reading every text once.',
+    fold: 'Testing on all rows: part {{fold}} of {{folds}}.',
     measuring: 'Learning from what was read, and measuring.',
     // Of training in one place, where the sentence of that name speaks of hospitals or rounds.
     here: {

@@ -224,7 +224,7 @@ export const runs = defineTexts({
   kind: {
     label: 'What to do with the rows',
     train: 'Train here',
-    trainHelp: 'One model from all rows.',
+    trainHelp: 'One model, from your rows as they are.',
     simulate: 'Simulate a study',
     simulateHelp: 'Virtual hospitals share the rows and train together.',
   },
@@ -239,6 +239,14 @@ export const runs = defineTexts({
   time: {
     about: 'This takes about {{time}} on this computer.',
     between: 'This takes between {{least}} and {{most}} on this computer, depending on how much there is to learn.',
+  },
+  folds: {
+    label: 'Test on all rows (cross-validation)',
+    help: 'It is trained five more times, each time without the fifth of the rows that it is tested on.',
+    taken_one:
+      'The test rows alone would hold about {{cases}} case of the rarer answer. So it is tested on all rows, by cross-validation.',
+    taken_other:
+      'The test rows alone would hold about {{cases}} cases of the rarer answer. So it is tested on all rows, by cross-validation.',
   },
   newTraining: {
     title: 'Train on your data',
