@@ -51,7 +51,7 @@ export async function linesIn(
   sample: () => Promise<readonly SourceRecord[]>,
   { log, options }: ReadContext,
 ): Promise<Lines | null> {
-  for (const line of columns.filter(isLineColumn)) {
+  for (const line of columns.filter(isLineColumn).slice(0, 5)) {
     const found = judge(line, columns, await sample());
     if (found === null) continue;
     if (typeof found === 'string') {
@@ -99,7 +99,11 @@ function judge(line: string, columns: readonly string[], sample: readonly Source
     return all.slice(1).map((after, at) => ({ before: all[at] ?? '', after }));
   });
   const width = Math.max(...sample.map((row) => valueIn(row, text.name).length));
-  const isFixed = seams.filter(({ before }) => before.length === width).length > Math.max(1, seams.length / 2);
+  const asLong = (length: number): number => sample.filter((row) => valueIn(row, text.name).length === length).length;
+  // Where texts are cut between words, pieces that are a letter shorter than the longest are as frequent.
+  const isFixed =
+    seams.filter(({ before }) => before.length === width).length > Math.max(1, seams.length / 2) ||
+    (ids.length > 0 && width >= 100 && asLong(width) > 10 + 3 * asLong(width - 1));
   const lines = { ...found, width, isFixed };
   // Of a large table in another order, the beginning holds hardly two pieces of one text.
   if (texts.length === 0) return ids.length > 0 && /LINE|line./.test(line) && sample.length >= 400 ? lines : null;

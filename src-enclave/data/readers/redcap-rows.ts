@@ -36,6 +36,9 @@ export async function* filledForms(records: Records, sample: readonly SourceReco
   yield* forms.fill(rows);
 }
 
+/** A column, and by event what a record has in it outside repeating forms. */
+type Given = readonly [string, ReadonlyMap<string, string>];
+
 class Forms {
   readonly #log: ReadContext['log'];
   readonly #id: string;
@@ -72,6 +75,10 @@ class Forms {
 
   *fill(rows: readonly SourceRecord[]): Generator<SourceRecord, void, undefined> {
     const single = rows.filter((row) => this.#of(row, 'instance') === '');
+    const given = this.#wanted.map((name): Given => {
+      const holding = single.filter(({ fields }) => isFilled(fields.get(name)));
+      return [name, new Map(holding.map((row) => [this.#of(row, 'event'), row.fields.get(name) ?? '']))];
+    });
     const used = new Set(rows.filter(({ fields }) => this.#wanted.some((name) => isFilled(fields.get(name)))));
     const withForms = new Set(
       [...used].filter((row) => this.#of(row, 'form') !== '').map((row) => this.#of(row, 'event')),
@@ -79,19 +86,19 @@ class Forms {
     for (const row of rows) {
       const isInForms = this.#of(row, 'instance') === '' && withForms.has(this.#of(row, 'event'));
       if (isInForms || (used.size > 0 && !used.has(row))) this.#log.passOver();
-      else yield this.#filled(row, single);
+      else yield this.#filled(row, given);
     }
   }
 
-  #filled(row: SourceRecord, single: readonly SourceRecord[]): SourceRecord {
+  #filled(row: SourceRecord, given: readonly Given[]): SourceRecord {
     const fields = new Map(row.fields);
     let isChanged = false;
-    for (const name of this.#wanted.filter((one) => !isFilled(fields.get(one)))) {
-      const holding = single.filter((other) => isFilled(other.fields.get(name)));
-      const ofEvent = holding.find((other) => this.#of(other, 'event') === this.#of(row, 'event'));
-      const from = ofEvent ?? (this.#once.has(name) && holding.length === 1 ? holding[0] : undefined);
-      if (from !== undefined) fields.set(name, from.fields.get(name) ?? '');
-      isChanged ||= from !== undefined;
+    for (const [name, byEvent] of given) {
+      const [ofAll] = this.#once.has(name) && byEvent.size === 1 ? byEvent.values() : [];
+      const value = byEvent.get(this.#of(row, 'event')) ?? ofAll;
+      if (value === undefined || isFilled(fields.get(name))) continue;
+      fields.set(name, value);
+      isChanged = true;
     }
     if (isChanged)
       this.#log.note(

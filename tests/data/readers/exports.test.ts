@@ -66,11 +66,12 @@ describe('a text over numbered rows', () => {
   });
 
   it('is joined where all first pieces come first', async () => {
+    const cut = `${'Cough. '.repeat(15)}Dyspn`;
     const rows = [1, 2].flatMap((line) =>
-      Array.from({ length: 2100 }, (_, at) => [at, line, `Z${at}`, 'lung', `Piece ${line} of note ${at}.`]),
+      Array.from({ length: 2100 }, (_, at) => [at, line, `Z${at}`, 'lung', line === 1 ? cut : `oea ${at}.`]),
     );
     const found = await fieldsIn(table(header, ...rows));
-    expect([found.length, found[7]?.['NOTE_TEXT']]).toEqual([2100, 'Piece 1 of note 7.\nPiece 2 of note 7.']);
+    expect([found.length, found[7]?.['NOTE_TEXT']]).toEqual([2100, `${cut}oea 7.`]);
   });
 
   it('is joined from Parquet, whichever columns are chosen, and without an id of its own', async () => {
