@@ -55,7 +55,7 @@ export async function identifySource(path: string, options: ReadOptions): Promis
   const isOfDocuments = source.kind === 'text-folder' || source.kind === 'fhir-ndjson';
   const read = (context: ReadContext): Records =>
     isOfDocuments ? source.read(context) : exportedRecords(source.read, context);
-  return { ...source, read: (context) => shownRecords(read(context), context) };
+  return { ...source, read: (context) => shownRecords(read(context), context, isOfDocuments ? 'text' : null) };
 }
 
 async function identifyFile(path: string, options: ReadOptions): Promise<IdentifiedSource> {

@@ -21,15 +21,17 @@ const fontlessSigns = /[\uF020-\uF0FF]/;
 const accentMarks = /[\u0300-\u036F]/;
 
 const notes = {
-  'marked-up': (count: number) => `${formatCount(count)} texts are written as RTF or HTML. Read is what they show.`,
   'no-value': (count: number) =>
     `${formatCount(count)} cells hold NULL, NaN or an error of Excel. They are taken as empty.`,
   'saved-twice': (count: number) =>
     `${formatCount(count)} texts were saved twice as UTF-8, so that ä became Ã¤. They are read as they were.`,
 } as const;
 
-/** The records with the texts that their cells show. */
-export async function* shownRecords(records: Records, { log }: Pick<ReadContext, 'log'>): Records {
+/**
+ * The records with the texts that their cells show.
+ * @param read The column that holds what documents show: a tag in it stood on the page.
+ */
+export async function* shownRecords(records: Records, { log }: Pick<ReadContext, 'log'>, read: string | null): Records {
   const names = new Map<string, string>();
   const nameOf = (name: string): string => {
     const known = names.get(name);
@@ -40,21 +42,20 @@ export async function* shownRecords(records: Records, { log }: Pick<ReadContext,
   };
   for await (const record of records) {
     const fields = new Map<string, string>();
-    for (const [name, value] of record.fields) fields.set(nameOf(name), shownText(value, log));
+    for (const [name, value] of record.fields) fields.set(nameOf(name), shownText(value, log, name === read));
     yield { ...record, fields };
   }
 }
 
-function shownText(value: string, log: RowLog): string {
+function shownText(value: string, log: RowLog, isRead: boolean): string {
   if (value.length <= 8 && nothing.test(value)) {
     log.note('no-value', notes['no-value']);
     return '';
   }
   let text = savedOnce(value);
   if (text !== value) log.note('saved-twice', notes['saved-twice']);
-  const shown = shownOfMarkup(text);
+  const shown = isRead ? null : shownOfMarkup(text);
   if (shown !== null) {
-    log.note('marked-up', notes['marked-up']);
     noteRemarks(log, shown.remarks);
     text = shown.text;
   }

@@ -19,8 +19,11 @@ export type CssFormat = {
   keepsLines?: boolean;
 };
 
+const mayMatter = /display|mso-|opacity|font|visibility|decoration|vertical|white-space/i;
+
 export function formatOfCss(declarations: string): CssFormat {
   const format: CssFormat = {};
+  if (!mayMatter.test(declarations)) return format;
   for (const declaration of declarations.toLowerCase().split(';')) {
     const colon = declaration.indexOf(':');
     const value = declaration
@@ -75,12 +78,13 @@ const shiftOf = (distance: string): Shift | null =>
 export type Names = readonly string[];
 type Rule = { readonly path: readonly Names[]; readonly format: CssFormat; readonly weight: number };
 
-/** Of the rules that end in one name: more would let a file choose how long each of its elements takes. */
-const mostRules = 32;
+/** Comparisons of selectors with elements. Beyond them a file could choose how long it takes. */
+const mostSteps = 20_000_000;
 
 export class StyleSheet {
   readonly #rules = new Map<string, Rule[]>();
   #count = 0;
+  #steps = 0;
 
   get isEmpty(): boolean {
     return this.#rules.size === 0;
@@ -110,9 +114,14 @@ export class StyleSheet {
   }
 
   /** @param outer The elements around it, from the outermost. */
-  formatOf(names: Names, outer: readonly { readonly names: Names }[]): CssFormat {
+  formatOf(names: Names, outer: readonly { readonly names: Names }[], remarks: Set<Remark>): CssFormat {
+    if (this.#steps > mostSteps) {
+      remarks.add('parts-left-out');
+      return {};
+    }
     const isOf = (wanted: Names = [], has: Names): boolean => wanted.every((name) => has.includes(name));
     const fits = ({ path }: Rule): boolean => {
+      this.#steps += path.length === 1 ? 1 : outer.length + 1;
       if (!isOf(path.at(-1), names)) return false;
       let step = 0;
       for (const element of outer) if (step < path.length - 1 && isOf(path[step], element.names)) step++;
@@ -136,14 +145,15 @@ export class StyleSheet {
         .map((step) => step.split(/(?=[.#])/, 8));
       const key = path.at(-1)?.at(-1) ?? '';
       const rules = this.#rules.get(key) ?? [];
-      if (!/^[\w\s>.#-]+$/.test(selector) || rules.length >= mostRules) {
+      if (!/^[\w\s>.#-]+$/.test(selector)) {
         if (doesHide && !/::?(?:before|after|-)/.test(selector)) remarks.add('parts-left-out');
         continue;
       }
       const specificity = path
         .flat()
         .reduce((sum, name) => sum + (name[0] === '#' ? 1e4 : name[0] === '.' ? 100 : 1), 0);
-      this.#rules.set(key, [...rules, { path, format, weight: specificity * 1e7 + this.#count++ }]);
+      rules.push({ path, format, weight: specificity * 1e7 + this.#count++ });
+      this.#rules.set(key, rules);
     }
   }
 }

@@ -12,8 +12,8 @@ import { formatBytes } from '../source-failure.ts';
 import type { Encoding, RowErrorKind } from '../source-types.ts';
 import { isCda, textOfCda } from './cda-text.ts';
 import { textOfHtml } from './html-text.ts';
+import { shownOfMarkup } from './marked-up-text.ts';
 import type { Shown } from './page.ts';
-import { isRtf, textOfRtf } from './rtf-text.ts';
 
 type Document = {
   /** For messages. */
@@ -68,7 +68,7 @@ export async function textOfDocument(document: Document, open: Open, isWithinCda
   }
   if (/htm/.test(type) || /^\s*<(?:!doctype )?html/i.test(text.slice(0, 200))) return textOfHtml(text);
   if (/xml/.test(type)) return textOfHtml(text, 'xml');
-  return isRtf(text) ? textOfRtf(text) : { text, remarks: new Set() };
+  return shownOfMarkup(text) ?? { text, remarks: new Set() };
 }
 
 /** What is said of an encoding is often wrong, and UTF-8 is hardly ever chance. */

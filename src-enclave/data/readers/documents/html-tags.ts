@@ -47,6 +47,8 @@ export function tagReader(markup: string): (at: number) => Tag | null {
     const name = (begun[2] ?? '').toLowerCase();
     let attributes: Map<string, string> | null = null;
     let [hasValue, hasWord] = [false, false];
+    if (markup[start.lastIndex] === '>' && isHtmlTag(name))
+      return { name, attributes: none, kind: begun[1] === '/' ? 'close' : 'open', end: start.lastIndex + 1 };
     next.lastIndex = start.lastIndex;
     for (let count = 0; count <= mostAttributes; count++) {
       const found = next.exec(markup);

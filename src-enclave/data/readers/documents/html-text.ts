@@ -18,6 +18,8 @@ type Dialect = 'html' | 'cda' | 'xml';
 type Element = {
   readonly name: string;
   readonly names: Names;
+  /** The depth of the nearest element of its name around it. */
+  readonly namesake: number;
   readonly attributes: Tag['attributes'];
   readonly format: CssFormat;
   readonly look: Look;
@@ -41,17 +43,18 @@ const presets: ReadonlyMap<string, CssFormat> = new Map([
   ['sup', { shift: 'up' }],
   ['sub', { shift: 'down' }],
 ]);
-/** An element ends those of these names that are open, unless one of the second names is nearer. */
-const implied: ReadonlyMap<string, readonly [ended: RegExp, bound: RegExp]> = new Map([
+/** An element ends the nearest open one of the first names, unless one of the second names is nearer. */
+const implied = new Map<string, readonly [ended: readonly string[], bounds: readonly string[]]>([
   ...[...blockTags]
     .filter((name) => name !== 'br' && name !== 'textarea')
-    .map((name) => [name, [/^p$/, /^t[dh]$|^footnote$/]] as const),
-  ...all('td th', [/^t[dh]$/, /^table$/] as const),
-  ...all('dd dt', [/^d[dt]$/, /^dl$/] as const),
-  ['tr', [/^tr$/, /^table$/]],
-  ['li', [/^li$/, /^[ou]l$/]],
-  ['option', [/^option$/, /^select$/]],
+    .map((name) => [name, [['p'], ['td', 'th', 'footnote']]] as const),
+  ...all('td th', [['td', 'th'], ['table']] as const),
+  ...all('dd dt', [['dd', 'dt'], ['dl']] as const),
+  ['tr', [['tr'], ['table']]],
+  ['li', [['li'], ['ol', 'ul']]],
+  ['option', [['option'], ['select']]],
 ]);
+const unshown = new Set(['script', 'style', 'template', 'datalist', 'xml']);
 const maximumDepth = 256;
 
 /** As a browser decodes them, also without a semicolon, but for words that merely begin like one: "signs&parameters". */
@@ -69,6 +72,7 @@ class HtmlReader {
   readonly #sheet = new StyleSheet();
   readonly #root: Element;
   readonly #open: Element[] = [];
+  readonly #depths = new Map<string, number>();
   #options: { readonly text: string; readonly isSelected: boolean }[] = [];
 
   constructor(dialect: Dialect) {
@@ -77,6 +81,7 @@ class HtmlReader {
     this.#root = {
       name: '',
       names: [],
+      namesake: -1,
       attributes: new Map(),
       format,
       look: plainLook,
@@ -131,10 +136,11 @@ class HtmlReader {
   }
 
   #isUnshown(name: string): boolean {
-    return /^(?:script|style|template|datalist|xml)$/.test(name) || (name === 'title' && this.#dialect === 'html');
+    return unshown.has(name) || (name === 'title' && this.#dialect === 'html');
   }
 
   #write(text: string): void {
+    if (text === '') return;
     const { page, look, format } = this.#inner;
     const spaced = text.replaceAll('\u00A0', ' ');
     if (format.keepsLines !== true || look.isHidden) return page.flow(spaced, look);
@@ -148,27 +154,34 @@ class HtmlReader {
     const local = this.#dialect === 'cda' ? tag.name.slice(tag.name.indexOf(':') + 1) : tag.name;
     const name = (this.#dialect === 'cda' ? cdaNames.get(local) : undefined) ?? local;
     if (tag.kind === 'close') {
-      const depth = this.#open.findLastIndex((element) => element.name === name);
+      const depth = this.#depthOf([name]);
       if (depth !== -1) this.#closeFrom(depth);
       else if (blockTags.has(name)) this.#inner.page.block();
       return;
     }
     const rule = implied.get(name);
-    if (rule !== undefined) {
-      const depth = this.#open.findLastIndex((element) => rule[0].test(element.name) || rule[1].test(element.name));
-      if (rule[0].test(this.#open[depth]?.name ?? '')) this.#closeFrom(depth);
-    }
+    if (rule !== undefined && this.#depthOf(rule[0]) > this.#depthOf(rule[1])) this.#closeFrom(this.#depthOf(rule[0]));
     // Tags that nobody closed, such as a <font> in every line.
     if (this.#open.length === maximumDepth) this.#closeFrom(maximumDepth - 1);
     const outer = this.#inner;
     const element = this.#elementOf(name, tag.attributes, outer);
-    this.#open.push(element);
+    this.#depths.set(name, this.#open.push(element) - 1);
     if (element.format.isGone !== true) this.#begin(element, outer);
     if (tag.kind === 'empty' || voidTags.has(name)) this.#closeFrom(this.#open.length - 1);
   }
 
   #closeFrom(depth: number): void {
-    while (this.#open.length > depth) this.#open.pop()?.end?.();
+    while (this.#open.length > depth) {
+      const { name, namesake, end } = this.#inner;
+      this.#open.pop();
+      this.#depths.set(name, namesake);
+      end?.();
+    }
+  }
+
+  /** Of the nearest open element of one of these names; -1 where there is none. */
+  #depthOf(names: readonly string[]): number {
+    return names.reduce((depth, name) => Math.max(depth, this.#depths.get(name) ?? -1), -1);
   }
 
   #elementOf(name: string, attributes: Tag['attributes'], outer: Element): Element {
@@ -181,30 +194,44 @@ class HtmlReader {
       if (attributes.has('hidden') || attributes.get('revised') === 'delete') own.isGone = true;
       if (/strike/i.test(attributes.get('stylecode') ?? '')) own.isStruck = true;
     }
-    if (!this.#sheet.isEmpty) Object.assign(own, this.#sheet.formatOf(names, this.#open));
+    if (!this.#sheet.isEmpty) Object.assign(own, this.#sheet.formatOf(names, this.#open, outer.page.remarks));
     const style = attributes.get('style');
     if (style !== undefined) Object.assign(own, formatOfCss(decodeHTMLAttribute(style)));
     // MathML says by their order which part is raised.
-    if (/^msu[bp]$/.test(outer.name) && outer.count++ > 0) own.shift = outer.name === 'msup' ? 'up' : 'down';
+    if ((outer.name === 'msup' || outer.name === 'msub') && outer.count++ > 0)
+      own.shift = outer.name === 'msup' ? 'up' : 'down';
     const isCell = name === 'td' || name === 'th' || name === 'tr';
-    const format = {
-      ...outer.format,
-      isBlock: false,
-      ...own,
+    const around = outer.format;
+    const format: Required<CssFormat> = {
+      font: own.font === undefined ? (around.font ?? null) : own.font,
       // Style sheets set <sup> on the baseline, and raise it in another way.
       shift: (isCell || blockTags.has(name) ? null : own.shift) ?? presets.get(name)?.shift ?? outer.look.shift,
-      isGone: outer.format.isGone === true || own.isGone === true,
-      isStruck: outer.format.isStruck === true || own.isStruck === true,
+      isGone: around.isGone === true || own.isGone === true,
+      isStruck: around.isStruck === true || own.isStruck === true,
+      isInvisible: own.isInvisible ?? around.isInvisible ?? false,
+      isTiny: own.isTiny ?? around.isTiny ?? false,
+      keepsLines: own.keepsLines ?? around.keepsLines ?? true,
+      isBlock: own.isBlock ?? false,
     };
-    const isHidden = format.isGone || format.isStruck || format.isInvisible === true || format.isTiny === true;
-    const look = { font: format.font ?? null, shift: format.shift, isHidden };
-    return { name, names, attributes, format, look, page: outer.page, count: 0, end: null };
+    const isHidden = format.isGone || format.isStruck || format.isInvisible || format.isTiny;
+    const look = { font: format.font, shift: format.shift, isHidden };
+    return {
+      name,
+      names,
+      namesake: this.#depths.get(name) ?? -1,
+      attributes,
+      format,
+      look,
+      page: outer.page,
+      count: 0,
+      end: null,
+    };
   }
 
   #begin(element: Element, outer: Element): void {
     const { name, attributes, page, format } = element;
     const divert = (end: (text: string) => void): void => {
-      const part = (element.page = new Page(page.remarks));
+      const part = (element.page = page.part());
       element.end = () => end(part.text());
     };
     const answer = (text: string): void => page.flow(` ${text} `, { ...element.look, font: null });

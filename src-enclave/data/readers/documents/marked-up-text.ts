@@ -13,6 +13,11 @@ const entity = /&(?:#\d{1,7}|#x[\da-f]{1,6}|[a-z][a-z\d]{1,31});/i;
 
 /** Null for a text that is neither. */
 export function shownOfMarkup(text: string): Shown | null {
+  const shown = readMarkup(text);
+  return shown === null ? null : { text: shown.text, remarks: new Set(['marked-up', ...shown.remarks]) };
+}
+
+function readMarkup(text: string): Shown | null {
   if (isRtf(text)) return textOfRtf(text);
   if (text.includes('<') && tags.test(text)) return textOfHtml(text);
   if (!text.includes('&') || !entity.test(text)) return null;

@@ -129,7 +129,7 @@ export class OdtText implements XmlHandler {
       default: {
         if (hidden.has(name)) return void this.#enter({ isHidden: true, holds: 'blocks' });
         if (!shapes.has(name)) return this.#writeSign(name, said);
-        const own = this.#enter({ page: new Page(page.remarks), holds: 'blocks', isHidden: this.#look().isHidden });
+        const own = this.#enter({ page: page.part(), holds: 'blocks', isHidden: this.#look().isHidden });
         this.#enter({ list: { style: '', depth: 0, counts: [] } });
         return () => page.aside(own.page.text());
       }

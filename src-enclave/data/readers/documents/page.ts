@@ -6,8 +6,9 @@ import type { Shift } from './raised-text.ts';
 import { inFont } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
 
-/** What a document holds and its text does not. Each is told, with the number of texts (remark-notes.ts). */
-export type Remark = 'hidden-text' | 'unknown-signs' | 'parts-left-out' | 'pictures' | 'page-heads' | 'text-cut';
+/** What a document holds and its text does not, or that it was one. Each is told, with the number of texts (remark-notes.ts). */
+export type Remark =
+  'hidden-text' | 'unknown-signs' | 'parts-left-out' | 'pictures' | 'page-heads' | 'text-cut' | 'marked-up';
 export type Shown = { readonly text: string; readonly remarks: ReadonlySet<Remark> };
 
 /** Of all formatting, what changes the meaning. Hidden is also what is deleted or struck out. */
@@ -20,8 +21,12 @@ export const checkBox = (isChecked: boolean): string => (isChecked ? 'â˜’' : 'â˜
 // oxlint-disable-next-line no-control-regex
 const unknownSigns = /[\0-\x08\x0E-\x1F\x7F-\x9F\uE000-\uF8FF\uFFFD]/g;
 
+/** The text of a part is gone over once for each part around it. */
+const deepestPart = 8;
+
 export class Page {
-  readonly remarks: Set<Remark>;
+  remarks = new Set<Remark>();
+  #depth = 0;
   readonly #pieces: string[] = [];
   /** Waiting for the end of the line that they are anchored in. */
   #asides: string[] = [];
@@ -34,9 +39,12 @@ export class Page {
   #shifted = '';
   #shift: Shift = 'up';
 
-  /** @param remarks Those of the document, where this is a part of it. */
-  constructor(remarks = new Set<Remark>()) {
-    this.remarks = remarks;
+  /** A page for a text box, a footnote or the like, whose text is then put onto this one. */
+  part(): Page {
+    const part = new Page();
+    part.remarks = this.remarks;
+    part.#depth = this.#depth + 1;
+    return part;
   }
 
   /** Grows with whatever is written. */
@@ -118,6 +126,10 @@ export class Page {
 
   text(): string {
     this.#settle();
+    if (this.#depth > deepestPart) {
+      this.remarks.add('parts-left-out');
+      return '';
+    }
     const whole = [this.#pieces.join(''), ...this.#asides].join('\n').replaceAll('\u00AD', '');
     const known = whole.replaceAll(unknownSigns, '\uFFFD');
     if (known.includes('\uFFFD')) this.remarks.add('unknown-signs');

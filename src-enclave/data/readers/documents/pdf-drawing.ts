@@ -24,7 +24,7 @@ export type Letter = {
 /** `colour` is that of a filled one; `isOpaque` says that it is a rectangle behind which nothing is seen. */
 export type Shape = Box & {
   readonly isStroked: boolean;
-  readonly isRectangle: boolean;
+  readonly outline: 'rectangle' | 'round' | 'other';
   readonly colour: string | null;
   readonly isOpaque: boolean;
 };
@@ -55,6 +55,8 @@ const identity: Matrix = [1, 0, 0, 1, 0, 0];
 const everywhere: Box = { left: -Infinity, bottom: -Infinity, right: Infinity, top: Infinity };
 /** Of a rectangle in PDF.js' list of a path: a move, up to four lines, and its closing. */
 const longestRectangle = 16;
+/** A circle, or a box with round corners, takes four curves. */
+const shortestRing = 30;
 
 const times = ([a, b, c, d, e, f]: Matrix, [g, h, i, j, k, l]: Matrix): Matrix => [
   a * g + c * h,
@@ -184,7 +186,7 @@ export class Drawing {
         return void this.shapes.push({
           ...state.clip,
           isStroked: false,
-          isRectangle: false,
+          outline: 'other',
           colour: 'shaded',
           isOpaque: false,
         });
@@ -211,7 +213,7 @@ export class Drawing {
       this.shapes.push({
         ...box,
         isStroked: /stroke/i.test(paint),
-        isRectangle: isUpright,
+        outline: isUpright ? 'rectangle' : (path?.length ?? 0) > shortestRing ? 'round' : 'other',
         colour: isFilled ? (state.colour ?? 'pattern') : null,
         isOpaque: isFilled && isUpright && state.colour !== null && state.alpha === 1 && !state.isSeenThrough,
       });

@@ -20,6 +20,8 @@ type Line = { readonly runs: Run[]; readonly angle: number; y: number; size: num
 
 /** In ems. Kerning and tracking stay below it, the narrowest spaces of justified text above. */
 const leastSpace = 0.13;
+/** Of those that a line is compared with. */
+const mostLines = 500;
 const rightToLeft = /[\u0590-\u06FF\u0750-\u077F\uFB1D-\uFDFF\uFE70-\uFEFC]/;
 
 export function linesOf(letters: readonly Letter[], answers: readonly Answer[]): readonly string[] {
@@ -54,10 +56,38 @@ export function linesOf(letters: readonly Letter[], answers: readonly Answer[]):
       run.right = Math.max(run.right, x + width);
     }
   }
-  for (const answer of answers) place(answer, lines);
-  return lines.map(({ runs }) =>
+  const whole = lines.filter((line, index) => !fillsBlank(line, lines.slice(Math.max(0, index - mostLines), index)));
+  for (const answer of answers) place(answer, whole);
+  return whole.map(({ runs }) =>
     runs.some(({ text }) => rightToLeft.test(text)) ? inReadingOrder(runs) : textOf(runs),
   );
+}
+
+/**
+ * Programs that fill a form draw it first and the answers later. Moves a line into the earlier one in whose gap, or behind whose
+ * colon, it stands. Other lines of the same height stay apart: they may be of another column.
+ */
+function fillsBlank(line: Line, earlier: readonly Line[]): boolean {
+  const [first, last] = [line.runs[0], line.runs.at(-1)];
+  if (first === undefined || last === undefined) return false;
+  const slack = line.size / 4;
+  for (const { runs, y, size, angle } of earlier) {
+    if (angle !== line.angle || Math.abs(y - line.y) > Math.max(size, line.size) / 2) continue;
+    const at = runs.findLastIndex(({ left }) => left < first.left) + 1;
+    const [before, after] = [runs[at - 1], runs[at]];
+    if (before === undefined || before.right > first.left + slack) continue;
+    if (
+      after === undefined
+        ? !/[:：]$/.test(before.text) && first.left - before.right > slack
+        : after.left < last.right - slack
+    )
+      continue;
+    if (after !== undefined) runs[at] = { ...after, isApart: after.left - last.right > size * leastSpace };
+    const [, ...others] = line.runs.splice(0);
+    runs.splice(at, 0, { ...first, isApart: first.left - before.right > size * leastSpace }, ...others);
+    return true;
+  }
+  return false;
 }
 
 /** Printer drivers make bold letters by drawing them twice. */

@@ -82,7 +82,7 @@ async function readPages(pdf: Pdf, page: Page): Promise<void> {
     const words = (some: typeof letters): number => some.filter(({ text }) => text.trim() !== '').length;
     if (letters.length < drawn.length && words(letters) < words(drawn)) remarks.add('hidden-text');
     const boxes = drawnBoxes(letters, shapes).filter((box) => !answers.some((answer) => overlaps(answer, box)));
-    for (const line of linesOf(letters, letters.length > 0 ? [...answers, ...boxes] : answers)) {
+    for (const line of linesOf(letters, [...answers, ...boxes])) {
       page.write(line.replaceAll(ligatures, (ligature) => ligature.normalize('NFKC')));
       page.endLine();
     }

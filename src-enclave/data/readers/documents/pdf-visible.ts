@@ -78,25 +78,33 @@ function struckLetters(letters: readonly Letter[], shapes: readonly Shape[]): Re
   return struck;
 }
 
-/** Small squares, as Word prints its check boxes. One with a mark in it is checked; one with a letter says that letter. */
+/** Small squares and circles on a line of text, as Word and browsers print check boxes. One with a mark in it is checked. */
 export function drawnBoxes(letters: readonly Letter[], shapes: readonly Shape[]): readonly Answer[] {
   const boxes: Answer[] = [];
-  const small = shapes.filter(({ left, right, top, bottom }) => right - left < 16 && top - bottom < 16);
+  const widthOf = ({ left, right }: Box): number => right - left;
+  const small = shapes.filter((shape) => widthOf(shape) < 16 && shape.top - shape.bottom < 16);
+  // So many are a drawing.
   for (const shape of small.length > 2000 ? [] : small) {
-    const side = shape.right - shape.left;
-    const [x, y] = [(shape.left + shape.right) / 2, (shape.bottom + shape.top) / 2];
-    if (!shape.isStroked || !shape.isRectangle || side < 5 || Math.abs(shape.top - shape.bottom - side) > side * 0.12)
-      continue;
-    if (
-      boxes.some((box) => holds(box, x, y)) ||
-      letters.some((letter) => covers(shape, letter) && letter.text.trim() !== '')
-    )
-      continue;
+    const side = widthOf(shape);
+    const isAround = (box: Box, inner: Box): boolean =>
+      holds(box, (inner.left + inner.right) / 2, (inner.bottom + inner.top) / 2);
+    if (shape.outline === 'other' || side < 6 || Math.abs(shape.top - shape.bottom - side) > side * 0.12) continue;
     const isMark = (other: Shape): boolean =>
-      (other.isStroked ? !other.isRectangle : other.colour !== paper && other.right - other.left < side * 0.9) &&
-      Math.min(other.right - other.left, other.top - other.bottom) > side * 0.25 &&
-      holds(shape, (other.left + other.right) / 2, (other.bottom + other.top) / 2);
-    boxes.push({ ...shape, text: checkBox(small.some(isMark)) });
+      (other.isStroked
+        ? other.outline === 'other'
+        : other.colour !== (shape.colour ?? paper) && widthOf(other) < side * 0.9) &&
+      Math.min(widthOf(other), other.top - other.bottom) > side * 0.25 &&
+      isAround(shape, other);
+    const isChecked = small.some(isMark);
+    const isFrame = shape.isStroked || (isChecked && shape.colour !== paper);
+    if (!isFrame || boxes.some((box) => isAround(box, shape))) continue;
+    // Round ones are also the points of a chart.
+    const reach = shape.outline === 'round' ? 30 : Infinity;
+    const line = { ...shape, left: shape.left - reach, right: shape.right + reach };
+    const beside = letters.filter((letter) => covers(line, letter) && letter.text.trim() !== '');
+    // One with a letter in it says that letter.
+    if (beside.length > 0 && !beside.some((letter) => covers(shape, letter)))
+      boxes.push({ ...shape, text: checkBox(isChecked) });
   }
   return boxes;
 }

@@ -220,12 +220,11 @@ class RtfReader {
       this.#divert((text) => (isHidden ? page.remarks.add('hidden-text') : page.aside(text)));
     } else if (word === 'listtext' || word === 'pntext')
       // A bullet that is not known is no loss, and not remarked.
-      this.#divert((text) => page.label(tellingLabel(text)), new Set());
+      this.#divert((text) => page.label(tellingLabel(text)), new Page());
   }
 
   /** The rest of the group goes on a page of its own. */
-  #divert(end: (text: string) => void, remarked = this.#page.remarks): void {
-    const part = new Page(remarked);
+  #divert(end: (text: string) => void, part = this.#group.page.part()): void {
     this.#group.page = part;
     this.#group.end = () => end(part.text());
   }

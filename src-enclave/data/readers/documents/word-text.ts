@@ -199,7 +199,7 @@ export class WordText implements XmlHandler {
     }
     const formula = formulaPart(name);
     if (name !== 'txbxContent' && formula === null) return undefined;
-    const part = this.#enter({ page: new Page(page.remarks), isDeleted: this.#look().isHidden, run: {} }).page;
+    const part = this.#enter({ page: page.part(), isDeleted: this.#look().isHidden, run: {} }).page;
     return () => {
       const text = part.text();
       if (formula === null) page.aside(text);

@@ -105,6 +105,13 @@ describe('a folder', () => {
     await expect(readAll(folder)).rejects.toThrow(/holds 2 XML files that are no HL7 CDA/);
   });
 
+  it('reads markup once: in a text file, but not where a page shows it', async () => {
+    const folder = temporaryFolder();
+    write(folder, 'a.html', '<p>&lt;b&gt;x&lt;/b&gt; &amp;lt;</p>');
+    write(folder, 'b.txt', 'Knee<br>Hip');
+    expect((await readAll(folder)).records.map(({ fields }) => fields['text'])).toEqual(['<b>x</b> &lt;', 'Knee\nHip']);
+  });
+
   it('counts the letters that lack something, and the files that are none, without naming anybody', async () => {
     const folder = temporaryFolder();
     for (const name of ['a.xml', 'b.xml']) write(folder, name, structured('<content revised="delete">40</content>20'));

@@ -37,6 +37,19 @@ it.each([
   ['words in a frame', `${text('(Knee) Tj')}90 690 100 30 re 91 691 98 28 re f*`, ['Knee']],
   ['words beside the page', text('(Knee) Tj') + at(900, 700, '(old) Tj'), ['Knee', 'hidden-text']],
   [
+    'answers that are drawn after their form, and columns that are',
+    text('(Dose:) Tj 0 -12 Td (Take) Tj 60 0 Td (mg) Tj -60 -12 Td (Left) Tj') +
+      at(160, 700, '(low) Tj') +
+      at(130, 688, '(20) Tj') +
+      at(300, 676, '(Right) Tj'),
+    ['Dose: low\nTake 20 mg\nLeft\nRight'],
+  ],
+  [
+    'check boxes as browsers draw them',
+    `${at(112, 700, '(no) Tj')}0 0.5 1 rg 100 699 9 9 re f 1 G 102 703 m 104 701 l 107 706 l S`,
+    ['☒ no'],
+  ],
+  [
     'text that is turned',
     'BT /F1 10 Tf 0 1 -1 0 300 300 Tm (Knee swollen) Tj 0 -12 Td (Home) Tj ET',
     ['Knee swollen\nHome'],
