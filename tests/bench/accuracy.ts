@@ -1,4 +1,4 @@
-// The accuracy table of docs/accuracy.md: runs the command line on public medical text sets with their fixed splits and
+// The table beside PyTorch + PEFT of docs/accuracy.md: runs the command line on public medical text sets with their fixed splits and
 // prints mean and deviation over seeds.
 // Usage: node tests/bench/accuracy.ts DATA_FOLDER [--seeds 1,2,3] [--only TEXT] [--model-smollm2 FILE.gguf]
 // DATA_FOLDER holds rqe_train.csv, medquad.jsonl, medical_abstracts.csv and splits.json.
@@ -105,11 +105,14 @@ const generation = [
   answers,
   '--epochs',
   '1',
+  '--max-tokens',
+  '128',
 ];
 
 /** The reference's, whatever the recipe would choose for so many rows. */
-const passes = ['--epochs', '3', '--batch', '16'];
-const rounds = ['--rounds', '3'];
+const asReference = ['--max-tokens', '128', '--head-learning-rate', '0.005'];
+const passes = [...asReference, '--epochs', '3', '--batch', '16'];
+const rounds = [...asReference, '--rounds', '3'];
 
 type Case = {
   readonly name: string;
@@ -131,7 +134,11 @@ const cases: readonly Case[] = [
   },
   {
     name: 'RQE, head, centralised',
-    args: ['train', ...data.rqe, '--epochs', '5', '--batch', '16', '--adapter', 'head'],
+    args: [
+      'train',
+      ...data.rqe,
+      ...'--max-tokens 128 --learning-rate 0.02 --epochs 5 --batch 16 --adapter head'.split(' '),
+    ],
     fields: ['test'],
   },
   { name: 'MedQuAD type, LoRA, centralised', args: ['train', ...data.medquad, ...passes], fields: ['test'] },

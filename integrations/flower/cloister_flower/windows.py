@@ -1,7 +1,8 @@
-"""A long text as the windows that Cloister reads it in. The same lines stand in docs/adapter-format.md."""
+"""A long text as the windows that Cloister reads it in."""
 
 import re
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
 Ids = list[int]
@@ -44,19 +45,21 @@ def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials:
 
 def windows(tokenizer: Any, card: dict[str, Any], *texts: str) -> Any:
     """One text, or a pair, as a batch for the model: a row for each window."""
-    if "window" not in card or card["window"] >= card["maxTokens"] and not card.get("whole"):
+    if "window" not in card:
         how = "only_second" if card["task"] == "context" else True
         return tokenizer(*texts, truncation=how, max_length=card["maxTokens"], return_tensors="pt")
     shape = tokenizer(*["a"] * len(texts))
     slots = shape.sequence_ids()
+    tokenize = partial(tokenizer.encode, add_special_tokens=False, verbose=False)
     rows: list[dict[str, Ids]] = []
-    for parts in cut(list(texts), lambda text: tokenizer.encode(text, add_special_tokens=False), card["window"], slots.count(None)):
-        lengths = [1 if slot is None else len(parts[slot]) for slot in slots]
-        row = {name: [value for value, length in zip(values, lengths) for _ in range(length)] for name, values in shape.items()}
-        row["input_ids"] = [id for own, slot in zip(shape["input_ids"], slots) for id in ([own] if slot is None else parts[slot])]
-        if rows and sum(len(one["input_ids"]) for one in [*rows, row]) > card["maxTokens"]:
-            break
-        rows.append(row)
+    tokens = 0
+    for parts in cut(list(texts), tokenize, card["window"], slots.count(None)):
+        filled = [[own] if slot is None else parts[slot] for own, slot in zip(shape["input_ids"], slots)]
+        row = {name: [value for value, ids in zip(values, filled) for _ in ids] for name, values in shape.items()}
+        row["input_ids"] = [token for ids in filled for token in ids]
+        tokens += len(row["input_ids"])
+        if not rows or tokens <= card["maxTokens"]:
+            rows.append(row)
     return tokenizer.pad(rows, return_tensors="pt")
 
 

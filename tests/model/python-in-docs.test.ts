@@ -1,0 +1,147 @@
+// The Python of docs/adapter-format.md gives what Cloister gives.
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { z } from 'zod';
+import { createExecutor } from '../../src-enclave/engine/choose-engine.ts';
+import { flatParameters } from '../../src-enclave/engine/parameter-layout.ts';
+import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
+import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
+import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
+import { openAdapter } from '../../src-enclave/runs/open-adapter.ts';
+import { saveTrainedAdapter } from '../../src-enclave/runs/run-adapter.ts';
+import { defineModel, initialParameters } from '../../src-enclave/runs/run-model.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { decide, fitDecision } from '../../src-enclave/training/decision.ts';
+import { encodeExamples } from '../../src-enclave/training/encode.ts';
+import { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { cutIntoWindows } from '../../src-enclave/training/windows.ts';
+import { fitWordModel } from '../../src-enclave/training/word-model.ts';
+import { longLetters } from '../support/long-letters.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const root = join(import.meta.dirname, '../..');
+const base = join(root, 'assets/models/minilm-med');
+const withPeft = process.env['CLOISTER_PYTHON'];
+const hasPython = spawnSync('python3', ['--version']).status === 0;
+const blocks = [...readFileSync(join(root, 'docs/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)];
+const block = (defined: string): string => blocks.find(([all]) => all.includes(`def ${defined}(`))?.[1] ?? '';
+
+function python(program: string, defined: readonly string[], input: unknown, expression: string): unknown {
+  const code = [
+    ...defined.map(block),
+    'import json, sys',
+    'given = json.load(sys.stdin)',
+    `print(json.dumps(${expression}))`,
+  ];
+  return JSON.parse(execFileSync(program, ['-c', code.join('\n')], { input: JSON.stringify(input), encoding: 'utf8' }));
+}
+
+const reading = { maxTokens: 65_536, whole: true, window: 128 } as const;
+const letters = longLetters(40);
+const [one = '', other = ''] = letters.map(({ letter }) => letter);
+const awkward = `${one.replaceAll('. ', ',\n')}\n\nÜber 3.5 µg_x; 发热。 ${'pain, '.repeat(60)}`;
+const cases = [['No fever.'], [one], [awkward], ['Did she fall?', one], [one, 'A fall?'], [one, other + other]];
+const textsOf = ([first = '', second]: readonly string[]) => ({ first, second: second ?? null });
+const labels = ['no', 'yes'];
+const counted = letters.map(({ letter, fell }) => ({ words: wordsOf(letter + awkward), label: labels.indexOf(fell) }));
+
+function opened() {
+  const checkpoint = openCheckpoint(base);
+  onTestFinished(() => checkpoint.close());
+  return { checkpoint, tokenizer: checkpoint.tokenizer() };
+}
+
+it('is the Python that hospitals on Flower run', () => {
+  expect(readFileSync(join(root, 'integrations/flower/cloister_flower/windows.py'), 'utf8')).toContain(
+    block('windows'),
+  );
+});
+
+it.runIf(hasPython)('cuts the same windows', () => {
+  const { checkpoint, tokenizer } = opened();
+  const words = cases.flat().flatMap((text) => text.split(/\s+|(?<=。)/));
+  const ids = Object.fromEntries(words.map((word) => [word, tokenizer.encode(word, { addSpecialTokens: false }).ids]));
+  const tokenize = 'lambda text: [id for word in text.replace("。", "。 ").split() for id in given["ids"][word]]';
+  const found = python(
+    'python3',
+    ['cut'],
+    { cases, ids },
+    `[cut(texts, ${tokenize}, 128, len(texts) + 1) for texts in given["cases"]]`,
+  );
+  const limit = { maxTokens: 128, cut: 'longest-first' } as const;
+  const windows = z.array(z.array(z.array(z.array(z.int())))).parse(found);
+  expect(
+    windows.map((all) => all.map(([first = [], second]) => tokenizer.join(first, second ?? null, limit).ids)),
+  ).toEqual(
+    cases.map((texts) =>
+      cutIntoWindows(textsOf(texts), tokenizer, checkpoint.config, { ...reading, task: 'pair' }).windows.map(
+        (own) => own.ids,
+      ),
+    ),
+  );
+});
+
+const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
+
+it.runIf(hasPython)('counts the same words, and decides alike', async () => {
+  const model = await fitWordModel(counted, 2);
+  const { terms, idf, weight, bias } = model.head;
+  const decision = fitDecision(
+    await model.outOfFold(),
+    counted.map(({ label }) => label),
+    labels,
+  );
+  const rows = Array.from(terms, (_, term) => [...weight.subarray(2 * term, 2 * term + 2)]);
+  const tensors = { terms: [...terms], idf: [...idf], weight: rows, bias: [...bias] };
+  const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';
+  const found = decidedSchema.parse(python('python3', ['decide'], { cases, tensors, decision }, expression));
+  const expected = cases.map((texts) => decide(model.logits({ words: wordsOf(...texts) }), decision));
+  expect(found).toEqual(
+    expected.map(({ label, probabilities }) => [label, Array.from(probabilities, (share) => expect.closeTo(share, 5))]),
+  );
+});
+
+it.runIf(withPeft).each(['lora', 'prefix'] as const)(
+  'gives the probabilities of %s with words in PEFT',
+  async (adapter) => {
+    const { checkpoint, tokenizer } = opened();
+    const folder = temporaryFolder();
+    const options = resolveRunOptions('train', trainSchema.parse({ adapter }), {
+      cores: 1,
+      storeRoot: folder,
+      given: [],
+    });
+    const trained = defineModel(checkpoint, options, { task: 'pair', classes: 2 }).withWords(
+      (await fitWordModel(counted, 2)).head,
+    );
+    const executor = createExecutor({ engine: 'onnx', arithmetic: 'float32' }, weightSource(checkpoint.weights), 1);
+    onTestFinished(async () => await executor.dispose());
+    const values = initialParameters(trained, 1, checkpoint).map((value, at) => value + 0.05 * Math.sin(at));
+    const facts = { ...reading, task: 'pair', labels, modelSha256: checkpoint.sha256(), isSimulated: false } as const;
+    await saveTrainedAdapter(
+      folder,
+      { definition: trained, session: new ModelSession(trained, executor), baseModel: base },
+      facts,
+      values,
+    );
+    const saved = await openAdapter({ adapter: folder, model: base, weights: 'stored', storeRoot: folder });
+    onTestFinished(() => saved.checkpoint.close());
+    const examples = cases.map((texts, row) => ({ ...textsOf(texts), row, label: 0, answer: null }));
+    const { texts } = encodeExamples(examples, tokenizer, checkpoint.config, facts);
+    const parameters = flatParameters(saved.definition.layout, saved.parameters);
+    const { logits } = await new ModelSession(saved.definition, executor).predict(texts, texts.length, parameters);
+    const expression =
+      '[predict(*model, *texts) for model in [load(given["base"], given["folder"])] for texts in given["cases"]]';
+    const found = decidedSchema.parse(
+      python(withPeft ?? '', ['load', 'windows', 'decide'], { base, folder, cases }, expression),
+    );
+    expect(found.map(([, [share]]) => share)).toEqual(
+      cases.map((_, row) =>
+        expect.closeTo(decide(logits.subarray(2 * row, 2 * row + 2), null).probabilities[0] ?? 0, 4),
+      ),
+    );
+  },
+);
