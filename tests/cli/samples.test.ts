@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
-import { planSchema } from '../../src-enclave/protocol/run-events.ts';
+import { planSchema, type RunEvent } from '../../src-enclave/protocol/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, runCli } from '../support/cli-process.ts';
@@ -62,7 +62,10 @@ describe('a run on the former sample', () => {
     copyFileSync(at('split.json'), at('rqe.split.json'));
     const line = `train ${pairFlags('rqe.csv').join(' ')} --split split.json ${quick} --epochs 8 --batch 4`;
     resultOf(await run(`${line} --out calm`));
-    const stopAt = { signal: 'SIGKILL', event: (event: { kind: string }) => event.kind === 'evaluation' } as const;
+    const stopAt = {
+      signal: 'SIGKILL',
+      event: (event: RunEvent) => event.kind === 'step' && event.step === 21,
+    } as const;
     await runCli(`${line} --out stopped`.split(' '), { folder, stopAt });
     for (const name of ['calm', 'stopped']) asOfFormerSample(at(name));
   });
