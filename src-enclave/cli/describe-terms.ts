@@ -133,7 +133,7 @@ function ofSplit(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['spl
     trainsInRounds(terms),
     `Leaves    once: what the model makes of each of your texts, held-out ones too, up to layer ${split.cut} (hidden states), its length and its label or answer, ${sealing(terms)}. Text can be recovered from hidden states: they are worth what your records are worth`,
     'Stays     the file, every other column',
-    `Trained   in the server’s enclave, behind layer ${split.cut}. ${begins}${terms.isSimulated ? '' : ' Only a server whose hardware proves itself gets anything.'} You can withdraw: it deletes what you sent`,
+    `Trained   in the server’s enclave, behind layer ${split.cut}${terms.recipe.headFirst ? ', from a head that is fitted first' : ''}. ${begins}${terms.isSimulated ? '' : ' Only a server whose hardware proves itself gets anything.'} You can withdraw: it deletes what you sent`,
     split.keepsModel === true
       ? 'Result    stays in the server’s enclave, which answers your questions on the same terms; no hospital gets the adapter'
       : `Result    every hospital gets the adapter after each round (${formatBytes(adapterBytes)})`,

@@ -229,6 +229,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
         { ...splitFlags(given), ...privacyOf(training, given) },
       ),
       maxTokens: training.maxTokens,
+      ...(training.headFirst && given['cut'] !== undefined ? { headFirst: true } : {}),
       ...(training.open.includes('batch') ? { hasSmallerBatches: true } : {}),
     },
   };

@@ -70,6 +70,8 @@ const recipeSchema = z.strictObject({
   keptLayers: z.int().min(1).max(1000).optional(),
   /** The model is cut: hospitals send hidden states, the server trains the layers behind the cut. */
   split: splitSchema.optional(),
+  /** Of a split study: the server fits the head on all hidden states before its first step. */
+  headFirst: z.literal(true).optional(),
 });
 export type Recipe = z.infer<typeof recipeSchema>;
 

@@ -34,7 +34,7 @@ export async function* readOnce(
     windows += text.windows?.length ?? 1;
     if (windows < windowsInPiece && place + 1 < missing.length) continue;
     registered?.expectPermitted();
-    await frozen.read(piece, context.signal);
+    await frozen.read(piece, context);
     doneBytes += bytesOf(piece);
     [piece, windows] = [[], 0];
     yield { kind: 'states', hospital: null, doneBytes, totalBytes };

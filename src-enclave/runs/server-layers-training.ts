@@ -13,6 +13,8 @@ import { cutLimits } from '../training/cut-parts.ts';
 import { evaluateModel } from '../training/evaluation.ts';
 import { textsSha256 } from '../training/encode.ts';
 import { batchInStudy } from '../training/fitting-batch.ts';
+import { startFromHead } from '../training/head-first/fit-head.ts';
+import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { BackModel } from '../training/split-answers.ts';
 import { linearSchedule } from '../training/schedule.ts';
@@ -52,14 +54,23 @@ export async function openServerLayers(
     readonly session: ModelSession;
   } | null = null;
 
-  const trainerFor = async (examples: CutExamples, before: number, initial: Float32Array, steps: number) => {
+  const trainerFor = async (
+    examples: CutExamples,
+    before: number,
+    initial: Float32Array,
+    steps: number,
+    signal?: AbortSignal,
+  ) => {
     const { texts, states } = examples;
     const inputs = await textsSha256(texts);
     const batchSize = batchInStudy(terms, texts.length);
     const training = { epochs, batchSize, learningRate, headLearningRate, weightDecay: 0, maxGradientNorm: 1 };
+    const session = new ModelSession(definition, executor, states);
+    const fitted = recipe.headFirst && startFromHead(new FrozenModel(session, initial), texts, { signal });
     const options = {
       ...roundTrainer({ seed, training }, 0, 1, linearSchedule(rounds * steps, 0)),
       epochs: rounds * epochs,
+      ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
     };
     const entry = await journal.read();
     const found = entry === null ? null : readTrainingPosition(entry.bytes);
@@ -68,9 +79,11 @@ export async function openServerLayers(
     // Where hospitals came or went, the optimiser keeps what it knows of the gradients.
     const known = before === 0 ? undefined : found?.snapshot;
     const { firstMoment, secondMoment } = known ?? { firstMoment: none, secondMoment: none };
-    const fresh: TrainerSnapshot = { step: before, lossSum: 0, parameters: initial, firstMoment, secondMoment };
-    const snapshot = found?.inputs === inputs && isOfRound(found.snapshot.step) ? found.snapshot : fresh;
-    const session = new ModelSession(definition, executor, states);
+    const fresh = async (): Promise<TrainerSnapshot> => {
+      const parameters = fitted && before === 0 ? await fitted.parameters() : initial;
+      return { step: before, lossSum: 0, parameters, firstMoment, secondMoment };
+    };
+    const snapshot = found?.inputs === inputs && isOfRound(found.snapshot.step) ? found.snapshot : await fresh();
     await open?.session.dispose();
     return { examples, inputs, session, trainer: new Trainer(session, texts, options, { snapshot }) };
   };
@@ -83,7 +96,7 @@ export async function openServerLayers(
       const steps = epochs * Trainer.stepsPerEpoch(rows, batchInStudy(terms, rows));
       const before = (round - 1) * steps;
       if (open?.examples !== examples)
-        open = await trainerFor(examples, before, flatParameters(layout, adapter), steps);
+        open = await trainerFor(examples, before, flatParameters(layout, adapter), steps, signal);
       const { trainer, inputs, session } = open;
       const position = { round, base: terms.initialAdapter, inputs };
       let losses = 0;

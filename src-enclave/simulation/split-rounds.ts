@@ -15,6 +15,8 @@ import { roundTrainer } from '../runs/trainer-options.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
 import { serverLayersId } from '../server/server-layers.ts';
 import { cutLimits } from '../training/cut-parts.ts';
+import { startFromHead } from '../training/head-first/fit-head.ts';
+import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { linearSchedule } from '../training/schedule.ts';
 import { Trainer } from '../training/trainer.ts';
@@ -39,14 +41,19 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
       yield* context.emit({ kind: 'status', message });
     }
     const steps = epochs * Trainer.stepsPerEpoch(texts.length, batch);
-    const options = roundTrainer(plan, 0, 1, linearSchedule(rounds * steps, 0));
+    const fitted = prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
+    const options = {
+      ...roundTrainer(plan, 0, 1, linearSchedule(rounds * steps, 0)),
+      ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
+    };
+    const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;
     const train = async function* (round: number): AsyncGenerator<RunEvent, TrainingResult, void> {
       // One optimiser over all rounds, which goes on where it stood.
       const trainer = yield* context.train(
         { name, isRound: true, session },
         texts,
         { ...options, epochs: round * epochs },
-        { initial },
+        { initial: start },
         (step, seconds) => {
           const position = { ...step, steps: rounds * steps, seconds };
           return { kind: 'step', setting: 'federated', hospital: null, round, ...position };

@@ -138,8 +138,10 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
         '--labels is needed: the answers of the study, in order, separated by commas.',
       );
     const definition = defineModel(checkpoint, chosen, { ...chosen, classes });
+    const { headFirst, ...trained } = chosen;
     const recipe = {
-      ...chosen,
+      ...trained,
+      ...(headFirst && hasLinearHead(definition) && { headFirst }),
       ...chooseReading({ ...chosen, readsWhole: true, stepBytes: mostStepBytes }, definition),
     };
     const rest = { ...others, recipe };

@@ -70,7 +70,7 @@ export class StepGradients {
     const prior = isWeighed ? labelWeights.map((weight) => -Math.log(weight)) : null;
     if (isWeighed && prior && isHeadOnly) {
       const model = await frozen();
-      await model.read(rows, signal);
+      await model.read(rows, { signal });
       const step = model.headStep(rows, labelWeights, priorOffsets(prior, 'balanced'), parameters);
       return { ...step, examples: rows.length, tokens: rows.reduce((sum, { ids }) => sum + ids.length, 0) };
     }

@@ -103,7 +103,7 @@ async function* triedAlone(
     return await judge(values, test, await ownDecision(model, judge, values));
   }
   const frozen = new FrozenModel(model.session(), initial);
-  await frozen.read([...train, ...validation, ...test], signal);
+  await frozen.read([...train, ...validation, ...test], { signal });
   const rows = { labels, train, validation };
   const learned = yield* learnHeadFirst({ ...rows, frozen, tune, countsWords: true, isTuningAsked: false, signal });
   return judgeLogits(await learned.logits(test), test, labels, learned.decision);

@@ -5,10 +5,12 @@ import type { EncodedText } from '../encode.ts';
 import { outOfFold } from '../folds.ts';
 import type { Patience } from '../linear/lbfgs.ts';
 import { fitLogistic, windowLogits } from '../linear/logistic-regression.ts';
-import type { FrozenModel } from './frozen-model.ts';
+import { countLabels } from '../watch.ts';
+import { logPrior, priorOffsets, priorShare } from './blend.ts';
+import { shifted, type FrozenModel } from './frozen-model.ts';
 
 /** Both for balanced labels. */
-type FittedHead = { readonly head: Float64Array; readonly outOfFold: readonly Float64Array[] };
+type FittedHead = { readonly head: Float64Array; readonly outOfFold: () => Promise<readonly Float64Array[]> };
 
 /** The mean of all vectors, and the root of their mean squared distance from it. */
 function spreadOf(rows: readonly Float32Array[], width: number) {
@@ -50,9 +52,31 @@ export async function fitHead(
   const ofMean = features.times(Float32Array.from(mean), head);
   for (const [label, logit] of ofMean.entries())
     head[width * classes + label] = (fitted[width * classes + label] ?? 0) - logit;
-  const folded = await outOfFold(rows, async (rest) => {
-    const model = await fitLogistic(features, rest, patience);
-    return ({ row }) => poolWindows(windowLogits(features, row, model), classes).logits;
-  });
+  const folded = () =>
+    outOfFold(rows, async (rest) => {
+      const model = await fitLogistic(features, rest, patience);
+      return ({ row }) => poolWindows(windowLogits(features, row, model), classes).logits;
+    });
   return { head, outOfFold: folded };
+}
+
+/**
+ * What the server of a split model begins with, where nobody can say whether the head by itself would do: the fitted head, and what is
+ * added to the logits from there on.
+ */
+export function startFromHead(frozen: FrozenModel, texts: readonly EncodedText[], patience: Patience) {
+  const prior = logPrior(countLabels(texts, frozen.features.classes));
+  return {
+    labelOffsets: priorOffsets(prior, 'plain'),
+    parameters: async (): Promise<Float32Array> => {
+      await frozen.read(texts, patience);
+      const { head } = await fitHead(frozen, texts, patience);
+      return frozen.withHead(
+        shifted(
+          head,
+          prior.map((share) => priorShare * share),
+        ),
+      );
+    },
+  };
 }

@@ -5,6 +5,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { EncodedText } from '../encode.ts';
+import type { Patience } from '../linear/lbfgs.ts';
 import { addLossGradient, windowLogits, type Features } from '../linear/logistic-regression.ts';
 import type { ModelSession } from '../model-session.ts';
 
@@ -43,6 +44,14 @@ function denseFeatures(width: number, classes: number): Features<Float32Array> {
   };
 }
 
+/** A copy of a head, with this added to its bias. */
+export function shifted(head: Float64Array, by: ArrayLike<number>): Float64Array {
+  const bias = head.length - by.length;
+  return head.map((value, at) => (at < bias ? value : value + (by[at - bias] ?? 0)));
+}
+
+const textsAtOnce = 64;
+
 export class FrozenModel {
   readonly session: ModelSession;
   readonly initial: Float32Array;
@@ -64,10 +73,14 @@ export class FrozenModel {
   }
 
   /** @throws Failure cancelled, engine-failed. */
-  async read(texts: readonly EncodedText[], signal?: AbortSignal): Promise<void> {
+  async read(texts: readonly EncodedText[], { signal, onSign }: Patience = {}): Promise<void> {
     const missing = texts.filter((text) => !this.isRead(text));
-    const vectors = await this.session.vectors(missing, this.initial, signal);
-    for (const [place, text] of missing.entries()) this.#vectors.set(text, expectDefined(vectors[place], 'vectors'));
+    for (let start = 0; start < missing.length; start += textsAtOnce) {
+      const some = missing.slice(start, start + textsAtOnce);
+      const vectors = await this.session.vectors(some, this.initial, signal);
+      for (const [place, text] of some.entries()) this.#vectors.set(text, expectDefined(vectors[place], 'vectors'));
+      onSign?.();
+    }
   }
 
   /** Of a text that was read. */
@@ -100,9 +113,7 @@ export class FrozenModel {
    * @param offsets Added to the logits.
    */
   headStep(texts: readonly EncodedText[], weights: readonly number[], offsets: Float32Array, parameters: Float32Array) {
-    const head = this.headOf(parameters);
-    const bias = head.subarray(-offsets.length);
-    bias.set(bias.map((value, label) => value + (offsets[label] ?? 0)));
+    const head = shifted(this.headOf(parameters), offsets);
     const sum = new Float64Array(head.length);
     const rows = texts.map((text) => ({ row: this.vectorsOf(text), label: text.label }));
     const loss = addLossGradient(this.features, rows, weights, head, sum) / texts.length;

@@ -22,7 +22,7 @@ import {
   type HeldOut,
 } from './blend.ts';
 import { fitHead } from './fit-head.ts';
-import type { FrozenModel } from './frozen-model.ts';
+import { shifted, type FrozenModel } from './frozen-model.ts';
 
 export type Learned = {
   readonly parameters: Float32Array;
@@ -74,9 +74,10 @@ function assemble(
 ) {
   const shiftOf = (blend: Blend, label: number): number =>
     ((blend.prior - (1 - priorShare)) * (prior[label] ?? 0)) / blend.scale;
-  const head = frozen.headOf(parameters);
-  const bias = head.subarray(-prior.length);
-  bias.set(bias.map((value, label) => value + shiftOf(plain, label)));
+  const head = shifted(
+    frozen.headOf(parameters),
+    prior.map((_, label) => shiftOf(plain, label)),
+  );
   const counted = best.words === 0 ? undefined : wordModel?.head;
   const words = counted && {
     ...counted,
@@ -93,11 +94,12 @@ async function fitFrozen<Event>(toLearn: ToLearn<Event>) {
   const counts = countLabels(train, labels.length);
   const prior = logPrior(counts);
   const { head, outOfFold } = await fitHead(frozen, train, toLearn);
+  const headOutOfFold = await outOfFold();
   const wordModel = countsWords ? await fitWordModel(train, labels.length, toLearn) : null;
   const wordsOutOfFold = await wordModel?.outOfFold();
   const folded = train.map(({ label }, place) => ({
     label,
-    model: expectDefined(outOfFold[place], 'logits'),
+    model: expectDefined(headOutOfFold[place], 'logits'),
     words: wordsOutOfFold?.[place] ?? null,
   }));
   const blends = await fitBlend(folded, prior);
