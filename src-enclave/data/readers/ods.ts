@@ -1,6 +1,9 @@
 // Sheets of an OpenDocument spreadsheet (ISO/IEC 26300), row by row. A cell is what it shows; nothing is calculated or fetched.
 
 import { numberText } from './cell-format.ts';
+import { CellRuns } from './documents/cell-runs.ts';
+import { OdtStyles, lookOf } from './documents/odt-styles.ts';
+import { plainLook } from './documents/page.ts';
 import { RowCells } from './sheet-rows.ts';
 import type { Sheet } from './sheet-rows.ts';
 import { formatCount, invalid } from './source-failure.ts';
@@ -93,7 +96,8 @@ class TableReader implements XmlHandler {
   #isHidden = false;
   /** Null for a cell that a merged one covers: it does not show. */
   #given: Readonly<Record<string, string>> | null = null;
-  #text = '';
+  readonly #runs = new CellRuns();
+  readonly #styles: OdtStyles;
   #paragraphs = 0;
   #isText = false;
   /** Of the cell: over how many rows it is merged. */
@@ -106,10 +110,12 @@ class TableReader implements XmlHandler {
   constructor(file: string, wanted: number) {
     this.#file = file;
     this.#wanted = wanted;
+    this.#styles = new OdtStyles(file, '');
   }
 
   readonly open: XmlHandler['open'] = (name, attributes) => {
     if (name === 'table') this.#table++;
+    if (this.#table === -1) this.#styles.take(name, attributes);
     if (this.#table !== this.#wanted) return;
     if (name === 'annotation') this.#notes++;
     else if (this.#notes > 0) return;
@@ -123,13 +129,14 @@ class TableReader implements XmlHandler {
       this.#cellRepeats = Number(given['table:number-columns-repeated'] ?? 1);
       this.#spanned = Number(given['table:number-rows-spanned'] ?? 1);
       this.#given = name === 'covered-table-cell' ? null : given;
-      [this.#text, this.#paragraphs] = ['', 0];
+      this.#paragraphs = 0;
     } else if (name === 'p') {
-      if (this.#paragraphs++ > 0) this.#text += '\n';
+      if (this.#paragraphs++ > 0) this.#runs.add('\n');
       this.#isText = true;
-    } else if (name === 's') this.#text += ' '.repeat(Math.min(100, Number(attributes()['text:c'] ?? 1)));
-    else if (name === 'tab') this.#text += '\t';
-    else if (name === 'line-break') this.#text += '\n';
+    } else if (name === 's') this.#runs.add(' '.repeat(Math.min(100, Number(attributes()['text:c'] ?? 1))));
+    else if (name === 'span') this.#runs.look = lookOf(this.#styles.over({}, attributes()['text:style-name']));
+    else if (name === 'tab') this.#runs.add('\t');
+    else if (name === 'line-break') this.#runs.add('\n');
   };
 
   readonly close: XmlHandler['close'] = (name) => {
@@ -138,8 +145,10 @@ class TableReader implements XmlHandler {
     else if (this.#notes > 0) return;
     else if (name === 'table') this.isDone = true;
     else if (name === 'p') this.#isText = false;
+    else if (name === 'span') this.#runs.look = plainLook;
     else if (name === 'table-cell' || name === 'covered-table-cell') {
-      const [text, number] = this.#given === null ? ['', null] : shownBy(this.#given, this.#text);
+      const written = this.#runs.take();
+      const [text, number] = this.#given === null ? ['', null] : shownBy(this.#given, written);
       const end = Math.min(mostColumns, this.#column + this.#cellRepeats);
       if (text !== '') for (let column = this.#column; column < end; column++) this.#cells.set(column, text, number);
       if (text !== '' && this.#spanned > 1) this.#merged.set(this.#column, { text, last: this.#line + this.#spanned });
@@ -163,7 +172,7 @@ class TableReader implements XmlHandler {
   };
 
   readonly text: XmlHandler['text'] = (piece) => {
-    if (this.#isText && this.#notes === 0) this.#text += piece;
+    if (this.#isText && this.#notes === 0) this.#runs.add(piece);
   };
 
   take(): readonly TableRecord[] {

@@ -2,6 +2,7 @@
 // macro runs, and no link to another file is followed.
 
 import { cellFormat, numberText, type CellFormat } from './cell-format.ts';
+import { CellRuns } from './documents/cell-runs.ts';
 import { RowCells } from './sheet-rows.ts';
 import { MergedCells, findMerged } from './merged-cells.ts';
 import type { Sheet } from './sheet-rows.ts';
@@ -124,20 +125,21 @@ async function* readShared(
 ): AsyncGenerator<readonly string[], void, undefined> {
   if (part === undefined) return;
   let found: string[] = [];
-  let [text, isText, isPhonetic] = ['', false, false];
+  const runs = new CellRuns();
+  let [isText, isPhonetic] = [false, false];
   const reader = new XmlReader(file.name, {
-    open: (name) => {
-      if (name === 'si') text = '';
-      else if (name === 'rPh') isPhonetic = true;
+    open: (name, attributes) => {
+      runs.open(name, attributes);
+      if (name === 'rPh') isPhonetic = true;
       else isText = name === 't' && !isPhonetic;
     },
     close: (name) => {
-      if (name === 'si') found.push(unescaped(text));
+      if (name === 'si') found.push(unescaped(runs.take()));
       else if (name === 'rPh') isPhonetic = false;
       else if (name === 't') isText = false;
     },
     text: (piece) => {
-      if (isText) text += piece;
+      if (isText) runs.add(piece);
     },
   });
   for await (const chunk of file.text(part)) {
@@ -203,6 +205,8 @@ class SheetReader implements XmlHandler {
   #cells: Cell[] = [];
   #cell: Cell | null = null;
   #isValue = false;
+  #isRun = false;
+  readonly #runs = new CellRuns();
   #column = -1;
 
   readonly open: XmlHandler['open'] = (name, attributes) => {
@@ -218,12 +222,17 @@ class SheetReader implements XmlHandler {
       this.#cell = { column: this.#column, type, style: Number(style), value: '' };
     } else if (name === 'v' || name === 't') this.#isValue = this.#cell !== null && !this.#isPhonetic;
     else if (name === 'rPh') this.#isPhonetic = true;
+    else if (name === 'is') this.#isRun = true;
+    else this.#runs.open(name, attributes);
   };
 
   readonly close: XmlHandler['close'] = (name) => {
     if (name === 'c' && this.#cell !== null) {
       if (this.#cell.value !== '' && this.#column < mostColumns) this.#cells.push(this.#cell);
       this.#cell = null;
+    } else if (name === 'is' && this.#cell !== null) {
+      this.#cell.value += this.#runs.take();
+      this.#isRun = false;
     } else if (name === 'row') {
       if (this.#cells.length > 0) this.#rows.push({ line: this.#line, cells: this.#cells, isHidden: this.#isHidden });
     } else if (name === 'v' || name === 't') this.#isValue = false;
@@ -231,7 +240,9 @@ class SheetReader implements XmlHandler {
   };
 
   readonly text: XmlHandler['text'] = (piece) => {
-    if (this.#isValue && this.#cell !== null) this.#cell.value += piece;
+    if (!this.#isValue || this.#cell === null) return;
+    if (this.#isRun) this.#runs.add(piece);
+    else this.#cell.value += piece;
   };
 
   take(): readonly Row[] {

@@ -2,6 +2,7 @@
 // are in styles.xml; what was formatted by hand is a style too, at the head of content.xml.
 
 import { numberAs, tellingLabel } from './list-labels.ts';
+import type { Look } from './page.ts';
 import type { Shift } from './raised-text.ts';
 import { inFont, symbolFontOf } from './symbol-fonts.ts';
 import type { SymbolFont } from './symbol-fonts.ts';
@@ -18,6 +19,12 @@ export type Format = {
 };
 type Level = Format &
   Readonly<Record<'bullet' | 'format' | 'prefix' | 'suffix', string> & Record<'start' | 'shown', number>>;
+
+export const lookOf = ({ font = null, shift = null, isUnseen = false, isStruck = false }: Format): Look => ({
+  font,
+  shift,
+  isHidden: isUnseen || isStruck,
+});
 
 const deepestStyle = 20;
 

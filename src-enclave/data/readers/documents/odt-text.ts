@@ -2,6 +2,7 @@
 // LibreOffice's `field:fieldmark`.
 
 import type { XmlHandler } from '../xml.ts';
+import { lookOf } from './odt-styles.ts';
 import type { Format, OdtStyles } from './odt-styles.ts';
 import { Page, checkBox } from './page.ts';
 import type { Look, Remark } from './page.ts';
@@ -74,8 +75,7 @@ export class OdtText implements XmlHandler {
 
   #look(): Look {
     const { format, isHidden } = this.#scope;
-    const { font = null, shift = null, isUnseen = false, isStruck = false } = format;
-    return { font, shift, isHidden: isHidden || isUnseen || isStruck };
+    return isHidden ? { ...lookOf(format), isHidden } : lookOf(format);
   }
 
   /** Gives what is to be done at the element's end. */

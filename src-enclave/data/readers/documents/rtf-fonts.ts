@@ -81,7 +81,9 @@ export class RtfFonts {
   decode(bytes: string, font: number | null): string {
     if (!/[\u0080-\u00FF]/.test(bytes) || this.symbolsOf(font) !== null) return bytes;
     const own = this.#codePage === 'utf8' ? null : this.#fonts.get(font ?? this.#preset)?.codePage;
-    const codePage = own ?? this.#codePage;
+    // Programs leave a Western font on Russian or Chinese, which has no plain letters among its own.
+    const isForeign = own === 'cp1252' && /[\u0080-\u00FF]{3}/.test(bytes);
+    const codePage = own === null || own === undefined || isForeign ? this.#codePage : own;
     if (codePage === 'cp1252' && !/[\u0080-\u009F]/.test(bytes)) return bytes;
     return encodingExists(codePage)
       ? decode(Buffer.from(bytes, 'latin1'), codePage)

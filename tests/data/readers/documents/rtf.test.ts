@@ -90,6 +90,11 @@ it('takes the letters of a cell as they are, and its bytes by their font', () =>
   expect(told(textOfRtf(String.raw`{\rtf1\ansicpg1251 é „\'c1“}`))).toEqual(['é „Б“']);
 });
 
+it('takes a Western font at its word, unless the text is all of another script', () => {
+  const source = String.raw`{\rtf1\ansicpg1251{\fonttbl{\f0\fcharset0 Arial;}}\f0 Gr\'f6\'dfe\par\'c1\'ee\'eb\'fc}`;
+  expect(textOfRtf(Buffer.from(source)).text).toBe('Größe\nБоль');
+});
+
 it('reads a cell that breaks off, and refuses such a file, however deep', async () => {
   expect(told(textOfRtf(String.raw`{\rtf1 Knee {\b swol`))).toEqual(['Knee swol', 'text-cut']);
   await expect(read(String.raw`{\rtf1 a`)).rejects.toThrow(/is damaged/);

@@ -1,0 +1,44 @@
+// The text of a workbook's cell whose runs are formatted one by one (ECMA-376 part 1, 18.4.4; spans in OpenDocument).
+
+import { plainLook } from './page.ts';
+import type { Look } from './page.ts';
+import { raisedText } from './raised-text.ts';
+import { inFont, symbolFontOf } from './symbol-fonts.ts';
+import type { Attributes } from './xml-parts.ts';
+
+const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+
+export class CellRuns {
+  look = plainLook;
+  #runs: { text: string; readonly look: Look }[] = [];
+
+  /** Takes an element within a text of Excel. */
+  open(name: string, attributes: Attributes): void {
+    if (name === 'r') this.look = plainLook;
+    if (name !== 'rFont' && name !== 'vertAlign' && name !== 'strike') return;
+    const { val: value = '' } = attributes();
+    if (name === 'rFont') this.look = { ...this.look, font: symbolFontOf(value) };
+    else if (name === 'strike') this.look = { ...this.look, isHidden: value !== '0' && value !== 'false' };
+    else this.look = { ...this.look, shift: value === 'superscript' ? 'up' : value === 'subscript' ? 'down' : null };
+  }
+
+  add(text: string): void {
+    const last = this.#runs.at(-1);
+    if (last?.look === this.look) last.text += text;
+    else this.#runs.push({ text, look: this.look });
+  }
+
+  /** And begins the next. One with struck words comes as HTML, so that shown-text.ts leaves them out and counts it. */
+  take(): string {
+    const runs = this.#runs;
+    [this.#runs, this.look] = [[], plainLook];
+    const isHtml = runs.some(({ look }) => look.isHidden);
+    let [whole, before] = ['', ''];
+    for (const { text, look } of runs) {
+      const signs = look.font === null ? text : inFont(text, look.font);
+      before = look.shift === null ? signs : raisedText(signs, look.shift, before);
+      whole += look.isHidden ? `<del>${escaped(before)}</del>` : isHtml ? escaped(before) : before;
+    }
+    return whole;
+  }
+}
