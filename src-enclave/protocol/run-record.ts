@@ -131,6 +131,10 @@ const hospitalNowSchema = z.object({
 });
 export type HospitalNow = z.infer<typeof hospitalNowSchema>;
 
+/** They differ while it is open whether an adapter is trained after its head. */
+const runEndSchema = z.object({ soonestMs: timeMs, latestMs: timeMs });
+export type RunEnd = z.infer<typeof runEndSchema>;
+
 /** What the enclave is doing: small, and replaced whole by every patch. */
 const runNowSchema = z.object({
   phase: z.enum([
@@ -152,8 +156,8 @@ const runNowSchema = z.object({
   lastReportAtMs: timeMs,
   /** The longest silence since the rounds began: what is usual here. Absent until there was one. */
   longestSilenceSeconds: z.number().optional(),
-  /** When the run will have ended at the latest, at its present pace; absent until there is one. */
-  endsAtMs: timeMs.optional(),
+  /** At its present pace; absent until there is one. */
+  ends: runEndSchema.optional(),
   /** Seconds of a recent step; null before the first. */
   stepSeconds: z.number().nullable(),
   /** Who is at work, in a phase where one hospital is; else null. */

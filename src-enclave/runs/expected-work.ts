@@ -9,8 +9,8 @@ import { trainingRecipe } from '../training/recipe.ts';
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
 export type Stage = (typeof stages)[number];
 
-/** `isSure`: false where a fitted head may leave the adapter nothing to learn, so that the stage is over at once. */
-export type Work = Readonly<Record<Stage, { readonly rows: number; readonly isSure: boolean }>>;
+/** They differ where a fitted head may leave the adapter nothing to learn. */
+export type Work = Readonly<Record<Stage, { readonly least: number; readonly most: number }>>;
 
 export type RunShape = {
   readonly task: Task;
@@ -34,6 +34,10 @@ export const usualFolds = 5;
 
 /** Forward and backward through layers whose own weights are frozen. */
 const stepCost = 2.5;
+/** Of a head and word counts, on rows that are read. */
+const fitCost = 0.12;
+
+const surely = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 
 function recipePasses({ task, isLong, isHeadFirst }: RunShape, rows: number): number {
   const given = { batch: usualBatch(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
@@ -50,13 +54,15 @@ export function expectedWork(shape: RunShape): Work {
   const byItself = (rows: number): number =>
     training(rows, isHeadFirst ? recipePasses(shape, Math.ceil(rows)) : passes);
   const { hospitals = 1, local = false, compare = false } = federation ?? {};
-  const isSure = !isHeadFirst;
+  const inOnePlace = (rows: number, tuning: number): Work[Stage] =>
+    isHeadFirst ? { least: fitCost * rows, most: fitCost * rows + tuning } : surely(tuning);
+  const inFolds = Math.max(0, folds - 1) * all;
   return {
-    reading: { rows: (isHeadFirst ? 1 : 1 - trainedShare) * all, isSure: true },
-    training: { rows: training(train, passes), isSure: isSure || federation !== null },
-    folds: { rows: cost * Math.max(0, folds - 1) * all * passes, isSure },
-    localOnly: { rows: local ? hospitals * byItself(train / hospitals) : 0, isSure },
-    centralised: { rows: compare ? byItself(train) : 0, isSure },
+    reading: surely((isHeadFirst ? 1 : 1 - trainedShare) * all),
+    folds: inOnePlace(inFolds, cost * inFolds * passes),
+    training: federation === null ? inOnePlace(train, training(train, passes)) : surely(training(train, passes)),
+    localOnly: local ? inOnePlace(train, hospitals * byItself(train / hospitals)) : surely(0),
+    centralised: compare ? inOnePlace(train, byItself(train)) : surely(0),
   };
 }
 

@@ -13,7 +13,7 @@ function foretold(events: readonly RunEvent[], isLocal: boolean) {
   const ends: (number | null)[] = [];
   for (const event of events) {
     left.apply(event, 1000 * (ends.length + 1));
-    if (event.kind === 'step') ends.push(left.endsAtMs);
+    if (event.kind === 'step') ends.push(left.ends?.latestMs ?? null);
   }
   return { ends, endMs: 1000 * ends.length };
 }
@@ -35,14 +35,27 @@ describe('the time that a run has left', () => {
     expect(both).toBeGreaterThan(compared + 0.8);
   });
 
+  it('is known while the texts are read, with and without the training that may follow', () => {
+    const [started] = trainEvents();
+    if (started?.kind !== 'started') throw new TypeError('no plan');
+    const left = new TimeLeft(false);
+    const training = { ...started.plan.training, headFirst: { words: true } };
+    left.apply({ ...started, plan: { ...started.plan, training } }, 0);
+    for (const doneBytes of [0, 10, 20])
+      left.apply({ kind: 'states', hospital: null, doneBytes, totalBytes: 100 }, 1000 * doneBytes);
+    expect(left.ends?.soonestMs).toBeGreaterThan(100_000);
+    expect(left.ends?.soonestMs).toBeLessThan(120_000);
+    expect(left.ends?.latestMs).toBeGreaterThan(300_000);
+  });
+
   it('does not take a pause for work', () => {
     const [started, ...steps] = trainEvents().filter(({ kind }) => kind !== 'evaluation');
     const left = new TimeLeft(false);
     for (const [place, event] of [started, ...steps.slice(0, 10)].entries()) if (event) left.apply(event, 1000 * place);
-    const before = left.endsAtMs ?? 0;
+    const before = left.ends?.latestMs ?? 0;
     left.wake(10_000 + 3_600_000);
     if (steps[10]) left.apply(steps[10], 11_000 + 3_600_000);
-    expect(left.endsAtMs).toBeCloseTo(before + 3_600_000, -1);
+    expect(left.ends?.latestMs).toBeCloseTo(before + 3_600_000, -1);
   });
 });
 
@@ -63,7 +76,7 @@ describe('the time that a run will take', () => {
   it('is sure only of the reading where a fitted head may be enough, and longer at most with folds', () => {
     const [plain, folded] = [ahead(here), ahead({ ...here, crossValidates: true })];
     expect(plain.leastSeconds).toBeLessThan(plain.mostSeconds / 2);
-    expect(folded.leastSeconds).toBe(plain.leastSeconds);
+    expect(folded.leastSeconds).toBeLessThan(2 * plain.leastSeconds);
     expect(folded.mostSeconds).toBeGreaterThan(3 * plain.mostSeconds);
     const noisy = ahead({ ...here, epsilon: 8 });
     expect(noisy.leastSeconds).toBe(noisy.mostSeconds);

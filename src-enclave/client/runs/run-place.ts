@@ -69,8 +69,8 @@ export class RunPlace {
   }
 
   get now(): RunNow {
-    const { endsAtMs } = this.#timeLeft;
-    return endsAtMs === null ? this.#now : { ...this.#now, endsAtMs };
+    const { ends } = this.#timeLeft;
+    return ends === null ? this.#now : { ...this.#now, ends };
   }
 
   /** A report, or only a sign of life. */

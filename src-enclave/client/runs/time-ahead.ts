@@ -89,9 +89,9 @@ export function timeAhead(run: RunAhead, config: ModelConfig, pace: number): Tim
   const isShielded = run.choice.kind === 'simulate' && run.choice.method.kind === 'shielded';
   const secondsPerRow = run.tokens * weightsOf(config) * pace * (isShielded ? shieldedFactor : 1);
   const work = Object.values(expectedWork(shapeOf(run, config)));
-  const secondsOf = (some: typeof work): number =>
-    steadySeconds + secondsPerRow * some.reduce((sum, { rows }) => sum + rows, 0);
-  return { leastSeconds: secondsOf(work.filter(({ isSure }) => isSure)), mostSeconds: secondsOf(work) };
+  const secondsOf = (end: 'least' | 'most'): number =>
+    steadySeconds + secondsPerRow * work.reduce((sum, stage) => sum + stage[end], 0);
+  return { leastSeconds: secondsOf('least'), mostSeconds: secondsOf('most') };
 }
 
 /** @throws Failure model-missing, model-invalid, engine-failed. */

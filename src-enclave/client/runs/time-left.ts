@@ -1,7 +1,7 @@
-// How long a run still takes: the work that its plan leaves, at the pace of its last half minute. What may be left out is counted, so
-// that it ends sooner rather than later. Times are the listener's.
+// How long a run still takes: the work that its plan leaves, at the pace of its last half minute. Times are the listener's.
 
 import type { RunEvent, RunPlan } from '../../protocol/run-events.ts';
+import type { RunEnd } from '../../protocol/run-record.ts';
 import { expectedWork, shapeOfPlan, stages, type Stage, type Work } from '../../runs/expected-work.ts';
 import type { EventOf } from '../../report/run-history.ts';
 
@@ -54,13 +54,24 @@ export class TimeLeft {
   }
 
   /** Null until there is a pace. */
-  get endsAtMs(): number | null {
+  get ends(): RunEnd | null {
     const { rows, seconds } = this.#pace;
-    if (this.#planned === null || this.#last === null || rows === 0 || seconds < leastSeconds) return null;
+    if (
+      this.#planned === null ||
+      this.#last === null ||
+      rows === 0 ||
+      (seconds < leastSeconds && this.#last.stage !== 'folds')
+    )
+      return null;
     const { work } = this.#planned;
     const { stage, share, atMs } = this.#last;
-    const later = stages.slice(stages.indexOf(stage) + 1).reduce((sum, next) => sum + work[next].rows, 0);
-    return Math.round(atMs + (1000 * ((1 - share) * work[stage].rows + later) * seconds) / rows);
+    const at = (end: 'least' | 'most'): number => {
+      // A stage that has shown its pace goes on at it.
+      const own = (1 - share) * work[stage][share > 0 ? 'most' : end];
+      const left = stages.slice(stages.indexOf(stage) + 1).reduce((sum, next) => sum + work[next][end], own);
+      return Math.round(atMs + (1000 * left * seconds) / rows);
+    };
+    return { soonestMs: at('least'), latestMs: at('most') };
   }
 
   /** A pause is no work. */
@@ -80,8 +91,9 @@ export class TimeLeft {
     // A training that begins again, or is lengthened, goes back.
     if (last?.stage !== place.stage || place.share < last.share) return;
     const seconds = (nowMs - last.atMs) / 1000;
-    const kept = Math.exp(-seconds / memorySeconds);
-    const rows = (place.share - last.share) * this.#planned.work[place.stage].rows;
+    // Folds have a pace of their own: they are quick where the head is enough.
+    const kept = place.stage === 'folds' && last.share === 0 ? 0 : Math.exp(-seconds / memorySeconds);
+    const rows = (place.share - last.share) * this.#planned.work[place.stage].most;
     this.#pace = { rows: kept * this.#pace.rows + rows, seconds: kept * this.#pace.seconds + seconds };
   }
 }

@@ -13,7 +13,7 @@ import {
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
 import type { Link } from '../../app/app-state.ts';
-import { roughMs } from '../../app/rough-time.ts';
+import { roughRange } from '../../app/rough-time.ts';
 
 export type Verdict =
   | 'preparing'
@@ -173,9 +173,14 @@ function statusOf(input: StatusInput): RunStatus {
   if (enclave !== null && enclave.state !== 'ready') return withoutEnclave(enclave);
   const found = underWay(input);
   const isAtWork = summary.state === 'running' && (found.verdict === 'onTime' || found.verdict === 'slow');
-  const left = ((now?.endsAtMs ?? 0) - input.nowMs) / 1000;
-  if (!isAtWork || left <= 0) return found;
-  return { ...found, second: [say('left', { left: seconds(roughMs(left) / 1000) }), ...found.second] };
+  const ends = now?.ends;
+  if (!isAtWork || ends === undefined || ends.latestMs <= input.nowMs) return found;
+  const { least, most } = roughRange((ends.soonestMs - input.nowMs) / 1000, (ends.latestMs - input.nowMs) / 1000);
+  const left =
+    least === null
+      ? say('left', { most: seconds(most) })
+      : say('leftOpen', { least: seconds(least), most: seconds(most) });
+  return { ...found, second: [left, ...found.second] };
 }
 
 function rounds(summary: RunSummary): StatusSentence['values'] {

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { tokensRead, type RunAhead, type TextLengths } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { liveRun } from '../../app/run-facts.ts';
-import { roughMs } from '../../app/rough-time.ts';
+import { roughRange } from '../../app/rough-time.ts';
 import { useAnswer } from '../../app/use-answer.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -16,9 +16,6 @@ type TimeAheadProps = {
   readonly lengths: TextLengths | null;
 };
 
-/** Up to so many times the shortest time, one number is said. */
-const alike = 1.3;
-
 export function TimeAhead({ run, lengths }: TimeAheadProps): ReactElement {
   const { t, format } = useTexts();
   // Measuring would slow a run that is under way, and be slowed by it.
@@ -26,14 +23,15 @@ export function TimeAhead({ run, lengths }: TimeAheadProps): ReactElement {
   const asked =
     run === null || lengths === null || isBusy ? null : { ...run, tokens: tokensRead(lengths, run.choice.maxTokens) };
   const { answer } = useAnswer(async () => asked && (await api.runs.estimate(asked)), JSON.stringify(asked));
-  const write = (seconds: number): string => format.duration(roughMs(seconds));
+  const time = answer && roughRange(answer.leastSeconds, answer.mostSeconds);
+  const write = (seconds: number): string => format.duration(1000 * seconds);
   return (
     <p role="status">
-      {answer === null
+      {time === null
         ? null
-        : answer.mostSeconds <= alike * answer.leastSeconds
-          ? t('runs.time.about', { time: write(answer.mostSeconds) })
-          : t('runs.time.between', { least: write(answer.leastSeconds), most: write(answer.mostSeconds) })}
+        : time.least === null
+          ? t('runs.time.about', { time: write(time.most) })
+          : t('runs.time.between', { least: write(time.least), most: write(time.most) })}
     </p>
   );
 }

@@ -241,7 +241,7 @@ export const runs: Texts<typeof english> = {
   },
   time: {
     about: 'Das dauert auf diesem Computer etwa {{time}}.',
-    between: 'Das dauert auf diesem Computer zwischen {{least}} und {{most}}, je nachdem, wie viel es zu lernen gibt.',
+    between: 'Das dauert auf diesem Computer etwa {{least}}; bis zu {{most}}, wenn es viel zu lernen gibt.',
   },
   folds: {
     label: 'An allen Zeilen prüfen (Kreuzvalidierung)',

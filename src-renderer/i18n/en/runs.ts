@@ -238,7 +238,7 @@ export const runs = defineTexts({
   },
   time: {
     about: 'This takes about {{time}} on this computer.',
-    between: 'This takes between {{least}} and {{most}} on this computer, depending on how much there is to learn.',
+    between: 'This takes about {{least}} on this computer; up to {{most}} if there is much to learn.',
   },
   folds: {
     label: 'Test on all rows (cross-validation)',

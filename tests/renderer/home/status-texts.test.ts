@@ -44,7 +44,8 @@ function allSentences(): ReadonlyMap<string, StatusSentence> {
   const sentences = new Map<string, StatusSentence>();
   const nows = phases.flatMap((phase) => [
     runNow({ phase }),
-    runNow({ phase, longestSilenceSeconds: 10, endsAtMs: startMs + 90_000 }),
+    runNow({ phase, longestSilenceSeconds: 10, ends: { soonestMs: startMs + 90_000, latestMs: startMs + 90_000 } }),
+    runNow({ phase, ends: { soonestMs: startMs + 20_000, latestMs: startMs + 90_000 } }),
     runNow({ phase, isTogether: true, fold: { done: 1, of: 5 } }),
     runNow({ phase, states: { doneBytes: 1, totalBytes: 2 } }),
     runNow({ phase, step: 0, steps: 0, hospitals: [] }),
