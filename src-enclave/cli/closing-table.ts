@@ -54,9 +54,11 @@ export function closingTable(result: RunResult): string {
   );
   const main = mainMetrics(result);
   const words = main?.baseline && { ...main.baseline, examples: main.examples };
-  const models = [...settings, ['Test', result.test] as const, ['Counting words', words] as const].flatMap(
-    ([title, metrics]) => (metrics ? [{ title, metrics }] : []),
-  );
+  const models = [
+    ...settings,
+    [main?.folds === undefined ? 'Test' : 'Cross-validated', result.test] as const,
+    ['Counting words', words] as const,
+  ].flatMap(([title, metrics]) => (metrics ? [{ title, metrics }] : []));
   const isRare = rareFinding(main) !== null;
   const shown = (isRare ? [...caseColumns, ...columns.slice(2)] : columns).filter((column) =>
     models.some((row) => column.cell(row.metrics) !== null),

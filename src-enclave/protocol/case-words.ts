@@ -35,6 +35,7 @@ const en = {
   precisionRecall: { title: 'Precision-recall curve', x: 'cases found of 100' },
   atThreshold: 'At the threshold',
   chance: 'Chance',
+  folded: 'cross-validated',
   onTestRows: 'On test rows, at every threshold',
 };
 
@@ -64,6 +65,7 @@ const de: typeof en = {
   precisionRecall: { title: 'Precision-Recall-Kurve', x: 'gefundene Fälle von 100' },
   atThreshold: 'An der Schwelle',
   chance: 'Zufall',
+  folded: 'kreuzvalidiert',
   onTestRows: 'An Testzeilen, bei jeder Schwelle',
 };
 
@@ -84,14 +86,20 @@ export function sayCases(
   return short(`${count(found)} ${of} ${count(cases)}`, `${count(falseAlarms)} ${alarms(falseAlarms)}`);
 }
 
+/** Figures that are of cross-validation say so. */
+export function withFolds(figures: string, { folds }: Pick<Metrics, 'folds'>, language: ResultLanguage): string {
+  return folds === undefined ? figures : `${figures}, ${caseWords[language].folded}`;
+}
+
 /** How good a classifier is, where there is little room; null for a model that writes. */
 export function sayBriefly(metrics: Metrics | null | undefined, language: ResultLanguage): string | null {
   if (metrics?.accuracy === undefined) return null;
   const { accuracy, macroF1 = 0, examples } = metrics;
   const finding = rareFinding(metrics);
-  if (finding !== null) return sayCases(finding, language);
-  if (measureOf(metrics) === 'accuracy') return shareWithRows({ share: accuracy, examples }, language);
-  return sayScore('macroF1', macroF1, language);
+  const said = (figures: string): string => withFolds(figures, metrics, language);
+  if (finding !== null) return said(sayCases(finding, language));
+  if (measureOf(metrics) === 'accuracy') return said(shareWithRows({ share: accuracy, examples }, language));
+  return said(sayScore('macroF1', macroF1, language));
 }
 
 export type LargeFigure = {

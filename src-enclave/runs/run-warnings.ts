@@ -40,20 +40,29 @@ function stepsOfEach(plan: RunPlan): string {
     : `Hospitals take ${formatCount(least)} to ${plural(most, 'step', 'steps')} each`;
 }
 
-/** Before the run: the test rows have too few cases of a rare finding for any verdict. */
-export function fewCasesWarnings({
-  plan,
-  texts,
-  labels,
-}: Pick<PreparedRun, 'plan' | 'texts' | 'labels'>): readonly RunWarning[] {
-  if (labels.length !== 2 || plan.training.folds !== undefined) return [];
-  const rows = [...texts.train, ...texts.validation, ...texts.test];
+/** Where the test rows have too few cases of a rare finding for any verdict: how many, and how many all rows have. */
+export function fewCasesIn(
+  { train, validation, test }: PreparedRun['texts'],
+  labels: readonly string[],
+): { readonly count: number; readonly all: number; readonly label: string } | null {
+  if (labels.length !== 2) return null;
+  const rows = [...train, ...validation, ...test];
   const counts = countLabels(rows, 2);
   const place = findingLabel(labels, counts);
-  const [all = 0, count = 0, label = ''] = [counts[place], countLabels(texts.test, 2)[place], labels[place]];
-  if (count >= fewCases || all >= rareBelow * rows.length) return [];
-  const note = { code: 'cases-few', args: { count, all, label } };
-  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} Use cloister train --folds 5.`, note }];
+  const [all = 0, count = 0, label = ''] = [counts[place], countLabels(test, 2)[place], labels[place]];
+  return count >= fewCases || all >= rareBelow * rows.length ? null : { count, all, label };
+}
+
+export function fewCasesWarnings({
+  texts,
+  labels,
+  plan,
+}: Pick<PreparedRun, 'texts' | 'labels' | 'plan'>): readonly RunWarning[] {
+  const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
+  if (args === null) return [];
+  const note = { code: 'cases-few', args };
+  const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
+  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} ${how}`, note }];
 }
 
 export function warningsOf({

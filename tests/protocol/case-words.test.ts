@@ -115,5 +115,6 @@ describe('in large type', () => {
       [5, 0, 0],
     ]);
     expect([measureOf(skewed), sayBriefly(skewed, 'en')]).toEqual(['macroF1', 'macro F1 31.6%']);
+    expect(sayBriefly(cases(9, 3, 1, 87, { folds: 5 }), 'en')).toBe('9 of 12 found, 1 false alarm, cross-validated');
   });
 });

@@ -18,6 +18,7 @@ import { encodeTensorFrame } from '../../protocol/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/hospital-job.ts';
 import type { InvitationBody, Recipe } from '../../protocol/study.ts';
 import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
+import { fewCasesIn } from '../../runs/run-warnings.ts';
 import { saveTrainedAdapter } from '../../runs/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluated-rows.ts';
 import type { Decision } from '../../training/decision.ts';
@@ -135,7 +136,9 @@ class HospitalRun {
     if (!this.#job.evaluatesShared) return;
     const { train, validation, test, notes } = this.#model;
     const held = `${validation.length} to watch by, ${test.length} to test with`;
-    for (const message of [`Rows: ${train.length} to train on, ${held}.`, ...notes])
+    const few = fewCasesIn(this.#model, this.#model.labels);
+    const cases = few && `Too few cases of “${few.label}” to say how well it is found: ${few.count} in the test rows.`;
+    for (const message of [`Rows: ${train.length} to train on, ${held}.`, ...notes, ...(cases === null ? [] : [cases])])
       await this.#emit({ kind: 'status', message });
   }
 

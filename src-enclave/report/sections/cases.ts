@@ -1,6 +1,6 @@
 // How well the finding is found, where there are two labels: its figures beside those of counting words, and its two curves.
 
-import { caseWords, curvesOf, figureRows, sayCases, type FindingCurve } from '../../protocol/case-words.ts';
+import { caseWords, curvesOf, figureRows, sayCases, withFolds, type FindingCurve } from '../../protocol/case-words.ts';
 import type { Metrics } from '../../protocol/metrics.ts';
 import type { ResultLanguage } from '../../protocol/result-numbers.ts';
 import { lineChart } from '../charts/line.ts';
@@ -63,7 +63,7 @@ export function caseCards(view: RunView): Html | null {
   const figures = card({
     id: 'cases',
     heading: caseWords[language].title(finding.label),
-    help: sayCases(finding, language),
+    help: withFolds(sayCases(finding, language), metrics, language),
     content: figuresTable(metrics, language),
     className: 'card-table',
   });

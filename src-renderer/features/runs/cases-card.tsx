@@ -6,6 +6,7 @@ import {
   curvesOf,
   figureRows,
   sayCases,
+  withFolds,
   type FigureRow,
   type FindingCurve,
   type Metrics,
@@ -39,7 +40,11 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
   const curves = curvesOf(finding, language);
   return (
     <>
-      <Card title={title(finding.label)} help={sayCases(finding, language)} padding="none">
+      <Card
+        title={title(finding.label)}
+        help={withFolds(sayCases(finding, language), metrics, language)}
+        padding="none"
+      >
         <SimpleTable
           label={title(finding.label)}
           rows={figureRows(metrics, language)}
