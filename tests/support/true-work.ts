@@ -42,7 +42,7 @@ export function sentencesOfWork(
   return [
     `R${place} · LoRA rank ${plan.adapter.rank} on ${plan.model.name} · ${count(rows)} rows · started ${clock(summary.createdAtMs).slice(0, 5)}`,
     `${isOnTime ? 'On time. ' : ''}${who[index]} is training, step ${step} of ${steps}; r${place}.`,
-    `Hospitals take turns on this computer: ${sent} of ${summary.hospitals} have sent. Round started ${clock(started)} (${seconds(nowMs - started)}). ${usualOf(roundRows.map((row) => row.seconds))}`,
+    `About ${Math.ceil(((now.ends?.latestMs ?? 0) - nowMs) / 60_000)} min left. Hospitals take turns on this computer: ${sent} of ${summary.hospitals} have sent. Round started ${clock(started)} (${seconds(nowMs - started)}). ${usualOf(roundRows.map((row) => row.seconds))}`,
     `${ofRows(combined.metrics)} after round ${combined.round}`,
     `“All” is the shared adapter on held-out rows: ${ofRows(combined.metrics)}. A hospital’s own adapter is tried on 64 of them after its training.`,
     `Round ${now.round}`,
