@@ -63,6 +63,7 @@ export default defineConfig({
             'tests/channel/transfers.test.ts',
             'tests/cli/end-to-end-resume.test.ts',
             'tests/client/large-run.test.ts',
+            'tests/data/readers/documents/any-markup.test.ts',
             'tests/engine/wasm/kernels.test.ts',
             'tests/federation/frames.test.ts',
             'tests/ledger/crash.test.ts',

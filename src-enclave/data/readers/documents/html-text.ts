@@ -7,6 +7,7 @@ import { StyleSheet, formatOfCss } from './css-format.ts';
 import type { CssFormat, Names } from './css-format.ts';
 import { blockTags, isHtmlTag, tagReader, voidTags } from './html-tags.ts';
 import type { Tag } from './html-tags.ts';
+import { all } from './name-entries.ts';
 import { numberAs } from './list-labels.ts';
 import { Page, checkBox, plainLook } from './page.ts';
 import type { Look, Shown } from './page.ts';
@@ -28,9 +29,6 @@ type Element = {
   count: number;
   end: (() => void) | null;
 };
-
-const all = <Value>(names: string, value: Value): (readonly [string, Value])[] =>
-  names.split(' ').map((name) => [name, value]);
 
 const cdaNames: ReadonlyMap<string, string> = new Map(
   Object.entries({ paragraph: 'p', list: 'ul', item: 'li', content: 'span', linkhtml: 'a', rendermultimedia: 'svg' }),

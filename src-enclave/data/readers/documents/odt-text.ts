@@ -4,6 +4,7 @@
 import type { XmlHandler } from '../xml.ts';
 import { lookOf } from './odt-styles.ts';
 import type { Format, OdtStyles } from './odt-styles.ts';
+import { all } from './name-entries.ts';
 import { Page, checkBox } from './page.ts';
 import type { Look, Remark } from './page.ts';
 import { endField, newField } from './word-fields.ts';
@@ -27,7 +28,7 @@ const hidden = new Set(['annotation', 'deletion', 'covered-table-cell']);
 const shapes = new Set('note frame custom-shape rect ellipse circle caption polygon path line connector'.split(' '));
 const remarks: ReadonlyMap<string, Remark> = new Map([
   ['image', 'pictures'],
-  ...['object', 'object-ole', 'plugin', 'applet', 'floating-frame'].map((name) => [name, 'parts-left-out'] as const),
+  ...all<Remark>('object object-ole plugin applet floating-frame', 'parts-left-out'),
 ]);
 
 export class OdtText implements XmlHandler {

@@ -1,6 +1,7 @@
 // The words of a Rich Text Format letter (Microsoft, RTF 1.9.1). Goes over the source once: groups are counted, not followed, and
 // what is embedded is passed over and remarked.
 
+import { all } from './name-entries.ts';
 import { tellingLabel } from './list-labels.ts';
 import { Page } from './page.ts';
 import type { Look, Remark, Shown } from './page.ts';
@@ -12,9 +13,6 @@ import type { Field } from './word-fields.ts';
 
 /** Where the text of a group goes. `wrapper`: nowhere, but groups within it may hold words; `nothing`: nor do they. */
 type Destination = 'page' | 'fonts' | 'instruction' | 'entry' | 'head' | 'wrapper' | 'nothing';
-
-const all = <Value>(words: string, value: Value): (readonly [string, Value])[] =>
-  words.split(' ').map((word) => [word, value]);
 
 /** Any other group that begins with \* is passed over. */
 const destinations: ReadonlyMap<string, Destination> = new Map([

@@ -1,6 +1,7 @@
 // The body of a Word letter, or its footnotes, as the page shows them with all changes accepted (ECMA-376 part 1, 17).
 
 import type { XmlHandler } from '../xml.ts';
+import { all } from './name-entries.ts';
 import { Page } from './page.ts';
 import type { Look, Remark, Shown } from './page.ts';
 import type { Shift } from './raised-text.ts';
@@ -31,11 +32,9 @@ const silent = new Set(
 );
 const signs: ReadonlyMap<string, string> = new Map(Object.entries({ tab: '\t', ptab: '\t', noBreakHyphen: '-' }));
 const remarks: ReadonlyMap<string, Remark> = new Map([
-  ...['blip', 'imagedata', 'contentPart'].map((name) => [name, 'pictures'] as const),
+  ...all<Remark>('blip imagedata contentPart', 'pictures'),
   // Embedded objects, charts, SmartArt, ActiveX, other files, and formulas that do not go into a line.
-  ...'OLEObject objectEmbed objectLink chart relIds control subDoc nary m eqArr'
-    .split(' ')
-    .map((name) => [name, 'parts-left-out'] as const),
+  ...all<Remark>('OLEObject objectEmbed objectLink chart relIds control subDoc nary m eqArr', 'parts-left-out'),
   ['commentReference', 'hidden-text'],
 ]);
 
