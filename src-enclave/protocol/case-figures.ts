@@ -84,6 +84,17 @@ export function scoreBy(measure: Measure, metrics: Judged | null | undefined): n
 
 export const mainScore = (metrics: Judged | null): number | null => scoreBy(measureOf(metrics), metrics);
 
+/** With other words for its labels: those of a sample are said in the language of the page. */
+export function withLabelWords(metrics: Metrics | null, wordOf: (label: string) => string): Metrics | null {
+  if (metrics === null) return null;
+  const { finding, mostGiven } = metrics;
+  return {
+    ...metrics,
+    ...(finding && { finding: { ...finding, label: wordOf(finding.label) } }),
+    ...(mostGiven && { mostGiven: { ...mostGiven, label: wordOf(mostGiven.label) } }),
+  };
+}
+
 /** Without curves and thresholds, which only the result of a run needs. */
 export function briefly(metrics: Metrics): Metrics {
   if (metrics.finding === undefined) return metrics;

@@ -2,7 +2,7 @@
 
 import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
-import { withConfusion } from '../../protocol/case-figures.ts';
+import { withConfusion, withLabelWords } from '../../protocol/case-figures.ts';
 import type { StudyEgress } from '../../protocol/data-view.ts';
 import type { TimedEvent } from '../../protocol/hospital-events.ts';
 import { usualGuesses } from '../../protocol/gaussian-noise.ts';
@@ -75,7 +75,7 @@ export function pageOfRun(
     hospitals: summary.hospitals,
     rounds: { done: summary.roundsDone, planned: summary.rounds },
     data: { name: data.name, train: data.train, validation: data.validation, test: data.test, sha256: data.sha256 },
-    metrics: mainMetrics(summary),
+    metrics: withLabelWords(mainMetrics(summary), (label) => named([label]).join('')),
     localOnly: summary.localOnly,
     worseOff: worseOffOf(record),
     confusion: confusion && { ...confusion, labels: named(confusion.labels) },

@@ -23,6 +23,7 @@ const pageCss = `
 .sheet section h2 { margin-bottom: 4px; }
 .sheet section p + p, .sheet section ul + p { margin-top: 4px; }
 .sheet .points { list-style: disc; padding-left: 18px; }
+.sheet table.data :is(th, td) { height: auto; padding-block: 2px; }
 .sheet .lead { font-size: 1.125rem; font-weight: 580; line-height: 1.4; }
 .sheet .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 12px; }
 .sheet .columns dl { columns: 1; }

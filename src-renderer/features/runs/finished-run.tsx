@@ -6,6 +6,7 @@ import {
   findingOf,
   hasLearnedNothing,
   mainMetrics,
+  withLabelWords,
   type RunPlan,
   type RunRecord,
 } from '../../../src-main/contract/index.ts';
@@ -17,6 +18,7 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
+import { useAnswerWords } from '../models/use-answer-words.ts';
 import { TrialNote } from '../trial/trial-note.tsx';
 import { AccuracyCard } from './accuracy-card.tsx';
 import { CasesCards } from './cases-card.tsx';
@@ -42,12 +44,13 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
   const words = useRunWords();
   const results = useResultWords();
   const { summary } = record;
-  const finding = findingOf(summary);
+  const metrics = withLabelWords(mainMetrics(summary), useAnswerWords(summary));
+  const finding = findingOf({ ...summary, federated: metrics });
   const [sentence, detail, ...more] = findingLines(finding, language);
   const worse = worseOff(hospitalRows(record));
   const isRare = finding.cases !== undefined;
   const tried = { id: summary.id, from: 'run' } as const;
-  const cases = <CasesCards metrics={mainMetrics(summary)} tried={tried} isSimulated={summary.kind === 'simulate'} />;
+  const cases = <CasesCards metrics={metrics} tried={tried} isSimulated={summary.kind === 'simulate'} />;
   return (
     <div className="page">
       {summary.kind === 'simulate' ? (
