@@ -20,7 +20,8 @@ export const triedModelSchema = z.object({
 });
 export type TriedModel = z.infer<typeof triedModelSchema>;
 
-const mostTyped = 100_000;
+/** Characters of one text. */
+export const mostTyped = 20_000;
 const typedCaseSchema = triedModelSchema.extend({
   text: z.string().max(mostTyped),
   pair: z.string().max(mostTyped).nullable(),
@@ -34,6 +35,8 @@ const tryItSchema = z.object({
   /** The base model with an untrained head, as before round 1. */
   base: z.array(z.number()),
   adapter: z.array(z.number()),
+  /** The adapter's answer: by its threshold, not always the likeliest. Null for a model that writes. */
+  said: label.nullable(),
   /** What each writes, for a run that was trained to answer questions; there are no labels then. */
   answers: z.object({ base: z.string(), adapter: z.string() }).nullable(),
   /** Where in a long text the answer was decided; empty for one that is read at once. */

@@ -1,6 +1,7 @@
 // `node tests/bench/predict.ts 1000 100000 100x10`: peak memory and processor time of a whole `cloister predict` on one thread, for so
-// many sample letters; `100x10` are 100 texts of ten letters each. `--adapter DIR` answers; without it, one that is trained here on a tiny
-// model with random weights, which shows all but the model's own cost. Files are made in a temporary folder and removed.
+// many sample letters; `100x10` are 100 texts of ten letters each, `100x0.2` of a fifth of one. `--adapter DIR` answers; without it, one
+// that is trained here on a tiny model with random weights, which shows all but the model's own cost. Files are made in a temporary
+// folder and removed.
 
 import { execFileSync } from 'node:child_process';
 import { createWriteStream, readFileSync } from 'node:fs';
@@ -36,8 +37,11 @@ function cloister(words: readonly string[]): string {
 function* lines(rows: number, times: number): Generator<string, void, void> {
   yield 'id,letter\n';
   for (let row = 0; row < rows; row++) {
-    const parts = Array.from({ length: times }, (_, part) => letters[(row * times + part) % letters.length]);
-    yield `${row},"Case ${row}. ${parts.join('\n\n').replaceAll('"', '""')}"\n`;
+    const count = Math.ceil(times);
+    const text = Array.from({ length: count }, (_, part) => letters[(row * count + part) % letters.length]).join(
+      '\n\n',
+    );
+    yield `${row},"Case ${row}. ${text.slice(0, (text.length * times) / count).replaceAll('"', '""')}"\n`;
   }
 }
 

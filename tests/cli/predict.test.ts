@@ -91,7 +91,11 @@ describe('the table', () => {
 
   it('names the passage that decided a long text, and refuses one past the limit in its line', async () => {
     const calm = Array.from({ length: 12 }, (_, row) => note(3 * row + 1)).join(' ');
-    const texts = [`${calm} ${'Confused and agitated at night. '.repeat(20)}${calm}`, 'a '.repeat(66_000), note(1)];
+    const texts = [
+      `${calm} ${'Confused and agitated at night. '.repeat(20)}${calm}`,
+      'a '.repeat(66_000),
+      note(1).replace('. C', '.\nC'),
+    ];
     const rows = texts.map((text, id) => ({ id, text }));
     const { last } = await predict(write('letters.jsonl', rows), 'letters.csv');
     expect(last).toMatchObject({ rows: 3, tooLong: 1, truncated: 0, mostTokens: 65_536 });

@@ -43,10 +43,11 @@ it('tries what a study has learned', async () => {
     text: 'Can I take aspirin with warfarin when my head hurts in the morning and nothing else has helped for a week?',
     pair: null,
   };
-  const { labels, adapter: shares } = await handlers.tryIt({ ...tried, ...typed });
+  const { labels, said, adapter: shares } = await handlers.tryIt({ ...tried, ...typed });
   expect(shares.reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 5);
   const words = await handlers.decidingWords({ ...tried, ...typed });
-  expect(words?.answer).toBe(labels[shares.indexOf(Math.max(...shares))]);
+  expect(said).toBe(labels[shares.indexOf(Math.max(...shares))]);
+  expect(words?.answer).toBe(said);
   expect(words?.texts.map((ofText) => ofText.map(({ text }) => text).join(' '))).toEqual([typed.text]);
 
   const path = join(home, 'cases.csv');

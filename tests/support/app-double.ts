@@ -161,6 +161,7 @@ export function emptyState(): AppState {
       base: [0.52, 0.48],
       adapter: [0.03, 0.97],
       answers: null,
+      said: 'true',
       passage: '',
       tokens: 41,
       isTruncated: false,

@@ -43,6 +43,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     labels: [...model.labels],
     base: base.kind === 'label' ? withoutWords(model, base) : [],
     adapter: adapter.kind === 'label' ? [...adapter.probabilities] : [],
+    said: adapter.kind === 'label' ? (model.labels[adapter.label] ?? null) : null,
     answers:
       base.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
     passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',

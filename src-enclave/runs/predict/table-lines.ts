@@ -55,7 +55,7 @@ export function tableColumns(
             `p(${name})`,
             ofLabel(({ probabilities }) => Number(probabilities[index]?.toFixed(6))),
           ]),
-          [say.passage, ofLabel(({ passage }) => passage.text)],
+          [say.passage, ofLabel(({ passage }) => passage.text.replaceAll(/\s+/g, ' '))],
         ];
   const ids: readonly Column[] = id === null ? [] : [[say.id, (row) => row.id ?? '']];
   const truths: readonly Column[] = label === null ? [] : [[say.truth, ({ truth }) => truth ?? '']];

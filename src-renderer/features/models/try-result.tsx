@@ -112,6 +112,9 @@ function Probabilities({ choice, typed, answer, isOutdated }: TryResultProps): R
             },
           ]}
         />
+        {answer.said === null || answer.said === rows[0]?.label ? null : (
+          <p className="med">{t('models.trying.byThreshold', { answer: wordOf(answer.said) })}</p>
+        )}
         {believed === null ? null : (
           <Note tone="info" title={t('models.trying.believed')}>
             {believed}

@@ -19,7 +19,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
 import { Unread } from '../frame/unread.tsx';
-import { CaseFields, isComplete, type TypedCase } from './case-fields.tsx';
+import { CaseFields, useCaseProblem, type TypedCase } from './case-fields.tsx';
 import { FailureNote } from './failure-text.tsx';
 import { isTraining } from './model-facts.ts';
 import { isKept, useTriedChoices, type TriedChoice } from './tried-choice.ts';
@@ -147,7 +147,7 @@ function TryForm({ choice, blockedReason }: TryFormProps): ReactElement {
   const [asked, setAsked] = useState<Asked | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [isAsking, setAsking] = useState(false);
-  const isEmpty = !isComplete(fields, typed);
+  const problem = useCaseProblem(fields, typed);
   /** Counts questions and clearings: an answer to what was cleared since is not shown. */
   const turn = useRef(0);
   const ask = async (): Promise<void> => {
@@ -181,7 +181,7 @@ function TryForm({ choice, blockedReason }: TryFormProps): ReactElement {
             <Button
               variant="primary"
               isPending={isAsking}
-              blockedReason={blockedReason ?? (isEmpty ? t('models.trying.empty') : undefined)}
+              blockedReason={blockedReason ?? problem}
               onPress={() => void ask()}
             >
               {t('models.trying.button')}

@@ -13,7 +13,7 @@ import { api, listen } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { CaseFields, isComplete, type TypedCase } from '../models/case-fields.tsx';
+import { CaseFields, useCaseProblem, type TypedCase } from '../models/case-fields.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
 import { useTryFields } from '../models/try-fields.ts';
 import { Share } from '../models/try-result.tsx';
@@ -26,14 +26,9 @@ export function AskTab({ study }: { readonly study: StudyView }): ReactElement {
   const fields = useTryFields({ task: terms.recipe.task, dataset: null });
   const [typed, setTyped] = useState(nothing);
   const { answer, failure, isAsking, ask, clear } = useQuestion(id);
+  const problem = useCaseProblem(fields, typed);
   const blockedReason =
-    state === 'left'
-      ? t('studies.ask.left')
-      : state !== 'finished'
-        ? t('studies.ask.notYet')
-        : isComplete(fields, typed)
-          ? undefined
-          : t('models.trying.empty');
+    state === 'left' ? t('studies.ask.left') : state !== 'finished' ? t('studies.ask.notYet') : problem;
   return (
     <div className="page">
       <Note tone="caution" title={t('models.trying.researchTitle')}>

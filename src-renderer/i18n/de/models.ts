@@ -144,6 +144,8 @@ export const models: Texts<typeof english> = {
     button: 'Basis und Adapter fragen',
     clear: 'Leeren',
     empty: 'Füllen Sie zuerst jedes Feld aus.',
+    tooLong: 'Hier sind bis zu {{most}} Zeichen möglich. Längere Texte gehören in eine Datei.',
+    byThreshold: 'Seine Antwort ist „{{answer}}“: Sie folgt seiner Schwelle, nicht der höheren Wahrscheinlichkeit.',
     asking: 'Basismodell und Adapter werden gefragt',
     result: 'Was sie sagen',
     resultHelp: 'Wahrscheinlichkeiten in Prozent; jede Spalte ergibt zusammen 100 %',

@@ -141,6 +141,8 @@ export const models = defineTexts({
     button: 'Ask base and adapter',
     clear: 'Clear',
     empty: 'Type in every field first.',
+    tooLong: 'Up to {{most}} characters can be asked here. Longer texts go in a file.',
+    byThreshold: 'Its answer is “{{answer}}”: that goes by its threshold, not by which is likelier.',
     asking: 'Asking the base model and the adapter',
     result: 'What they say',
     resultHelp: 'Probabilities, in percent; each column adds up to 100%',

@@ -9,6 +9,7 @@ it('puts the likeliest label of the adapter first, with what the base says besid
     base: [0.52, 0.48],
     adapter: [0.03, 0.97],
     answers: null,
+    said: 'yes',
     passage: '',
     tokens: 41,
     isTruncated: false,
