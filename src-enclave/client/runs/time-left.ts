@@ -88,8 +88,8 @@ export class TimeLeft {
     // Rows that are read for a later stage belong to it.
     if (place === null || (last !== null && stages.indexOf(place.stage) < stages.indexOf(last.stage))) return;
     this.#last = { ...place, atMs: nowMs };
-    // A training that begins again, or is lengthened, goes back.
-    if (last?.stage !== place.stage || place.share < last.share) return;
+    // A training that begins again, or is lengthened, goes back; steps of the head alone say nothing of the others.
+    if (last?.stage !== place.stage || place.share < last.share || place.share === 0) return;
     const seconds = (nowMs - last.atMs) / 1000;
     // Folds have a pace of their own: they are quick where the head is enough.
     const kept = place.stage === 'folds' && last.share === 0 ? 0 : Math.exp(-seconds / memorySeconds);

@@ -163,7 +163,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
         <div className="stack loose">
           <KindChoice value={kind} onChange={setKind} />
           <FoldsChoice {...folds} />
-          <div className="field-pair">
+          <div className="split even">
             <div className="stack">
               <HidingChoice value={epsilon} onChange={setEpsilon} people={people} answers={answers} />
               {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
