@@ -21,6 +21,12 @@ export function keepYoungHeapSmall(): void {
   setFlagsFromString('--semi-space-growth-factor=1');
 }
 
+/** For a process that streams for hours and keeps nothing: V8 would let garbage grow to several times what is alive. */
+export function keepHeapFlat(): void {
+  keepYoungHeapSmall();
+  setFlagsFromString('--heap-growing-percent=30');
+}
+
 const compiledFolder = process.env['NODE_COMPILE_CACHE'];
 
 /** Where Node keeps what it compiled of our sources: with it, a process that is given no environment of ours starts in half the time. */

@@ -3,7 +3,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve, sep } from 'node:path';
 import { Failure, isAbort } from '../base/failure.ts';
-import { keepYoungHeapSmall } from '../base/source-program.ts';
+import { keepHeapFlat } from '../base/source-program.ts';
 import { sayPredicted } from '../protocol/prediction-words.ts';
 import type { PredictionProgress, PredictionSummary } from '../protocol/predictions.ts';
 import { formatCount } from '../report/format.ts';
@@ -48,7 +48,7 @@ export async function runPredict({ given, isJson, context, print }: Asked): Prom
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
   expectApart(data, out);
   expectFreePlace(place);
-  keepYoungHeapSmall();
+  keepHeapFlat();
   const model = await openPredictor({ ...options, engine: 'auto', hasPair: pair !== null });
   const reading = createReadingLine(context, isJson, data);
   const presenter = createTransferPresenter(context, isJson);
