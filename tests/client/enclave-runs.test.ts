@@ -14,7 +14,9 @@ import { enclaveInTest } from '../support/enclave-in-test.ts';
 import { startEnclaveProcess, type EnclaveUnderTest } from '../support/enclave-process.ts';
 import { followRun } from '../support/followed-run.ts';
 import { asOfFormerSample } from '../support/former-sample.ts';
+import { goldenJson } from '../support/golden.ts';
 import { inFloat32 } from '../support/in-float32.ts';
+import { writeRandomModel } from '../support/random-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { builtProgram } from '../support/built-programs.ts';
@@ -230,11 +232,17 @@ describe('a run', () => {
   });
 
   it('that cannot be prepared fails with its reason, and works once that is gone', async () => {
+    // Its virtual tokens leave this model no room for text.
+    const path = join(temporaryFolder(), 'short');
+    const sizes = { hidden_size: 32, num_hidden_layers: 2, num_attention_heads: 4, intermediate_size: 64 };
+    const config = { ...sizes, model_type: 'qwen2', vocab_size: 1280, max_position_embeddings: 256 };
+    await writeRandomModel(path, config, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
+    await enclave.client.models.add({ jobId: 'b', path, title: 'short', name: null, isOwned: false, hub: null });
     const { id } = await enclave.client.runs.start({
       ...choice,
+      model: 'short',
       adapter: 'prefix',
       virtualTokens: 256,
-      maxTokens: 500,
     });
     const { failure } = await enclave.waitFor('runs.changed', inState('failed'));
     expect(failure).toMatchObject({ code: 'option-invalid' });
