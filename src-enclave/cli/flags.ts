@@ -207,7 +207,7 @@ export const trainFlags: readonly FlagGroup[] = [
   adapterGroup,
   ['How it is computed:', ...shieldingFlags, weightsFlag, engineFlag, arithmeticFlag],
   trainingGroup(
-    '3, up to 16 for few rows; 2 over long texts; none where the fitted head leaves nothing to learn',
+    '3, up to 16 for few rows; 1 over long texts; none where the fitted head leaves nothing to learn',
     'passes over the data',
     [
       [

@@ -110,7 +110,7 @@ const federationFields = {
   method: oneOf(methodSchema.options).default('federated'),
   /**
    * Lower layers that stay as they are. Split: they stay at the hospitals; null is half of them. Federated: computed once for each text;
-   * null is half of them for the embedded sample, else none.
+   * null is two thirds of them for long texts, else none.
    */
   cut: whole(0, 1000).nullable().default(null),
   states: oneOf(splitSchema.shape.format.options).default('fp16'),

@@ -27,7 +27,8 @@ export const warmupFraction = 0.06;
 const enoughSteps = { classes: 400, generation: 60 } as const;
 /** Passes that few rows are worth: with more, a model learns them by heart. */
 const mostPasses = { classes: 16, generation: 8 } as const;
-const passesOverLongTexts = 2;
+/** Over long texts a fitted head leaves little to learn: more passes, or longer steps, make a model surer and no better. */
+const overLongTexts = { passes: 1, rateShare: 1 / 3 } as const;
 /** With few rows, batches are halved before there are more passes, and again when those do not suffice. */
 const [smallBatch, smallestBatch] = [8, 4];
 
@@ -51,14 +52,14 @@ export function trainingRecipe(
     if (isOpen('epochs'))
       epochs = Math.max(epochs, Math.min(mostPasses[kind], Math.ceil(enough / Math.ceil(rows / batch))));
   };
-  if (isLong && isOpen('epochs')) epochs = passesOverLongTexts;
+  if (isLong && isOpen('epochs')) epochs = overLongTexts.passes;
   halveTo(smallBatch);
   // Long answers are not read again before smaller batches have been tried.
   if (kind === 'classes' && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
   if (kind === 'generation') addPasses();
   // A person's own batches go with the rates that they always had.
-  const share = isOpen('batch') ? Math.sqrt(batch / usualBatch(task)) : 1;
+  const share = (isOpen('batch') ? Math.sqrt(batch / usualBatch(task)) : 1) * (isLong ? overLongTexts.rateShare : 1);
   return {
     batch,
     epochs,

@@ -34,7 +34,7 @@ describe('train', () => {
     const { folder, run, planOf } = await place(64, 'built-in');
     const { test } = resultOf(await run('train', '--out run'));
     expect(test).toMatchObject({ auroc: 1, finding: { cases: 4, falseAlarms: 0 } });
-    expect(planOf('run')).toMatchObject({ data: { truncated: 0, whole: true }, training: { cut: 4, epochs: 2 } });
+    expect(planOf('run')).toMatchObject({ data: { truncated: 0, whole: true }, training: { cut: 4, epochs: 1 } });
     const tensors = floatTensors(readSafetensorsFile(join(folder, 'run/adapter/adapter_model.safetensors')));
     expect([...tensors.keys()].filter((name) => name.includes('lora_A'))).toHaveLength(4);
     const again = resultOf(await run('evaluate', '--adapter run')).test;
