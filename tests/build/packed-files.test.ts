@@ -25,7 +25,7 @@ function packedFolders(): readonly (readonly [from: string, to: string])[] {
 
 it('every folder of the product’s files that the code asks for is packed', () => {
   const asked = foldersAskedFor();
-  expect([...asked]).toEqual(expect.arrayContaining(['models', 'data', 'brand', 'attestation']));
+  expect([...asked]).toEqual(expect.arrayContaining(['models', 'samples', 'brand', 'attestation']));
   const packed = packedFolders();
   for (const folder of asked) {
     const path = join('assets', folder);

@@ -200,7 +200,7 @@ describe('a value that makes no sense is refused:', () => {
     ['--hospitals 17', 'too-many-hospitals', /16 training examples are too few for 17 hospitals/],
     ['--hospitals 17 --partition dirichlet:0.5', 'too-many-hospitals', /too few for 17 hospitals/],
     ['--targets nonsense', 'adapter-invalid', /no linear layer named nonsense.*query/],
-    ['--max-tokens 513', 'option-invalid', /--max-tokens must be at most 512/],
+    ['--max-tokens 65537', 'option-invalid', /--max-tokens must be .*65,?536/],
     ['--adapter prefix --virtual-tokens 512', 'option-invalid', /--virtual-tokens must be at most 504/],
     ['--method split --cut 2', 'option-invalid', /--cut must be at most 1: this model has 2 layers/],
   ])('%s', async (flags, code, sentence) => {

@@ -88,6 +88,8 @@ describe('defaults', () => {
       restarts: 2,
       readsMean: true,
       readsWhole: true,
+      headFirst: true,
+      words: true,
       keepsPeople: true,
       maskStyle: 'words',
       out: null,

@@ -31,12 +31,12 @@ beforeAll(async () => {
   data = writeSmallData(folder, { train: 26, validation: 4, test: 20 });
   modelBefore = folderDigests(modelFolder);
   const settings =
-    '--hospitals 1 --rounds 1 --epochs 2 --partition iid --compare --batch 8 --max-tokens 32 --threads 1';
+    '--hospitals 1 --rounds 1 --epochs 2 --partition iid --compare --batch 8 --learning-rate 0.002 --max-tokens 32 --threads 1';
   end = await runCli(['simulate', ...data, ...settings.split(' '), '--out', 'one'], { folder });
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('a federation of one hospital and one round', () => {
+describe('a federation of one hospital and one round, with a learning rate of one’s own', () => {
   it('is the centralised training, bit for bit', () => {
     const result = resultOf(end);
     expect(stepsOf('federated')).toHaveLength(8);
