@@ -105,7 +105,7 @@ function whatIsKept({ isTuned, words }: Learned): string {
   const head = words === null ? 'the fitted head' : 'the fitted head with word counts';
   return isTuned
     ? `Kept: the trained adapter${words === null ? '' : ', with word counts'}.`
-    : `Kept: ${head}. Held-out rows show nothing to gain from training more of the model.`;
+    : `Kept: ${head}. Held-out rows cannot show that training more of the model gains anything.`;
 }
 
 async function* learn(context: RunContext, options: TrainOptions): AsyncGenerator<RunEvent, Trained, void> {

@@ -62,6 +62,7 @@ type ToLearn<Event> = Patience & {
 const margin = 3 * costOfNumber;
 /** Of the loss of knowing only the mix of labels: a head that is no better has learned its rows by heart, and is no start. */
 const worthless = 0.95;
+const fewestCases = 20;
 const standInFolds = 8;
 const textsAtOnce = 64;
 
@@ -149,6 +150,12 @@ async function logitsOfModel(
   return all;
 }
 
+/** Of a rare finding, too few to tell two models apart, or to set a threshold by. The head has those of all training rows. */
+function hasFewCases(validation: readonly EncodedText[], classes: number): boolean {
+  const cases = Math.min(...countLabels(validation, classes));
+  return classes === 2 && cases < fewestCases && cases < validation.length / 4;
+}
+
 /** Null where the head by itself does better on the validation rows. */
 async function* tuned<Event>(
   toLearn: ToLearn<Event>,
@@ -156,7 +163,8 @@ async function* tuned<Event>(
   { learned, prior, wordModel, validationLoss, isStart, isOfUse }: Awaited<ReturnType<typeof fitFrozen>>,
 ): AsyncGenerator<Event, Learned | null, void> {
   const { frozen, labels, train, validation, isTuningAsked } = toLearn;
-  if (validationLoss < 2 * margin && isOfUse && !isTuningAsked) return null;
+  const canGain = validationLoss >= 2 * margin && !hasFewCases(validation, labels.length);
+  if (isOfUse && !canGain && !isTuningAsked) return null;
   const offsets = priorOffsets(prior, 'plain');
   const trained = yield* tune(train, isStart ? learned.parameters : frozen.initial, offsets);
   const logits = await logitsOfModel(frozen, trained, validation, toLearn);
