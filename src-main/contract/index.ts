@@ -63,4 +63,5 @@ export type { OfficeRecord, OfficeWish } from '../../src-enclave/protocol/office
 export { allSheets, encodingOptions, encodings, sourceKindNames } from '../../src-enclave/protocol/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/suggested-models.ts';
 export { trainsWords, type Recipe } from '../../src-enclave/protocol/study.ts';
+export { isReadWhole } from '../../src-enclave/protocol/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/hospital-events.ts';

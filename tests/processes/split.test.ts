@@ -32,6 +32,7 @@ import { writeTinyModel } from '../support/tiny-model.ts';
 
 let folder = '';
 let data: readonly string[] = [];
+let flags: readonly string[] = [];
 let end: CliEnd;
 
 beforeAll(async () => {
@@ -41,15 +42,16 @@ beforeAll(async () => {
   const method = '--method split --cut 1 --spf 0.5 --states fp32 --dropout 0 --arithmetic float32';
   const settings =
     '--hospitals 1 --partition iid --rounds 2 --batch 8 --max-tokens 32 --threads 1 --no-local --compare';
-  const flags = [...data, '--model', model, ...`${method} ${settings}`.split(' ')];
+  flags = [...data, '--model', model, ...`${method} ${settings}`.split(' ')];
   end = await runCli(['simulate', ...flags, '--out', 'run'], { folder });
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-it('trains step by step as if the data lay in one place', () => {
-  resultOf(end);
+it('trains step by step as if the data lay in one place', async () => {
+  // With a rate of one's own, both begin with the same random head.
+  const { events } = await runCli(['simulate', ...flags, '--learning-rate', '0.002', '--out', 'plain'], { folder });
   const losses = (setting: string): readonly number[] =>
-    end.events.flatMap((event) => (event.kind === 'step' && event.setting === setting ? [event.loss] : []));
+    events.flatMap((event) => (event.kind === 'step' && event.setting === setting ? [event.loss] : []));
   const [split, centralised] = [losses('federated'), losses('centralised')];
   expect(split).toHaveLength(6);
   for (const [step, loss] of split.entries()) expect(loss).toBeCloseTo(centralised[step] ?? Number.NaN, 4);

@@ -1,7 +1,7 @@
 // Runs side by side: the settings in which they differ. Pure; the values are words already.
 
 import type { TFunction } from 'i18next';
-import type { RunRecord } from '../../../src-main/contract/index.ts';
+import { isReadWhole, type RunRecord } from '../../../src-main/contract/index.ts';
 import type { Format } from '../../i18n/use-texts.ts';
 import type { RunWords } from '../../app/run-words.ts';
 import { partitionWords, rateWords, rowsOf } from './plan-words.ts';
@@ -44,7 +44,7 @@ function settingsOf({ plan, summary }: RunRecord, words: RunWords, t: TFunction,
     epochs: format.number(training.epochs),
     batch: format.count(training.batchSize),
     learningRate: rateWords(training.learningRate, format),
-    maxTokens: format.count(data.maxTokens),
+    maxTokens: isReadWhole(data) ? t('runs.length.whole') : format.count(data.maxTokens),
     seed: String(seed),
   };
 }

@@ -1,7 +1,7 @@
 // The terms of a study: in plain words, and in full as they are hashed.
 
 import { useRef, type ReactElement, type ReactNode } from 'react';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { isReadWhole, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
@@ -103,6 +103,12 @@ function useTermDetails(study: StudyView): KeyValueList {
     recipe.labels.length > 0 && {
       term: t('studies.terms.labels'),
       value: t('studies.terms.labelsValue', { labels: recipe.labels.join(', ') }),
+    },
+    {
+      term: t('studies.terms.texts'),
+      value: isReadWhole(recipe)
+        ? t('studies.terms.textsWhole')
+        : t('studies.terms.textsCut', { tokens: format.count(recipe.maxTokens) }),
     },
     {
       term: t('studies.terms.trains'),

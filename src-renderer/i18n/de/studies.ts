@@ -95,6 +95,9 @@ export const studies: Texts<typeof english> = {
     modelValue: '{{name}}, Lizenz {{licence}}',
     labels: 'Antworten',
     labelsValue: '{{labels}}. Ihre Zeilen brauchen diese; einige davon genügen.',
+    texts: 'Texte',
+    textsWhole: 'werden ganz gelesen',
+    textsCut: 'werden bei {{tokens}} Token gekürzt',
     trains: 'Trainiert',
     adapters: {
       lora: 'LoRA vom Rang {{rank}}',

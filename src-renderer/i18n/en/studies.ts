@@ -88,6 +88,9 @@ export const studies = defineTexts({
     modelValue: '{{name}}, licence {{licence}}',
     labels: 'Answers',
     labelsValue: '{{labels}}. Your rows need these; some of them are enough.',
+    texts: 'Texts',
+    textsWhole: 'are read whole',
+    textsCut: 'are cut at {{tokens}} tokens',
     trains: 'Trains',
     adapters: {
       lora: 'LoRA of rank {{rank}}',
