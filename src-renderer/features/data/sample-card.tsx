@@ -107,7 +107,7 @@ function DatasetCard({ dataset }: { readonly dataset: Dataset }): ReactElement {
   });
   const name = useRunWords().data(dataset.id);
   return (
-    <Card title={t('data.detail.title')} help={name}>
+    <Card title={name} help={t('data.detail.title')}>
       <div className="stack">
         <p className="reading">{t(dataset.task === 'pair' ? 'data.detail.aboutPairs' : 'data.detail.aboutLetters')}</p>
         <KeyValues
