@@ -125,7 +125,7 @@ test('an export with mistakes is put right, signed by two, learned from; a perso
       await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
 
       await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-      await choose(page, /Dataset/, 'Discharge letters');
+      await choose(page, /Dataset/, /^Discharge letters/);
       await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
       await page.getByText('Simulate a study').click();
       await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
@@ -158,7 +158,7 @@ test('an export with mistakes is put right, signed by two, learned from; a perso
       await expect(app.page.getByText('That is not the passphrase of the stored data.')).toBeVisible();
       await app.page.getByLabel('Passphrase').fill(passphrase);
       await app.page.keyboard.press('Enter');
-      await expect(app.page.getByRole('row').filter({ hasText: 'Discharge letters' })).toContainText('1 person');
+      await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 person');
     },
     { prepare: addTinyModel },
   );
@@ -192,7 +192,7 @@ test('a dataset whose approval has expired is refused, and says so before anythi
       await page.getByRole('button', { name: 'Unlock' }).click();
       await expect(page.getByText('Approval NREC 26/0417 expired on 30 Jun 2025.')).toBeVisible();
       await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-      await choose(page, /Dataset/, 'Letters');
+      await choose(page, /Dataset/, /^Letters/);
       await expect(page.getByText('Approval NREC 26/0417 expired on 30 Jun 2025.').first()).toBeVisible();
       await expect(page.getByRole('button', { name: 'Start training' })).toHaveAttribute('aria-disabled', 'true');
       // Nor through the door behind the button.
