@@ -4,7 +4,9 @@
 
 import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
 import { labelWeightRange } from '../protocol/federation-messages.ts';
+import type { HeadSteps } from '../protocol/run-events.ts';
 import { balancedWeights } from '../training/linear/logistic-regression.ts';
 import { linearSchedule, scheduleFactor } from '../training/schedule.ts';
 import { warmupFraction } from '../training/recipe.ts';
@@ -16,6 +18,24 @@ export const isHeadStep = ({ step, headSteps }: Stepping, round: number): boolea
 
 export const rateOfHeadStep = ({ step, headSteps }: Stepping): number =>
   scheduleFactor(linearSchedule(headSteps, warmupFraction), step - 1);
+
+/** A gradient of the mean loss over so many rows, with that of an L2 penalty on the head's weights, and none on its bias. */
+export function withPenalty(
+  gradient: NamedTensors,
+  values: NamedTensors,
+  { penalty, tensors }: HeadSteps,
+  rows: number,
+): NamedTensors {
+  return new Map(
+    [...gradient].map(([name, { shape, values: slopes }]) => {
+      const weights = tensors.includes(name) && shape.length === 2 ? values.get(name)?.values : undefined;
+      return [
+        name,
+        { shape, values: weights?.map((weight, at) => (slopes[at] ?? 0) + (penalty / rows) * weight) ?? slopes },
+      ];
+    }),
+  );
+}
 
 /** Balanced, and rounded to powers of √2: hospitals learn from them how rare a label is, and not each other's counts. */
 export function labelWeightsOf(counts: readonly number[]): number[] {

@@ -18,7 +18,7 @@ import {
   type Stepping,
 } from './coordinator-snapshot.ts';
 import { describeSteps, isoTime } from './coordinator-status.ts';
-import { combineHeadStep, isHeadStep, labelWeightsOf, rateOfHeadStep } from './head-steps.ts';
+import { combineHeadStep, isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalty } from './head-steps.ts';
 import { initialState } from './initial-state.ts';
 import { readSent } from './read-sent.ts';
 import { beginShares, nextTurn, withRows } from './shares.ts';
@@ -207,9 +207,12 @@ export class StepCoordinator extends CommonCoordinator<State> {
   #combineHead(): void {
     const { round, rounds, stepping } = this.state;
     const { step, steps, headSteps } = stepping;
-    const { rate, tensors } = expectDefined(this.#plan.head, 'steps of the head');
+    const head = expectDefined(this.#plan.head, 'steps of the head');
     const { mean, loss, shares } = combineHeadStep(stepping.shares, this.#gradients, this.combining?.clip);
-    const gradientNorm = this.#optimiser.take(mean, this.#rate(), (name) => (tensors.includes(name) ? rate : 0));
+    const rows = shares.reduce((sum, share) => sum + share.rows, 0);
+    const gradient = withPenalty(mean, this.#optimiser.values, head, rows);
+    const rateOf = (name: string): number => (head.tensors.includes(name) ? head.rate : 0);
+    const gradientNorm = this.#optimiser.take(gradient, this.#rate(), rateOf);
     if (step === headSteps) this.#optimiser.reset(this.#optimiser.copy());
     this.#change({ shares, taken: step === headSteps ? 0 : step });
     this.#gradients.clear();

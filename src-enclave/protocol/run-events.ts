@@ -73,6 +73,8 @@ export type Arithmetic = z.infer<typeof arithmeticSchema>;
 export const headStepsSchema = z.strictObject({
   steps: z.int().min(1).max(1000),
   rate: z.number().positive(),
+  /** On half the squares of its weights, beside a loss that is summed over all rows. */
+  penalty: z.number().nonnegative(),
   tensors: z.array(z.string().max(400)).min(1).max(8),
 });
 export type HeadSteps = z.infer<typeof headStepsSchema>;

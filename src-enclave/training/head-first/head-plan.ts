@@ -7,18 +7,18 @@ import type { ModelSession } from '../model-session.ts';
 const steps = 60;
 /** Adam moves every weight by about its rate, and so a logit by the rate times the L1 norm of a vector: by this much. */
 const logitsInStep = 2.5;
+/** How far vectors lie from their mean, for the penalty: it goes with their norm, so inversely with the rate. */
+const spreadTimesRate = 0.08;
 const sampleTokens = 16;
 
 /** The rate is measured on tokens that are nobody's text, and rounded so that every computer finds the same. */
 export async function planHeadSteps(session: ModelSession, initial: Float32Array): Promise<HeadSteps> {
-  const { config, headParameterNames, virtualTokens } = session.definition;
+  const { config, head, headParameterNames, virtualTokens } = session.definition;
   const length = Math.min(sampleTokens, config.maxPositions - virtualTokens);
   const ids = Array.from({ length }, (_, place) => Math.floor(((place + 0.5) * config.vocabSize) / length));
   const [vector] = await session.vectors([{ ids, typeIds: [], label: 0, answerStart: 0 }], initial);
   const norm = expectDefined(vector, 'vector').reduce((sum, value) => sum + Math.abs(value), 0);
-  return {
-    steps,
-    rate: Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm))),
-    tensors: [...headParameterNames],
-  };
+  const rate = Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm)));
+  const classes = head.kind === 'classification' ? head.classes : 1;
+  return { steps, rate, penalty: (spreadTimesRate / rate) ** 2 / classes, tensors: [...headParameterNames] };
 }
