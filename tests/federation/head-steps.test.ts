@@ -24,7 +24,7 @@ function meanOf(hospitals: readonly (readonly [rows: number, slope: number])[]):
 it('tells weights from which no count can be worked out', () => {
   expect(labelWeightsOf([880, 120])).toEqual(labelWeightsOf([875, 131]));
   expect(labelWeightsOf([880, 120])[1]).toBe(4);
-  expect(labelWeightsOf([9999, 1, 0])).toEqual([2 ** -1.5, 16, 16]);
+  expect(labelWeightsOf([9999, 1, 0])).toEqual([0.5, 16, 16]);
 });
 
 it('counts in full a small hospital that has all cases, and a large one among small ones', () => {

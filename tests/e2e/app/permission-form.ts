@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test';
 import { openDialog } from './app-fixture.ts';
 
-export async function choose(page: Page, label: string | RegExp, option: string | RegExp | RegExp): Promise<void> {
+export async function choose(page: Page, label: string | RegExp, option: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: label }).click();
   await page.getByRole('option', { name: option }).click();
 }
