@@ -14,10 +14,10 @@ try {
   await page.goto(shell.url);
   await expect(page.getByRole('button', { name: 'Start simulation' })).toBeVisible();
   await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-  await page.getByLabel('Rounds', { exact: true }).fill('6');
+  await page.getByLabel('Rounds', { exact: true }).fill('4');
   await page.getByLabel('Rounds', { exact: true }).blur();
   await page.getByRole('button', { name: 'Start simulation' }).click();
-  await expect(page.getByText(/Cedar is training, step .*; round 5 of 6/).first()).toBeVisible({ timeout: 300_000 });
+  await expect(page.getByText(/step .*; round 4 of 4/).first()).toBeVisible({ timeout: 300_000 });
   await page.screenshot({ path: join(folder, 'app.png') });
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.waitForTimeout(500);

@@ -34,6 +34,8 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     expect(summary?.dataset).toBe('sample-letters.csv');
     const record = await app.api.runs.get({ id: summary?.id ?? '' });
     expect(record.plan?.model.name).toBe('minilm-med');
+    const { federated, localOnly } = summary ?? {};
+    expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
     await access(join(app.home, 'runs', summary?.id ?? '', 'adapter', 'adapter_model.safetensors'));
   });
 });

@@ -105,6 +105,8 @@ test('a shielded run is chosen, has an accelerator of its own while it lasts, an
         await page.getByRole('button', { name: /Base model/ }).click({ timeout: 5000 });
         await page.getByRole('option', { name: tinyModel }).click({ timeout: 5000 });
       }).toPass();
+      await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
+      await page.getByText('Each hospital training alone').click();
       await page.getByRole('button', { name: 'Start simulation' }).click();
       await expect.poll(async () => (await app.api.runs.list())[0]?.method).toBe('shielded');
       const id = (await app.api.runs.list())[0]?.id ?? '';
