@@ -10,7 +10,7 @@ export const home: Texts<typeof english> = {
     lead: 'Cloister bringt einem medizinischen Sprachmodell in Ihrem Krankenhaus etwas bei und teilt nur den kleinen Adapter, den es dabei lernt.',
     see: 'Sehen, wie es geht',
     seeText:
-      'Vier virtuelle Krankenhäuser suchen Thrombosen in erfundenen Briefen. Ohne Einrichtung, ohne Netz, etwa 90 Sekunden.',
+      'Vier virtuelle Krankenhäuser suchen Thrombosen in erfundenen Briefen. Ohne Einrichtung, ohne Netz, etwa eine Minute.',
     start: 'Simulation starten',
     simulated: 'Simuliert: Die Attestierung darin beweist nichts über die Hardware.',
     setUp: 'Dieses Krankenhaus einrichten',

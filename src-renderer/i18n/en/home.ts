@@ -8,7 +8,7 @@ export const home = defineTexts({
     titleSecond: 'Keep every record here.',
     lead: 'Cloister teaches a medical language model inside your hospital and shares only the small adapter it learns.',
     see: 'See it work',
-    seeText: 'Four virtual hospitals find thromboses in made-up letters. No set-up, no network, about 90 seconds.',
+    seeText: 'Four virtual hospitals find thromboses in made-up letters. No set-up, no network, about a minute.',
     start: 'Start simulation',
     simulated: 'Simulated: the attestation in it proves nothing about hardware.',
     setUp: 'Set up this hospital',
