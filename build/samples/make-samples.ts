@@ -11,7 +11,11 @@ import { asCsv, asJsonLines, asSplit } from './rows.ts';
 
 const folder = process.argv[2] ?? join(import.meta.dirname, '../../assets/samples');
 
-for (const [name, compose, ending] of [['letters', letters, 'csv'], ['pairs', pairs, 'csv'], ['answers', answers, 'jsonl']] as const) {
+for (const [name, compose, ending] of [
+  ['letters', letters, 'csv'],
+  ['pairs', pairs, 'csv'],
+  ['answers', answers, 'jsonl'],
+] as const) {
   const rows = compose(createRandom(1, name));
   writeFileSync(join(folder, `sample-${name}.${ending}`), ending === 'csv' ? asCsv(rows) : asJsonLines(rows));
   writeFileSync(join(folder, `sample-${name}.split.json`), asSplit(rows));
