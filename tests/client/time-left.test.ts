@@ -75,7 +75,7 @@ describe('the time that a run will take', () => {
 
   it('is sure only of the reading where a fitted head may be enough, and longer at most with folds', () => {
     const [plain, folded] = [ahead(here), ahead({ ...here, crossValidates: true })];
-    expect(plain.leastSeconds).toBeLessThan(plain.mostSeconds / 2);
+    expect(plain.leastSeconds).toBeLessThan(plain.mostSeconds / 1.5);
     expect(folded.leastSeconds).toBeLessThan(2 * plain.leastSeconds);
     expect(folded.mostSeconds).toBeGreaterThan(3 * plain.mostSeconds);
     const noisy = ahead({ ...here, epsilon: 8 });

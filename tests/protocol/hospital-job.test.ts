@@ -20,8 +20,8 @@ it('a hospital is told all that was said of a file, masks first of all', () => {
   const options = resolveRunOptions('train', choices, { cores: 1, storeRoot: '/models', given: [] });
   const nothing = { sheet: null, hiddenRows: null, pair: null, answer: null };
   expect(fileChoicesOf(options)).toEqual({ ...said, ...nothing, split: options.split });
-  // The study says the others.
-  const ofStudy = new Set(['dataset', 'study', 'task', 'labels']);
+  // The study says the others; its task says which sample.
+  const ofStudy = new Set(['dataset', 'study', 'task', 'labels', 'sample']);
   expect(fileChoiceNames.toSorted()).toEqual(
     Object.keys(dataFields)
       .filter((name) => !ofStudy.has(name))
