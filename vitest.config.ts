@@ -24,8 +24,15 @@ const patient = {
   expect: { poll: { timeout: 30_000 } },
 };
 
-/** Whole studies, with every hospital and the server in processes of their own, most of them disturbed. */
-const wholeStudies = 'tests/processes/**/*.test.ts';
+/** Whole studies and runs: most of them on processes of their own, and disturbed. */
+const wholeStudies = [
+  'tests/processes/**/*.test.ts',
+  'tests/cli/whole-letters.test.ts',
+  'tests/client/enclave-runs.test.ts',
+  'tests/main/browser-shell/program.test.ts',
+  'tests/main/services/study-accelerator.test.ts',
+  'tests/runs/masked-run.test.ts',
+];
 
 /** What starts processes takes longest: begun last, it would keep the other cores waiting. */
 const slowFolders = /\/tests\/(golden|processes|main\/services|client|simulation|cli)\//;
@@ -48,13 +55,13 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/**/*.test.ts'],
-          exclude: ['tests/golden/**', 'tests/e2e/**', wholeStudies],
+          exclude: ['tests/golden/**', 'tests/e2e/**', ...wholeStudies],
           ...patient,
           ...shared,
         },
       },
-      // They take as long as a quarter of all others.
-      { test: { name: 'studies', include: [wholeStudies], ...patient, ...shared } },
+      // They take half as long as all others.
+      { test: { name: 'studies', include: wholeStudies, ...patient, ...shared } },
       {
         test: {
           name: 'soak',
