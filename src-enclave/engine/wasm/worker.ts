@@ -32,7 +32,9 @@ export type WasmAnswer = readonly (Float32Array | null)[];
 leaveRuntime();
 const { threads }: { readonly threads: number } = workerData;
 const port = expectDefined(parentPort, 'parent port');
-const machine = await Machine.open(threads);
+// Nothing listens yet. Without a timer the thread's event loop would be empty while V8 compiles, and it may never be woken.
+const awake = setInterval(() => {}, 100);
+const machine = await Machine.open(threads).finally(() => clearInterval(awake));
 
 function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'run' }>): WasmAnswer {
   const results = machine.run(id, given);
