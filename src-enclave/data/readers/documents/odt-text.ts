@@ -11,6 +11,7 @@ import { endField, newField } from './word-fields.ts';
 import type { Field } from './word-fields.ts';
 import { attribute } from './xml-parts.ts';
 import type { Attributes } from './xml-parts.ts';
+import { XmlScopes } from './xml-scopes.ts';
 
 /** What an element's content is written with. An element that changes it gets a copy. */
 type Scope = {
@@ -33,65 +34,69 @@ const remarks: ReadonlyMap<string, Remark> = new Map([
 
 export class OdtText implements XmlHandler {
   readonly #styles: OdtStyles;
-  readonly #open: { readonly outer: Scope; readonly end: (() => void) | undefined }[] = [];
   /** What the controls of forms show, by their id: they are defined before the text. */
   readonly #controls = new Map<string, string>();
   /** The numbers that lists have come to, by their id and by their style. */
   readonly #counts = new Map<string, number[]>();
   #control = '';
   #field: Field | null = null;
-  #scope: Scope;
+  readonly #scopes: XmlScopes<Scope>;
 
   constructor(page: Page, styles: OdtStyles) {
     this.#styles = styles;
     const list = { style: '', depth: 0, counts: [] };
-    this.#scope = { page, format: {}, isHidden: false, holds: 'blocks', list, paragraph: { isHidden: false } };
+    this.#scopes = new XmlScopes<Scope>({
+      page,
+      format: {},
+      isHidden: false,
+      holds: 'blocks',
+      list,
+      paragraph: { isHidden: false },
+    });
   }
 
   readonly open: XmlHandler['open'] = (name, attributes) => {
-    const outer = this.#scope;
+    const outer = this.#scopes.inner;
     let end: (() => void) | undefined;
     if (outer.holds === 'styles') this.#styles.take(name, attributes);
     else if (outer.holds === 'controls') this.#takeControl(name, attributes);
     // `text:title` is a field; `svg:title` describes a picture.
-    else if (silent.has(name) && !(name === 'title' && outer.holds === 'words')) this.#enter({ holds: 'nothing' });
+    else if (silent.has(name) && !(name === 'title' && outer.holds === 'words'))
+      this.#scopes.enter({ holds: 'nothing' });
     else if (outer.holds !== 'nothing') end = this.#openContent(name, attributes);
-    this.#open.push({ outer, end });
+    this.#scopes.push(outer, end);
   };
 
   readonly close: XmlHandler['close'] = () => {
-    const element = this.#open.pop();
-    if (element === undefined) return;
-    this.#scope = element.outer;
-    element.end?.();
+    this.#scopes.pop();
   };
 
   readonly text: XmlHandler['text'] = (text) => {
-    if (this.#scope.holds === 'words') this.#scope.page.flow(text, this.#look());
+    if (this.#scopes.inner.holds === 'words') this.#scopes.inner.page.flow(text, this.#look());
   };
 
-  #enter(change: Partial<Scope>): Scope {
-    return (this.#scope = { ...this.#scope, ...change });
-  }
-
   #look(): Look {
-    const { format, isHidden } = this.#scope;
+    const { format, isHidden } = this.#scopes.inner;
     return isHidden ? { ...lookOf(format), isHidden } : lookOf(format);
   }
 
   /** Gives what is to be done at the element's end. */
   #openContent(name: string, attributes: Attributes): (() => void) | undefined {
-    const { page, format, isHidden } = this.#scope;
+    const { page, format, isHidden } = this.#scopes.inner;
     const said = (key: string): string | undefined => attribute(attributes, key);
     switch (name) {
       case 'automatic-styles':
       case 'forms':
-        this.#enter({ holds: name === 'forms' ? 'controls' : 'styles' });
+        this.#scopes.enter({ holds: name === 'forms' ? 'controls' : 'styles' });
         return undefined;
       case 'p':
       case 'h': {
         const paragraph = { isHidden: false };
-        const own = this.#enter({ holds: 'words', format: this.#styles.over({}, said('style-name')), paragraph });
+        const own = this.#scopes.enter({
+          holds: 'words',
+          format: this.#styles.over({}, said('style-name')),
+          paragraph,
+        });
         const [begun, takeBack] = [page.size, page.mark()];
         return () => {
           if (paragraph.isHidden) takeBack();
@@ -101,17 +106,18 @@ export class OdtText implements XmlHandler {
       }
       case 'span':
       case 'a':
-        this.#enter({ format: this.#styles.over(format, said('style-name')) });
+        this.#scopes.enter({ format: this.#styles.over(format, said('style-name')) });
         return undefined;
       case 'hidden-paragraph':
-        this.#scope.paragraph.isHidden ||= said('is-hidden') === 'true';
+        this.#scopes.inner.paragraph.isHidden ||= said('is-hidden') === 'true';
         return undefined;
       case 'section':
       case 'hidden-text':
-        if (said('display') === 'none' || said('is-hidden') === 'true') this.#enter({ isHidden: true });
+        if (said('display') === 'none' || said('is-hidden') === 'true') this.#scopes.enter({ isHidden: true });
         return undefined;
       case 'table-row':
-        if (isHidden || (said('visibility') ?? 'visible') !== 'visible') return void this.#enter({ isHidden: true });
+        if (isHidden || (said('visibility') ?? 'visible') !== 'visible')
+          return void this.#scopes.enter({ isHidden: true });
         page.row();
         return () => page.row();
       case 'table-cell':
@@ -128,17 +134,17 @@ export class OdtText implements XmlHandler {
       case 'param':
         return this.#openField(name, said);
       default: {
-        if (hidden.has(name)) return void this.#enter({ isHidden: true, holds: 'blocks' });
+        if (hidden.has(name)) return void this.#scopes.enter({ isHidden: true, holds: 'blocks' });
         if (!shapes.has(name)) return this.#writeSign(name, said);
-        const own = this.#enter({ page: page.part(), holds: 'blocks', isHidden: this.#look().isHidden });
-        this.#enter({ list: { style: '', depth: 0, counts: [] } });
+        const own = this.#scopes.enter({ page: page.part(), holds: 'blocks', isHidden: this.#look().isHidden });
+        this.#scopes.enter({ list: { style: '', depth: 0, counts: [] } });
         return () => page.aside(own.page.text());
       }
     }
   }
 
   #writeSign(name: string, said: (key: string) => string | undefined): undefined {
-    const { page } = this.#scope;
+    const { page } = this.#scopes.inner;
     const look = { ...this.#look(), font: null };
     if (look.isHidden) return;
     if (name === 's') page.write(' '.repeat(Math.max(1, Math.min(100, Number(said('c')) || 1))), look);
@@ -155,16 +161,16 @@ export class OdtText implements XmlHandler {
   }
 
   #openList(said: (key: string) => string | undefined): void {
-    const { list } = this.#scope;
+    const { list } = this.#scopes.inner;
     const style = said('style-name') ?? list.style;
     const continued = said('continue-list') ?? (said('continue-numbering') === 'true' ? `style ${style}` : '');
     const counts = list.depth > 0 ? list.counts : (this.#counts.get(continued) ?? []);
     for (const key of [`style ${style}`, said('id') ?? 'no id']) this.#counts.set(key, counts);
-    this.#enter({ list: { style, depth: list.depth + 1, counts } });
+    this.#scopes.enter({ list: { style, depth: list.depth + 1, counts } });
   }
 
   #countItem(start: string | undefined): void {
-    const { page, list } = this.#scope;
+    const { page, list } = this.#scopes.inner;
     const { style, depth, counts } = list;
     if (depth === 0) return;
     const first = this.#styles.levelsOf(style)[depth - 1]?.start ?? 1;
@@ -174,7 +180,7 @@ export class OdtText implements XmlHandler {
   }
 
   #openField(name: string, said: (key: string) => string | undefined): (() => void) | undefined {
-    const { page } = this.#scope;
+    const { page } = this.#scopes.inner;
     const end = (): void => {
       if (this.#field !== null) endField(this.#field, page, this.#look());
       this.#field = null;

@@ -12,6 +12,7 @@ import { isOn, takeFormat } from './word-styles.ts';
 import type { Format, WordStyles } from './word-styles.ts';
 import { attribute } from './xml-parts.ts';
 import type { Attributes } from './xml-parts.ts';
+import { XmlScopes } from './xml-scopes.ts';
 
 /** What an element's content is written with. An element that changes it gets a copy. */
 type Scope = {
@@ -42,9 +43,8 @@ export class WordText implements XmlHandler {
   readonly #styles: WordStyles;
   /** Footnotes, endnotes and inserted parts, by element and id. Each is written once. */
   readonly #parts: Map<string, Shown>;
-  readonly #open: { readonly outer: Scope; readonly end: (() => void) | undefined }[] = [];
   readonly #fields: (Field & { isShowing: boolean })[] = [];
-  #scope: Scope;
+  readonly #scopes: XmlScopes<Scope>;
   /** The size of the page where the newest choice between forms of one content began. */
   #choiceBegun = 0;
 
@@ -52,29 +52,26 @@ export class WordText implements XmlHandler {
     this.#styles = styles;
     this.#parts = parts;
     const paragraph = { format: {}, isJoined: false };
-    this.#scope = { page, paragraph, run: {}, isDeleted: false, shift: null, holds: 'content' };
+    this.#scopes = new XmlScopes<Scope>({ page, paragraph, run: {}, isDeleted: false, shift: null, holds: 'content' });
   }
 
   readonly open: XmlHandler['open'] = (name, attributes) => {
-    const outer = this.#scope;
+    const outer = this.#scopes.inner;
     let end: (() => void) | undefined;
-    if (silent.has(name)) this.#enter({ holds: 'nothing' });
+    if (silent.has(name)) this.#scopes.enter({ holds: 'nothing' });
     else if (outer.holds === 'content') end = this.#openContent(name, attributes);
     else if (outer.holds !== 'nothing') this.#takeProperty(name, attributes);
-    this.#open.push({ outer, end });
+    this.#scopes.push(outer, end);
   };
 
   readonly close: XmlHandler['close'] = () => {
-    const element = this.#open.pop();
-    if (element === undefined) return;
-    this.#scope = element.outer;
-    element.end?.();
+    const isLast = this.#scopes.pop();
     // A field without an end has taken the rest for its instruction.
-    if (this.#open.length === 0 && this.#isInInstruction()) this.#scope.page.remarks.add('text-cut');
+    if (isLast && this.#isInInstruction()) this.#scopes.inner.page.remarks.add('text-cut');
   };
 
   readonly text: XmlHandler['text'] = (text) => {
-    const { holds, page, run } = this.#scope;
+    const { holds, page, run } = this.#scopes.inner;
     if (holds === 'instruction') {
       const field = this.#fields.at(-1);
       if (field !== undefined) field.instruction += text;
@@ -88,12 +85,8 @@ export class WordText implements XmlHandler {
         page.write(piece, { ...look, font: index % 2 === 0 ? ascii : (hAnsi ?? (piece >= '\uF000' ? ascii : null)) });
   };
 
-  #enter(change: Partial<Scope>): Scope {
-    return (this.#scope = { ...this.#scope, ...change });
-  }
-
   #look(): Look {
-    const { run, isDeleted, shift } = this.#scope;
+    const { run, isDeleted, shift } = this.#scopes.inner;
     return {
       font: run.ascii ?? null,
       shift: shift ?? run.vertAlign ?? run.position ?? null,
@@ -106,22 +99,22 @@ export class WordText implements XmlHandler {
   }
 
   #takeProperty(name: string, attributes: Attributes): void {
-    const { holds, run, paragraph } = this.#scope;
+    const { holds, run, paragraph } = this.#scopes.inner;
     if (holds === 'rPr') takeFormat(run, name, attributes);
-    else if (holds === 'pPr' && name === 'rPr') this.#enter({ holds: 'mark' });
+    else if (holds === 'pPr' && name === 'rPr') this.#scopes.enter({ holds: 'mark' });
     else if (holds === 'pPr') takeFormat(paragraph.format, name, attributes);
     else if (holds === 'mark')
       paragraph.isJoined ||= name === 'del' || name === 'moveFrom' || (name === 'vanish' && isOn(attributes));
-    else if (holds === 'trPr' && name === 'del') this.#scope.isDeleted = true;
+    else if (holds === 'trPr' && name === 'del') this.#scopes.inner.isDeleted = true;
   }
 
   /** Gives what is to be done at the element's end. */
   #openContent(name: string, attributes: Attributes): (() => void) | undefined {
-    const scope = this.#scope;
+    const scope = this.#scopes.inner;
     const { page, paragraph } = scope;
     switch (name) {
       case 'p': {
-        const own = this.#enter({ paragraph: { format: {}, isJoined: false } }).paragraph;
+        const own = this.#scopes.enter({ paragraph: { format: {}, isJoined: false } }).paragraph;
         const begun = page.size;
         return () => {
           page.label('');
@@ -132,41 +125,41 @@ export class WordText implements XmlHandler {
         };
       }
       case 'pPr':
-        this.#enter({ holds: 'pPr' });
+        this.#scopes.enter({ holds: 'pPr' });
         return () => {
           paragraph.format = this.#styles.resolved(paragraph.format);
           if (!paragraph.isJoined && !scope.isDeleted) page.label(this.#styles.nextLabel(paragraph.format));
         };
       case 'r':
-        this.#enter({ run: paragraph.format });
+        this.#scopes.enter({ run: paragraph.format });
         return undefined;
       case 'rPr': {
-        const { run } = this.#enter({ holds: 'rPr', run: {} });
+        const { run } = this.#scopes.enter({ holds: 'rPr', run: {} });
         return () => void (scope.run = { ...scope.run, ...this.#styles.resolved(run) });
       }
       case 't':
-        this.#enter({ holds: 'words' });
+        this.#scopes.enter({ holds: 'words' });
         return undefined;
       case 'delText':
-        this.#enter({ holds: 'words', isDeleted: true });
+        this.#scopes.enter({ holds: 'words', isDeleted: true });
         return undefined;
       case 'instrText':
-        this.#enter({ holds: 'instruction' });
+        this.#scopes.enter({ holds: 'instruction' });
         return undefined;
       case 'del':
       case 'moveFrom':
-        this.#enter({ isDeleted: true });
+        this.#scopes.enter({ isDeleted: true });
         return undefined;
       case 'sup':
       case 'sub':
-        this.#enter({ shift: name === 'sup' ? 'up' : 'down' });
+        this.#scopes.enter({ shift: name === 'sup' ? 'up' : 'down' });
         return undefined;
       case 'tr':
         page.row();
-        this.#enter({});
+        this.#scopes.enter({});
         return () => page.row();
       case 'trPr': {
-        const row = this.#enter({ holds: 'trPr' });
+        const row = this.#scopes.enter({ holds: 'trPr' });
         return () => void (scope.isDeleted = row.isDeleted);
       }
       case 'tc':
@@ -178,7 +171,7 @@ export class WordText implements XmlHandler {
       case 'Fallback': {
         // The first form that shows something counts (ECMA-376 part 3).
         const begun = this.#choiceBegun;
-        if (page.size !== begun) this.#enter({ holds: 'nothing' });
+        if (page.size !== begun) this.#scopes.enter({ holds: 'nothing' });
         return () => void (this.#choiceBegun = begun);
       }
       default:
@@ -190,15 +183,15 @@ export class WordText implements XmlHandler {
 
   /** What is written on a page of its own first. */
   #openPart(name: string, attributes: Attributes): (() => void) | undefined {
-    const { page } = this.#scope;
+    const { page } = this.#scopes.inner;
     if (name === 'footnote' || name === 'endnote') {
       const key = `${name}Reference ${attribute(attributes, 'id')}`;
-      const note = this.#enter({ page: new Page() }).page;
+      const note = this.#scopes.enter({ page: new Page() }).page;
       return () => void this.#parts.set(key, note.shown());
     }
     const formula = formulaPart(name);
     if (name !== 'txbxContent' && formula === null) return undefined;
-    const part = this.#enter({ page: page.part(), isDeleted: this.#look().isHidden, run: {} }).page;
+    const part = this.#scopes.enter({ page: page.part(), isDeleted: this.#look().isHidden, run: {} }).page;
     return () => {
       const text = part.text();
       if (formula === null) page.aside(text);
@@ -207,7 +200,7 @@ export class WordText implements XmlHandler {
   }
 
   #openField(name: string, attributes: Attributes): (() => void) | undefined {
-    const { page } = this.#scope;
+    const { page } = this.#scopes.inner;
     if (name === 'fldSimple') {
       const simple = { ...newField(page), instruction: attribute(attributes, 'instr') ?? '' };
       return () => endField(simple, page, this.#look());
@@ -230,7 +223,7 @@ export class WordText implements XmlHandler {
   }
 
   #writeSign(name: string, attributes: Attributes): undefined {
-    const { page } = this.#scope;
+    const { page } = this.#scopes.inner;
     const look = this.#look();
     if (this.#isInInstruction()) return;
     if (name === 'sym') {
