@@ -2,10 +2,11 @@
 // lines for programs. Bytes arrive in many small pieces; what is shown is slowed down here.
 
 import { SingleBar } from 'cli-progress';
-import { formatBytes, formatCount, formatDuration, formatWholePercent } from '../report/format.ts';
+import { formatBytes, formatCount, formatWholePercent } from '../report/format.ts';
 import type { CliContext } from './cli-context.ts';
 import { printable } from './asked.ts';
 import { barLook } from './terminal-presenter.ts';
+import { describeLeft } from './describe-progress.ts';
 
 type Transfer = {
   readonly phase: keyof typeof titles;
@@ -123,8 +124,7 @@ function createRate(nowMs: () => number): (transfer: Transfer) => string {
     const rate = seconds > 0 ? (doneBytes - firstBytes) / seconds : 0;
     const parts = [`${format(doneBytes)} of ${format(totalBytes)}`];
     const left = secondsLeft === undefined ? (totalBytes - doneBytes) / rate : secondsLeft;
-    if (rate > 0 && left !== null)
-      parts.push(`${format(rate)}/s`, `${formatDuration(Math.round(left)).replace('.0', '')} left`);
+    if (rate > 0 && left !== null) parts.push(`${format(rate)}/s`, describeLeft(left));
     return parts.join(', ');
   };
 }

@@ -4,6 +4,7 @@
 import type { ModelConfig } from '../model/config.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import type { EncodedText } from './encode.ts';
+import { addScaled } from './window-steps.ts';
 
 /** What int16 leaves of WebAssembly's 4 GB beside the largest model that it takes. */
 export const mostStepBytes = 2.4e9;
@@ -47,7 +48,7 @@ export async function inParts(
   let { loss, tokens } = first;
   for (let part = 1; part * atOnce < texts.length; part++) {
     const next = await step(texts.slice(part * atOnce, (part + 1) * atOnce), part);
-    for (let i = 0; i < gradients.length; i++) gradients[i] = (gradients[i] ?? 0) + (next.gradients[i] ?? 0);
+    addScaled(gradients, next.gradients);
     loss += next.loss;
     tokens += next.tokens;
   }

@@ -263,8 +263,8 @@ export const en = {
     testRows: 'Test rows',
     labels: 'Labels',
     longest: 'Length of texts',
-    /** @param cut Texts that were. */
     whole: 'every text is read whole',
+    /** @param cut Texts that were. */
     tokens: (tokens: number, cut: number) =>
       `at most ${count(tokens)} tokens; cut: ${cut === 0 ? 'none' : counted('text', 'texts')(cut)}`,
     kind: 'Kind',

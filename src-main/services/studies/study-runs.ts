@@ -211,7 +211,6 @@ export class StudyRuns {
     for (const { notice } of this.#studies.values()) if (notice !== null) clearTimeout(notice);
   }
 
-  /** Once; again where it could not be done. */
   /** The threshold of its model was moved. */
   async rereadResult(id: string): Promise<void> {
     const last = (await this.#options.enclave.events({ id })).at(-1);
@@ -219,6 +218,7 @@ export class StudyRuns {
     if (study !== undefined && last?.event.kind === 'evaluation') this.#heard(study, last.event, last.atMs, false);
   }
 
+  /** Once; again where it could not be done. */
   async #loaded(): Promise<void> {
     this.#loading ??= this.#load().catch((error: unknown) => {
       this.#loading = null;

@@ -50,8 +50,8 @@ export const HospitalsCard = memo(function HospitalsCard({ record }: { readonly 
   const results = useResultWords();
   const { now, summary } = record;
   const rows = rowsOf(record, words.hospital, t('home.hospitals.all'));
-  const last = lastCombined(runLines(record.points, measureOfRun(record)));
   const measure = measureOfRun(record);
+  const last = lastCombined(runLines(record.points, measure));
   const glance = Math.min(64, last?.metrics.examples ?? 64);
   const isTogether = record.plan?.federation?.together === 'steps';
   return (
