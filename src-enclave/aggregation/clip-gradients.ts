@@ -3,7 +3,7 @@
 // up to a quarter of the hospitals may be hostile.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { hopeless } from '../protocol/combining.ts';
+import { hopeless } from '../protocol/wire/aggregation-rule.ts';
 import { changeNorm, clipChange } from './norm-clipping.ts';
 
 /** How much the newest gradient counts in the mean square of a hospital's norms. */

@@ -4,7 +4,7 @@
 
 import { assertNever } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { hopeless, type Combining } from '../protocol/combining.ts';
+import { hopeless, type AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { bulyan } from './bulyan.ts';
 import { inOrderOfIds, type Contribution } from './contribution.ts';
 import { federatedAverage } from './fedavg.ts';
@@ -48,7 +48,7 @@ const floor = 1e-3;
 export function combineRound(
   start: NamedTensors,
   contributions: readonly Contribution[],
-  how: Combining,
+  how: AggregationRule,
   state: ServerState | null,
 ): CombinedRound {
   const ordered = inOrderOfIds(contributions);
@@ -118,7 +118,7 @@ function clipped(start: NamedTensors, contribution: Contribution, norm: number, 
   };
 }
 
-function combine(start: NamedTensors, contributions: readonly Contribution[], how: Combining): NamedTensors {
+function combine(start: NamedTensors, contributions: readonly Contribution[], how: AggregationRule): NamedTensors {
   const { rule, hostile = 1 } = how;
   const count = contributions.length;
   switch (rule) {

@@ -1,7 +1,7 @@
 // What the benchmark found, and how its numbers are summed up.
 
-import type { Graphics } from '../engine/graphics-answer.ts';
-import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/run-events.ts';
+import type { GpuProvider } from '../engine/graphics-answer.ts';
+import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/results/run-events.ts';
 
 export type WayResult = {
   /** Median. */
@@ -25,7 +25,7 @@ export type CaseResult = WayResult & {
 };
 
 /** Frozen layers in integers, or all on a graphics processor. */
-export type Way = Integers | Graphics;
+export type Way = Integers | GpuProvider;
 
 export const isOnProcessor = (way: 'float32' | Way): way is Arithmetic => arithmeticSchema.safeParse(way).success;
 

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
 import { createRandom } from '../base/random.ts';
-import { graphicsSchema } from '../engine/graphics-answer.ts';
+import { gpuProviderSchema } from '../engine/graphics-answer.ts';
 import { noWeights } from '../engine/self-test.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { layOutParameters, sharedFloats } from '../engine/parameter-layout.ts';
@@ -16,10 +16,10 @@ import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
 import { initialValues } from '../model/adapters/adapter.ts';
-import { arithmeticSchema } from '../protocol/run-events.ts';
+import { arithmeticSchema } from '../protocol/results/run-events.ts';
 import { Graph } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
-import { initAdamW, updateAdamW } from '../training/adamw.ts';
+import { initAdamW, updateAdamW } from '../training/optimizer/adamw.ts';
 import { adapterConfig, benchCases, caseInputs, productOperations } from './bench-cases.ts';
 import { isOnProcessor } from './bench-report.ts';
 
@@ -32,7 +32,7 @@ const request = z.discriminatedUnion('op', [
     threads: z.int(),
     memory,
     case: z.string(),
-    way: z.union([arithmeticSchema, graphicsSchema]),
+    way: z.union([arithmeticSchema, gpuProviderSchema]),
   }),
   z.object({ op: z.enum(['step', 'info']) }),
   z.object({ op: z.literal('gemm'), threads: z.int() }),

@@ -8,10 +8,10 @@ import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { sourceOptions } from '../base/source-program.ts';
-import type { Graphics } from '../engine/graphics-answer.ts';
+import type { GpuProvider } from '../engine/graphics-answer.ts';
 import type { MemorySetting } from '../engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../engine/onnx/runtime-version.ts';
-import { arithmeticSchema } from '../protocol/run-events.ts';
+import { arithmeticSchema } from '../protocol/results/run-events.ts';
 import { benchCases, type BenchCase } from './bench-cases.ts';
 import { median, type BenchReport, type CaseResult, type Way, type WayResult } from './bench-report.ts';
 import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.ts';
@@ -27,7 +27,7 @@ type BenchOptions = {
   readonly memory: MemorySetting | null;
   readonly only: string;
   /** Measured too. */
-  readonly graphics: Graphics | null;
+  readonly graphics: GpuProvider | null;
   /** Trains the sample in each way; null: no. */
   readonly accuracy: ((way: 'float32' | Way) => Promise<number>) | null;
 };

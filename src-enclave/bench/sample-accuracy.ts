@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
-import { resolveRunOptions, trainSchema } from '../protocol/run-options.ts';
+import { resolveRunOptions, trainSchema } from '../protocol/options/run-options.ts';
 import { train } from '../runs/train.ts';
 import { isOnProcessor, type Way } from './bench-report.ts';
 

@@ -15,7 +15,7 @@ import { readMarksMessage } from './pad-marks.ts';
 import { PadReader, PadWriter, padOverheadBytes } from './pad-records.ts';
 import { chunkPayloadBytes } from './records.ts';
 import type { Transport } from './transport.ts';
-import type { SealedClass } from '../protocol/hospital-events.ts';
+import type { SealedClass } from '../protocol/study/hospital-events.ts';
 
 const kind = { data: 1, reattest: 2, evidence: 3, marks: 4, grant: 5, alive: 6 } as const;
 /** A message that was held back on its way is missed when the next one comes: so one comes at least so often. */

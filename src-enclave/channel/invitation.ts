@@ -4,14 +4,14 @@
 import { createHmac, createPublicKey, hkdfSync, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
 import { canonicalJson, sha256OfJson } from '../base/digest.ts';
 import { Failure, orFail } from '../base/failure.ts';
-import { isSecure } from '../protocol/combining.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import {
   invitationFileSchema,
   termsSchema,
   type HospitalClaim,
   type InvitationBody,
   type StudyTerms,
-} from '../protocol/study.ts';
+} from '../protocol/study/study.ts';
 import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
 import { parseJsonBytes } from '../base/json.ts';
 

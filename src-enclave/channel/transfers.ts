@@ -10,8 +10,8 @@ import { createInTurn } from '../base/in-turn.ts';
 import { largestMessageBytes } from './attested-connection.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { Transport } from './transport.ts';
-import type { SealedClass } from '../protocol/hospital-events.ts';
-import type { StudyTerms } from '../protocol/study.ts';
+import type { SealedClass } from '../protocol/study/hospital-events.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 
 const type = { small: 1, offer: 2, want: 3, chunk: 4, done: 5, note: 6 } as const;
 const idBytes = 32;

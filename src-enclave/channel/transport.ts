@@ -5,7 +5,7 @@ import { Arrivals } from '../base/arrivals.ts';
 import { expectPositiveInteger } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createInTurn } from '../base/in-turn.ts';
-import type { SealedClass } from '../protocol/hospital-events.ts';
+import type { SealedClass } from '../protocol/study/hospital-events.ts';
 
 export type Transport = {
   /**

@@ -4,9 +4,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
-import type { ServerAnswer } from '../protocol/hospital-events.ts';
+import type { ServerAnswer } from '../protocol/study/hospital-events.ts';
 import { formatPercent, plural } from '../report/format.ts';
-import { cutQuestion } from '../runs/run-warnings.ts';
+import { cutQuestion } from '../runs/plan/run-warnings.ts';
 import { printable, type Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { startAccelerators } from '../host/accelerator-host.ts';
-import { measureShieldedCosts, type CostKind, type CostTable } from '../runs/shielded-costs.ts';
+import { measureShieldedCosts, type CostKind, type CostTable } from '../runs/compute/shielded-costs.ts';
 import { formatBytes, formatScore } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 import { alignColumns } from './closing-table.ts';

@@ -1,7 +1,7 @@
 // What a finished run prints last for a person: the figures, what federation gained, and where the report lies.
 
 import { join } from 'node:path';
-import type { Metrics, RunResult } from '../protocol/run-events.ts';
+import type { Metrics, RunResult } from '../protocol/results/run-events.ts';
 import {
   formatBytes,
   formatCount,
@@ -11,11 +11,11 @@ import {
   formatScore,
   plural,
 } from '../report/format.ts';
-import { rareFinding } from '../protocol/case-figures.ts';
-import { figureRows } from '../protocol/case-words.ts';
-import { findingLines } from '../protocol/finding-words.ts';
-import { formatIn } from '../protocol/number-format.ts';
-import { findingOf, mainMetrics } from '../protocol/run-finding.ts';
+import { rareFinding } from '../protocol/results/case-figures.ts';
+import { figureRows } from '../protocol/words/case-words.ts';
+import { findingLines } from '../protocol/words/finding-words.ts';
+import { formatIn } from '../protocol/words/number-format.ts';
+import { findingOf, mainMetrics } from '../protocol/results/run-finding.ts';
 import { en } from '../report/words/en.ts';
 import { printable } from './asked.ts';
 import { settingTitle } from './describe-event.ts';

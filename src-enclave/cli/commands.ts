@@ -3,10 +3,15 @@
 
 import type { DownloadedModel, HubDownloadOptions, HubRequest } from '../host/hub/download-model.ts';
 import type { ModelCommands } from '../model/store/model-catalogue.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import type { DataControls } from '../runs/run-data.ts';
-import type { EvaluateOptions, GenerateOptions, SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
+import type {
+  EvaluateOptions,
+  GenerateOptions,
+  SimulateOptions,
+  TrainOptions,
+} from '../protocol/options/run-options.ts';
 
 /** `onReading` is told how far a file has been read, before the first event. */
 type RunParts = [signal: AbortSignal, datasets: OpenDatasets, onReading?: DataControls['onReading']];

@@ -1,10 +1,10 @@
 // cloister join --alone: what a hospital got from a study that is over, beside what it reaches with its own rows alone.
 
-import { rareFinding } from '../protocol/case-figures.ts';
-import { sayCases } from '../protocol/case-words.ts';
-import { resultNumbers, sayFinding } from '../protocol/finding-words.ts';
-import type { HospitalEvent } from '../protocol/hospital-events.ts';
-import { accuracyOf, findingOf } from '../protocol/run-finding.ts';
+import { rareFinding } from '../protocol/results/case-figures.ts';
+import { sayCases } from '../protocol/words/case-words.ts';
+import { resultNumbers, sayFinding } from '../protocol/words/finding-words.ts';
+import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
+import { accuracyOf, findingOf } from '../protocol/results/run-finding.ts';
 import type { CliContext } from './cli-context.ts';
 import { takePart, type TakePartOptions } from './take-part.ts';
 

@@ -2,13 +2,13 @@
 
 import { flushCompileCache } from 'node:module';
 import { keepYoungHeapSmall } from '../base/source-program.ts';
-import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
-import type { OpenEngine } from '../runs/run-engine.ts';
+import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { CommandTable } from './commands.ts';
 
 /** Engines of runs on this computer, with accelerators. @param ledger Folder of the audit log. */
 export async function localEngines(ledger: string): Promise<OpenEngine> {
-  const { anyEngine } = await import('../runs/shielded-engine.ts');
+  const { anyEngine } = await import('../runs/compute/shielded-engine.ts');
   const { startAccelerators } = await import('../host/accelerator-host.ts');
   const { openAuditLog } = await import('../ledger/audit-log.ts');
   return anyEngine({ start: startAccelerators, log: openAuditLog(ledger, () => Date.now()) });
@@ -47,11 +47,11 @@ export function connectedCommands(ledger: string): CommandTable {
       yield* train(options, signal, datasets, await localEngines(ledger), onReading);
     },
     async *evaluate(options, signal, datasets, onReading) {
-      const { evaluate } = await import('../runs/evaluate.ts');
+      const { evaluate } = await import('../runs/evaluation/evaluate.ts');
       yield* evaluate(options, signal, datasets, onReading);
     },
     async *generate(...asked) {
-      const { writeAnswer } = await import('../runs/write-answer.ts');
+      const { writeAnswer } = await import('../runs/predict/write-answer.ts');
       yield* writeAnswer(...asked);
     },
     async openModels(storeRoot) {

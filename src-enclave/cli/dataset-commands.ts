@@ -1,7 +1,7 @@
 // cloister dataset: what is registered on this computer. Counts and decisions; rows are never printed.
 
 import { assertNever } from '../base/expect.ts';
-import { duoTerms, type DatasetView } from '../protocol/dataset.ts';
+import { duoTerms, type DatasetView } from '../protocol/datasets/dataset.ts';
 import { rowsOf } from '../registry/card-facts.ts';
 import { permissionFor } from '../registry/permission.ts';
 import { datasetView } from '../registry/dataset-view.ts';

@@ -4,16 +4,22 @@ import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
 import { describeCombining } from '../report/describe-combining.ts';
 import { describeNoiseCost, describePrivacy } from '../report/describe-privacy.ts';
-import { integerBits, type Metrics, type RunEvent, type RunPlan, type Setting } from '../protocol/run-events.ts';
-import { rareFinding } from '../protocol/case-figures.ts';
-import { sayCases } from '../protocol/case-words.ts';
-import { areTooFewToTell } from '../protocol/certainty.ts';
-import { combiningNames } from '../protocol/combining.ts';
-import { findingOf, isGuessing, onlyLabelOf } from '../protocol/run-finding.ts';
+import {
+  integerBits,
+  type Metrics,
+  type RunEvent,
+  type RunPlan,
+  type Setting,
+} from '../protocol/results/run-events.ts';
+import { rareFinding } from '../protocol/results/case-figures.ts';
+import { sayCases } from '../protocol/words/case-words.ts';
+import { areTooFewToTell } from '../protocol/results/certainty.ts';
+import { combiningNames } from '../protocol/wire/aggregation-rule.ts';
+import { findingOf, isGuessing, onlyLabelOf } from '../protocol/results/run-finding.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
 import { en } from '../report/words/en.ts';
-import { toldLoss } from '../protocol/personal-privacy.ts';
-import { isReadWhole } from '../protocol/reading.ts';
+import { toldLoss } from '../protocol/dp/dp-plan.ts';
+import { isReadWhole } from '../protocol/options/reading.ts';
 import { printable } from './asked.ts';
 
 export function settingTitle(setting: Setting): string {

@@ -1,8 +1,8 @@
 // The terms of a study in plain words: what a person reads before they approve.
 
-import { isSecure } from '../protocol/combining.ts';
-import { isReadWhole } from '../protocol/reading.ts';
-import { mostHeadRows, trainsWords, type StudyTerms } from '../protocol/study.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { isReadWhole } from '../protocol/options/reading.ts';
+import { mostHeadRows, trainsWords, type StudyTerms } from '../protocol/study/study.ts';
 import { describeCombining, describeMostRows } from '../report/describe-combining.ts';
 import { describeWanted } from '../report/describe-privacy.ts';
 import { adapterName } from '../report/adapter-name.ts';

@@ -2,7 +2,7 @@
 
 import { dataFolders } from '../base/data-root.ts';
 import { egressOf } from '../ledger/egress.ts';
-import type { StudyEgress } from '../protocol/data-view.ts';
+import type { StudyEgress } from '../protocol/datasets/data-view.ts';
 import { formatBytes } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';

@@ -1,4 +1,4 @@
-// The flags of the run commands as data: what help prints and what the schemas of protocol/run-options.ts are given.
+// The flags of the run commands as data: what help prints and what the schemas of protocol/options/run-options.ts are given.
 // The texts repeat the schemas' defaults so that help needs no schema; a test keeps the two equal.
 
 /** A flag as it is typed, what it is for, and its default as help prints it. */

@@ -2,7 +2,7 @@
 
 import { sha256Hex } from '../base/digest.ts';
 import { Failure } from '../base/failure.ts';
-import type { InvitationBody, StudyTerms } from '../protocol/study.ts';
+import type { InvitationBody, StudyTerms } from '../protocol/study/study.ts';
 import type { GivenFlags } from './asked.ts';
 import { readOr } from './given-flags.ts';
 

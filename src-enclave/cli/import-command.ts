@@ -1,12 +1,17 @@
-// cloister import: the steps of protocol/import-steps.ts, answered from a file or on the terminal. Whatever ends it keeps what
+// cloister import: the steps of protocol/datasets/import-steps.ts, answered from a file or on the terminal. Whatever ends it keeps what
 // was answered.
 
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { typedText } from '../data/readers/typed-text.ts';
-import { hasHiddenRows, importAnswersSchema, importStepIds, type ImportAnswers } from '../protocol/import-steps.ts';
-import type { ImportProgress, ImportView } from '../protocol/import-view.ts';
+import {
+  hasHiddenRows,
+  importAnswersSchema,
+  importStepIds,
+  type ImportAnswers,
+} from '../protocol/datasets/import-steps.ts';
+import type { ImportProgress, ImportView } from '../protocol/datasets/import-view.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import type { TryTraining } from '../registry/training-sample.ts';
 import type { Detectors } from '../runs/word-detectors.ts';
@@ -129,7 +134,7 @@ function detectorsHere(context: CliContext): Detectors {
 /** Loads the engines: only where a trial is made. */
 function trialHere(context: CliContext): TryTraining {
   return async (sample, signal) => {
-    const { trainingTrial } = await import('../runs/try-training.ts');
+    const { trainingTrial } = await import('../runs/compute/probe-training.ts');
     return await trainingTrial(context)(sample, signal);
   };
 }

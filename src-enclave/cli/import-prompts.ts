@@ -1,10 +1,10 @@
 // The import on a terminal: each step as questions, with what Cloister would answer filled in. A step that is not right is asked
 // again; Ctrl-C leaves with everything kept.
 
-import { duoTerms } from '../protocol/dataset.ts';
-import { hasPair, importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/import-steps.ts';
-import type { ImportView } from '../protocol/import-view.ts';
-import { lawfulBases } from '../protocol/records.ts';
+import { duoTerms } from '../protocol/datasets/dataset.ts';
+import { hasPair, importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
+import type { ImportView } from '../protocol/datasets/import-view.ts';
+import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
 import type { ImportSession } from './import-command.ts';
 import { readSample, reviewFindings } from './import-review.ts';

@@ -1,9 +1,9 @@
 // What a steward looks at on the terminal: findings of the identifiers check, one by one, each in a few words around it, and masked
 // texts of a random sample. The words are shown and kept nowhere.
 
-import type { ImportAnswer } from '../protocol/import-steps.ts';
-import type { FindingsPage, ImportView } from '../protocol/import-view.ts';
-import { leftIdOf, sampleSize, sampleState } from '../protocol/text-sample.ts';
+import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
+import type { FindingsPage, ImportView } from '../protocol/datasets/import-view.ts';
+import { leftIdOf, sampleSize, sampleState } from '../protocol/datasets/text-sample.ts';
 import type { Imports } from '../registry/imports.ts';
 import { printable } from './asked.ts';
 import type { ImportSession } from './import-command.ts';

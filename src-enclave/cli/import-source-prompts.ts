@@ -1,9 +1,9 @@
 // What the terminal asks about how a source is read: its letters and columns, and what a workbook hides.
 
 import { Failure } from '../base/failure.ts';
-import { hasHiddenRows } from '../protocol/import-steps.ts';
-import type { ImportView } from '../protocol/import-view.ts';
-import { encodingNames, encodings } from '../protocol/source-kinds.ts';
+import { hasHiddenRows } from '../protocol/datasets/import-steps.ts';
+import type { ImportView } from '../protocol/datasets/import-view.ts';
+import { encodingNames, encodings } from '../protocol/datasets/source-kinds.ts';
 import type { ImportSession } from './import-command.ts';
 import { describeFirstRows, describeSource } from './import-words.ts';
 import type { Prompter } from './prompter.ts';

@@ -1,8 +1,8 @@
 // What the terminal says of an import: its problems, its facts, its decisions, in plain sentences.
 
-import { trainingCostOf, type SplitFacts } from '../protocol/import-facts.ts';
-import type { ImportProblem } from '../protocol/import-steps.ts';
-import type { FirstRows, ImportView } from '../protocol/import-view.ts';
+import { trainingCostOf, type SplitFacts } from '../protocol/datasets/import-facts.ts';
+import type { ImportProblem } from '../protocol/datasets/import-steps.ts';
+import type { FirstRows, ImportView } from '../protocol/datasets/import-view.ts';
 import { formatBytes, formatCount, formatDuration, formatWholePercent } from '../report/format.ts';
 
 export function describeProblem({ code, args }: ImportProblem): string {

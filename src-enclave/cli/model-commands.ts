@@ -3,7 +3,7 @@
 import { dataFolders } from '../base/data-root.ts';
 import { partialDownloads, removePartial, type PartialDownload } from '../host/hub/partial-downloads.ts';
 import type { ModelSummary } from '../model/store/model-catalogue.ts';
-import { suggestedModels } from '../protocol/suggested-models.ts';
+import { suggestedModels } from '../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 import { alignColumns } from './closing-table.ts';

@@ -2,7 +2,7 @@
 // the key of the office; this one is its relay.
 
 import { Failure } from '../base/failure.ts';
-import type { OfficeNews, OfficeOrder, OfficeView } from '../protocol/office.ts';
+import type { OfficeNews, OfficeOrder, OfficeView } from '../protocol/study/office.ts';
 import { describeStudy, describeView, StudyNews } from '../report/describe-office.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import { neededText, optionalText, readPolicy } from './given-flags.ts';

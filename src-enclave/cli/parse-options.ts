@@ -5,7 +5,7 @@ import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
-import { type PredictOptions, predictSchema } from '../protocol/predict-options.ts';
+import { type PredictOptions, predictSchema } from '../protocol/options/predict-options.ts';
 import {
   type EvaluateOptions,
   evaluateSchema,
@@ -19,7 +19,7 @@ import {
   type TrainOptions,
   trainSchema,
   usualThreads,
-} from '../protocol/run-options.ts';
+} from '../protocol/options/run-options.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
 

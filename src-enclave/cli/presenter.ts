@@ -1,6 +1,6 @@
 // The three ways a run is shown: JSON lines for programs, bars on a terminal, plain lines elsewhere.
 
-import type { RunEvent } from '../protocol/run-events.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 import { formatWholePercent } from '../report/format.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';

@@ -1,7 +1,7 @@
 // cloister dataset privacy: what trainings with noise have told of a dataset's people, and the most that they may.
 
 import { Failure } from '../base/failure.ts';
-import { rightOfHundred, usualDelta, type PrivacyAccount } from '../protocol/personal-privacy.ts';
+import { rightOfHundred, usualDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';
 import { limitPrivacy, privacyAccount } from '../registry/privacy-account.ts';
 import { plural } from '../report/format.ts';
 import type { Asked, GivenFlags } from './asked.ts';

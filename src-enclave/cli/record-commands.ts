@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { typedText } from '../data/readers/typed-text.ts';
-import type { GovernanceRecord } from '../protocol/records.ts';
+import type { GovernanceRecord } from '../protocol/datasets/records.ts';
 import { addRecord } from '../registry/add-record.ts';
 import { toFhirR5 } from '../registry/export/fhir-r5.ts';
 import { toIso27560 } from '../registry/export/iso-27560.ts';

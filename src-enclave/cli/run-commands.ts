@@ -1,7 +1,7 @@
 // simulate, train and evaluate, once commander has read the flags. Loaded only when one of them runs.
 
 import { Failure } from '../base/failure.ts';
-import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
+import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { RunCommand } from './commands.ts';
 import type { ExitCode } from './exit-codes.ts';

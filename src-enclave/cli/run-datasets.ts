@@ -1,8 +1,8 @@
 // Registered datasets for the commands that train and test. The store is opened when a run first needs it, so that other runs
 // never ask for a passphrase, and stays open beside other commands until the run ends. Its modules are loaded then, too.
 
-import { datasetNameSchema } from '../protocol/dataset.ts';
-import type { RunSurroundings } from '../protocol/run-options.ts';
+import { datasetNameSchema } from '../protocol/datasets/dataset.ts';
+import type { RunSurroundings } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import type { Asked, GivenFlags } from './asked.ts';

@@ -1,7 +1,7 @@
 // How far a run is, from its events alone: steps done of all expected, their rate and the time left, for each setting.
 // Hospitals that have not begun are estimated from the plan; what they say themselves replaces the estimate.
 
-import type { RunEvent, RunPlan, Setting } from '../protocol/run-events.ts';
+import type { RunEvent, RunPlan, Setting } from '../protocol/results/run-events.ts';
 
 export type SettingProgress = {
   readonly setting: Setting;

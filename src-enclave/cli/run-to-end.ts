@@ -1,7 +1,7 @@
 // Runs one stream of events to its end: shows it, stops it on Ctrl-C, and turns its end into an exit code.
 
 import { isAbort } from '../base/failure.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';

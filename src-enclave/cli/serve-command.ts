@@ -3,12 +3,12 @@
 import { pino } from 'pino';
 import { Failure } from '../base/failure.ts';
 import { formatHostPort, type HostPort } from '../base/host-port.ts';
-import { usualThreads } from '../protocol/run-options.ts';
+import { usualThreads } from '../protocol/options/run-options.ts';
 import { defaultTsmFolder } from '../server/evidence/provider.ts';
 import { serveStudy } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../server/study-files.ts';
-import { openServerLayers } from '../runs/server-layers-training.ts';
+import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import { neededAddress, neededText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { z } from 'zod';
 import { orFail } from '../base/failure.ts';
 import { isProcessAlive } from '../base/folder-lock.ts';
-import { statusFileName, statusFileSchema } from '../protocol/status-file.ts';
+import { statusFileName, statusFileSchema } from '../protocol/contracts/status-file.ts';
 import { plural } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { formatPercent, plural } from '../report/format.ts';
-import { chooseGraphics } from '../engine/choose-engine.ts';
+import { chooseGpu } from '../engine/choose-engine.ts';
 import { runBench } from '../bench/run-bench.ts';
 import { sampleAccuracy } from '../bench/sample-accuracy.ts';
 import type { BenchReport, WayResult } from '../bench/bench-report.ts';
@@ -41,7 +41,7 @@ export async function benchSteps({ given, context, print }: Asked): Promise<void
       threads,
       memory,
       only,
-      graphics: gpu ? await chooseGraphics() : null,
+      graphics: gpu ? await chooseGpu() : null,
       accuracy: accuracy ? async (way) => await sampleAccuracy(way, threads, context.storeRoot) : null,
     },
     (text) => context.stderr.write(`${text}\n`),

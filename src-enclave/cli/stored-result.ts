@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
-import type { RunOptions } from '../protocol/run-options.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
+import type { RunOptions } from '../protocol/options/run-options.ts';
 
 export async function* orStoredResult(
   run: AsyncIterable<RunEvent>,
@@ -15,7 +15,7 @@ export async function* orStoredResult(
     yield* run;
   } catch (error) {
     if (!(error instanceof Failure) || error.code !== 'sample-gone' || !('resume' in options)) throw error;
-    const { chosenOptions } = await import('../runs/chosen-options.ts');
+    const { chosenOptions } = await import('../runs/plan/chosen-options.ts');
     const { readEvents } = await import('../report/read-events.ts');
     const file = join(expectDefined((await chosenOptions(options)).resumed, 'run'), 'metrics.jsonl');
     const events = existsSync(file) ? await readEvents(file) : [];

@@ -1,7 +1,7 @@
 // What a study office chooses, from the flags of cloister study.
 
 import { Failure } from '../base/failure.ts';
-import { samples } from '../protocol/samples.ts';
+import { samples } from '../protocol/datasets/samples.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
@@ -13,11 +13,11 @@ import {
   isSecure,
   needsRounds,
   type Aggregation,
-} from '../protocol/combining.ts';
-import { usualDelta } from '../protocol/personal-privacy.ts';
-import { splitSchema, togetherSchema, type Together, type TrainingNumber } from '../protocol/run-events.ts';
-import type { TrainOptions } from '../protocol/run-options.ts';
-import type { Recipe } from '../protocol/study.ts';
+} from '../protocol/wire/aggregation-rule.ts';
+import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import { splitSchema, togetherSchema, type Together, type TrainingNumber } from '../protocol/results/run-events.ts';
+import type { TrainOptions } from '../protocol/options/run-options.ts';
+import type { Recipe } from '../protocol/study/study.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
 

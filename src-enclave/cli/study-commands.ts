@@ -22,8 +22,8 @@ import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy } from './given-flags.ts';
 import { choicesOf, textFlag, wholeFlag } from './study-choices.ts';
 import { describeTogether } from '../report/describe-together.ts';
-import type { TrainingNumber } from '../protocol/run-events.ts';
-import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study.ts';
+import type { TrainingNumber } from '../protocol/results/run-events.ts';
+import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
 import { secondsPerStep } from '../studies/time-step.ts';
 import { superLinkFlags } from './flower-flags.ts';
 

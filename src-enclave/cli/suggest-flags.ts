@@ -3,7 +3,7 @@
 import { Failure } from '../base/failure.ts';
 import { suggestAnswers } from '../data/import/suggest.ts';
 import { isTellable, tellable } from '../data/readers/tellable.ts';
-import type { ColumnUse } from '../protocol/dataset.ts';
+import type { ColumnUse } from '../protocol/datasets/dataset.ts';
 import { sourceFacts } from '../registry/source-facts.ts';
 import { optionalText } from './given-flags.ts';
 import type { GivenFlags } from './asked.ts';

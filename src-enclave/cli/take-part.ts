@@ -8,9 +8,9 @@ import { startAccelerators } from '../host/accelerator-host.ts';
 import { startHospital, type HospitalProcessOptions } from '../host/hospital-host.ts';
 import { openAuditLog, type AuditLog } from '../ledger/audit-log.ts';
 import { EgressLog, type CountedBytes } from '../ledger/egress.ts';
-import type { HospitalEvent } from '../protocol/hospital-events.ts';
+import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import type { OpenDataset } from '../registry/dataset-access.ts';
-import type { AcceleratorChoice } from '../runs/shielded-engine.ts';
+import type { AcceleratorChoice } from '../runs/compute/shielded-engine.ts';
 import { printable } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { watchInterrupts } from './interrupts.ts';
@@ -145,7 +145,7 @@ function writeEgress(study: string, log: AuditLog, stop: () => void): Egress {
 
 /** Opens accelerators for a study's process, and writes down one that was caught. */
 async function acceleratorsFor(choice: Shielding, study: string, log: AuditLog) {
-  const { logRefused, openAccelerators } = await import('../runs/shielded-engine.ts');
+  const { logRefused, openAccelerators } = await import('../runs/compute/shielded-engine.ts');
   return {
     open: async () => await openAccelerators({ start: startAccelerators, log }, { ...choice, of: { study } }),
     refused: async () => await logRefused(log, { study }),

@@ -1,10 +1,10 @@
 // cloister threshold: shows where the threshold of a finding can be moved to, and moves it.
 
 import { Failure } from '../base/failure.ts';
-import { sayCases } from '../protocol/case-words.ts';
-import { fewestToFind, pointToFind, toFindSchema, usualToFind } from '../protocol/decision.ts';
+import { sayCases } from '../protocol/words/case-words.ts';
+import { fewestToFind, pointToFind, toFindSchema, usualToFind } from '../protocol/results/decision.ts';
 import { formatPercent } from '../report/format.ts';
-import { moveThreshold, thresholdOf, type Moved } from '../runs/move-threshold.ts';
+import { moveThreshold, thresholdOf, type Moved } from '../runs/evaluation/move-threshold.ts';
 import { adapterFolder } from '../runs/open-adapter.ts';
 import type { Asked } from './asked.ts';
 import { alignColumns } from './closing-table.ts';

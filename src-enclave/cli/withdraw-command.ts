@@ -3,7 +3,7 @@
 
 import { Failure } from '../base/failure.ts';
 import { readingsOf } from '../data/readers/typed-text.ts';
-import type { KeysFound } from '../protocol/data-view.ts';
+import type { KeysFound } from '../protocol/datasets/data-view.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import { certificateText, withdraw, type WithdrawalRequest } from '../registry/withdrawal.ts';
 import { effectOf } from '../registry/withdrawal-effect.ts';

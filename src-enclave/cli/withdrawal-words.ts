@@ -1,7 +1,7 @@
 // What the terminal says of a withdrawal. "Done" is said only where every key found its person.
 
-import type { KeysFound } from '../protocol/data-view.ts';
-import type { Certificate } from '../protocol/records.ts';
+import type { KeysFound } from '../protocol/datasets/data-view.ts';
+import type { Certificate } from '../protocol/datasets/records.ts';
 import { formatCount, plural } from '../report/format.ts';
 
 const mostListed = 20;

@@ -4,10 +4,10 @@
 
 import { existsSync } from 'node:fs';
 import { openAuditLog } from '../ledger/audit-log.ts';
-import type { AuditAction, AuditEvent } from '../protocol/audit-event.ts';
-import type { Handlers } from '../protocol/contract.ts';
-import type { EnclaveContract } from '../protocol/enclave-contract.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
+import type { AuditAction, AuditEvent } from '../protocol/datasets/audit-event.ts';
+import type { Handlers } from '../protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 
 type NoteActivity = (
   action: AuditAction,

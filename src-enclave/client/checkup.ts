@@ -8,7 +8,7 @@ import { verdictOf } from '../host/checkup/check.ts';
 import { createExecutor, plainComputing } from '../engine/choose-engine.ts';
 import { agreesWithReference, noWeights } from '../engine/self-test.ts';
 import { diskState, memoryFacts, processorFacts } from '../host/checkup/machine-facts.ts';
-import type { CheckLine } from '../protocol/app-records.ts';
+import type { CheckLine } from '../protocol/contracts/app-records.ts';
 
 /** Never throws: a check that cannot be made has not proved anything. */
 export async function checkComputer(dataRoot: string): Promise<readonly CheckLine[]> {

@@ -2,8 +2,8 @@
 // command line. Of anything else, which is a bug and may quote data, only that it happened.
 
 import { asFailure, Failure } from '../base/failure.ts';
-import type { DescribeError } from '../protocol/contract.ts';
-import type { FailureRecord } from '../protocol/run-record.ts';
+import type { DescribeError } from '../protocol/contracts/contract.ts';
+import type { FailureRecord } from '../protocol/results/run-record.ts';
 
 const bugSentence = 'Something broke inside the client enclave; this is our mistake. Nothing was sent anywhere.';
 const emptySentence = 'It could not be done.';

@@ -1,7 +1,7 @@
 // The calls of the enclave, connected to what does the work. No logic of its own.
 
-import type { DescribeError, Dispatch, Handlers } from '../protocol/contract.ts';
-import type { EnclaveContract } from '../protocol/enclave-contract.ts';
+import type { DescribeError, Dispatch, Handlers } from '../protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
 import { expectUsable } from '../model/expect-usable.ts';
 import { expectCut } from '../runs/run-model.ts';
 import { checkComputer } from './checkup.ts';

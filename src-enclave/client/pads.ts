@@ -10,7 +10,7 @@ import { dataFolders } from '../base/data-root.ts';
 import { Failure, hasCode } from '../base/failure.ts';
 import { createInTurn } from '../base/in-turn.ts';
 import { bookSchema, inspectPadBook, lookAtPadBook, readBook, systemSource, type Book } from '../channel/pad-book.ts';
-import type { PadBookRecord } from '../protocol/app-records.ts';
+import type { PadBookRecord } from '../protocol/contracts/app-records.ts';
 
 const lowShare = 0.1;
 const mostBooks = 200;

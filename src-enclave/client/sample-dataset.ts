@@ -1,8 +1,8 @@
 // The samples that the app offers, described from their own files: counts and names, never rows.
 
 import { readFileSync, statSync } from 'node:fs';
-import type { Dataset } from '../protocol/app-records.ts';
-import { samples, type SampleName } from '../protocol/samples.ts';
+import type { Dataset } from '../protocol/contracts/app-records.ts';
+import { samples, type SampleName } from '../protocol/datasets/samples.ts';
 import { loadSample, samplePath } from '../runs/run-data.ts';
 
 let known: readonly Dataset[] | null = null;

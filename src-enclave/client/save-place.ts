@@ -2,7 +2,7 @@
 
 import { basename, join } from 'node:path';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
-import type { Saved } from '../protocol/app-records.ts';
+import type { Saved } from '../protocol/contracts/app-records.ts';
 
 /** Makes something under the first of `name`, `name-2`, `name-3` … that is free, and says where it is. */
 export async function underFreeName(

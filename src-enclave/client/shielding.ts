@@ -10,11 +10,11 @@ import { Failure } from '../base/failure.ts';
 import { jsonOrNull } from '../base/json.ts';
 import type { Accelerators } from '../host/accelerator-host.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
-import { shieldingCostSchema, type ShieldingCost } from '../protocol/app-records.ts';
-import type { Emit, Handlers } from '../protocol/contract.ts';
-import type { EnclaveContract } from '../protocol/enclave-contract.ts';
-import { resolveRunOptions, trainSchema } from '../protocol/run-options.ts';
-import { openPlainEngine, type OpenEngine } from '../runs/run-engine.ts';
+import { shieldingCostSchema, type ShieldingCost } from '../protocol/contracts/app-records.ts';
+import type { Emit, Handlers } from '../protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
+import { resolveRunOptions, trainSchema } from '../protocol/options/run-options.ts';
+import { openPlainEngine, type OpenEngine } from '../runs/compute/run-engine.ts';
 
 export type Shielding = {
   readonly openEngine: OpenEngine;
@@ -41,7 +41,7 @@ export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, i
   };
 
   const measure = async (): Promise<ShieldingCost> => {
-    const { measureShieldedCosts } = await import('../runs/shielded-costs.ts');
+    const { measureShieldedCosts } = await import('../runs/compute/shielded-costs.ts');
     const options = resolveRunOptions('train', trainSchema.parse({ maxTokens: 64 }), {
       cores: availableParallelism(),
       storeRoot: folders.models,
@@ -62,7 +62,7 @@ export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, i
   return {
     openEngine: async (checkpoint, choice) => {
       if (choice.shielding === null) return await openPlainEngine(checkpoint, choice);
-      const { anyEngine } = await import('../runs/shielded-engine.ts');
+      const { anyEngine } = await import('../runs/compute/shielded-engine.ts');
       const log = openAuditLog(folders.ledger, () => Date.now());
       return await anyEngine({ start, log })(checkpoint, choice);
     },

@@ -8,6 +8,6 @@ const port = openParentPort();
 port?.onClose(() => process.exit(0));
 if (what === 'integers') port?.send({ integers: await fasterIntegers(storeRoot) });
 else {
-  const { fasterGraphics } = await import('../runs/measure-graphics.ts');
-  port?.send({ graphics: await fasterGraphics(storeRoot, Math.max(1, Number(threads) || 1)) });
+  const { fasterGpu } = await import('../runs/compute/measure-gpu.ts');
+  port?.send({ graphics: await fasterGpu(storeRoot, Math.max(1, Number(threads) || 1)) });
 }

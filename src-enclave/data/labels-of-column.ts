@@ -1,9 +1,9 @@
 // The labels that a file's rows have, for a person who says which is which. Whoever takes a column of letters for the labels is
 // told how many there are, and not what they say.
 
-import { LabelSpelling } from '../protocol/label-spelling.ts';
-import type { Recipe } from '../protocol/study.ts';
-import type { ColumnChoice, ColumnLabels } from '../protocol/study-record.ts';
+import { LabelSpelling } from '../protocol/datasets/label-spelling.ts';
+import type { Recipe } from '../protocol/study/study.ts';
+import type { ColumnChoice, ColumnLabels } from '../protocol/study/study-record.ts';
 import { distinctOutcomes } from './check-labels.ts';
 import { isTellable } from './readers/tellable.ts';
 import { readRows } from './task-rows.ts';

@@ -5,11 +5,11 @@ import { basename } from 'node:path';
 
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
-import { labelOf } from '../protocol/label-spelling.ts';
-import { formatIn } from '../protocol/number-format.ts';
-import type { MaskStyle } from '../protocol/masking.ts';
-import type { DataNote } from '../protocol/note-words.ts';
-import type { Task } from '../protocol/run-events.ts';
+import { labelOf } from '../protocol/datasets/label-spelling.ts';
+import { formatIn } from '../protocol/words/number-format.ts';
+import type { MaskStyle } from '../protocol/datasets/masking.ts';
+import type { DataNote } from '../protocol/words/note-words.ts';
+import type { Task } from '../protocol/results/run-events.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
 import type { ReadControls, ReadOptions } from './readers/source-types.ts';

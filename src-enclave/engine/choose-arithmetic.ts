@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { integersSchema, type Integers } from '../protocol/run-events.ts';
+import { integersSchema, type Integers } from '../protocol/results/run-events.ts';
 import { tryIntegers, type IntegerTrial } from './integer-trial.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 

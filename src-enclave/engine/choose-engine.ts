@@ -5,10 +5,10 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import type { Arithmetic } from '../protocol/run-events.ts';
+import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
-import { graphicsSchema, knownGraphics, type Graphics } from './graphics-answer.ts';
+import { gpuProviderSchema, knownGpu, type GpuProvider } from './graphics-answer.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { processorExecutor } from './processor-executor.ts';
@@ -17,7 +17,7 @@ import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
 
 /** Tried in this order. */
 const automatic = ['onnx', 'tfjs'] as const;
-type EngineKind = (typeof automatic)[number] | Graphics;
+type EngineKind = (typeof automatic)[number] | GpuProvider;
 
 export type Computing = { readonly engine: EngineKind; readonly arithmetic: Arithmetic };
 
@@ -63,7 +63,7 @@ export async function resolveComputing(
   suiting: () => Promise<Arithmetic> = async () => 'float32',
 ): Promise<Computing> {
   // Whoever names an arithmetic means the processor; so does a run that goes on as it began there.
-  const graphics = asked === 'auto' && arithmetic === 'auto' ? await knownGraphics(storeRoot) : null;
+  const graphics = asked === 'auto' && arithmetic === 'auto' ? await knownGpu(storeRoot) : null;
   if (graphics) return { engine: graphics, arithmetic: 'float32' };
   const engine = await resolveEngine(asked, storeRoot);
   if (engine === 'onnx') return { engine, arithmetic: arithmetic === 'auto' ? await suiting() : arithmetic };
@@ -77,7 +77,7 @@ export async function resolveComputing(
 
 /** The named engine, with `auto` the chosen one, with `gpu` a graphics processor. @throws Failure engine-failed when none is right. */
 export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRoot: string): Promise<EngineKind> {
-  if (choice === 'gpu') return await chooseGraphics();
+  if (choice === 'gpu') return await chooseGpu();
   return choice === 'auto' ? await chooseEngineOnce(storeRoot) : choice;
 }
 
@@ -94,10 +94,10 @@ export async function chooseEngineOnce(storeRoot: string, test: typeof trial = t
 }
 
 /** The first graphics processor that the runtime knows and that computes right. `test` stands in for the self-test. */
-export async function chooseGraphics(test: typeof trial = trial): Promise<Graphics> {
+export async function chooseGpu(test: typeof trial = trial): Promise<GpuProvider> {
   const { listSupportedBackends } = await import('onnxruntime-node');
   const known = new Set(listSupportedBackends().map(({ name }) => name));
-  for (const kind of graphicsSchema.options) if (known.has(kind) && (await test(kind)).isRight) return kind;
+  for (const kind of gpuProviderSchema.options) if (known.has(kind) && (await test(kind)).isRight) return kind;
   throw new Failure(
     'engine-failed',
     'No graphics processor of this computer can be used, or computes right. Leave --engine out to compute on the processor.',

@@ -9,10 +9,10 @@ import { keepAnswer, keptAnswer } from './kept-answer.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
 /** As ONNX Runtime names them, tried in this order. */
-export const graphicsSchema = z.enum(['cuda', 'dml', 'coreml', 'webgpu']);
-export type Graphics = z.output<typeof graphicsSchema>;
+export const gpuProviderSchema = z.enum(['cuda', 'dml', 'coreml', 'webgpu']);
+export type GpuProvider = z.output<typeof gpuProviderSchema>;
 
-const answerSchema = z.object({ graphics: graphicsSchema.nullable() });
+const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 const fileName = '.graphics.json';
 
 function textOf(path: string): string {
@@ -46,12 +46,12 @@ function graphicsDriver(environment: NodeJS.ProcessEnv = process.env): string | 
 }
 
 /** What is to compute here beside the processor; null: nothing. Undefined where nobody has found out. */
-export async function knownGraphics(folder: string): Promise<Graphics | null | undefined> {
+export async function knownGpu(folder: string): Promise<GpuProvider | null | undefined> {
   const driver = graphicsDriver();
   if (driver === null) return null;
   return (await keptAnswer(join(folder, fileName), answerSchema, { driver }))?.graphics;
 }
 
-export async function keepGraphics(folder: string, graphics: Graphics | null): Promise<void> {
+export async function keepGpu(folder: string, graphics: GpuProvider | null): Promise<void> {
   await keepAnswer(join(folder, fileName), { graphics }, { driver: graphicsDriver() ?? '' });
 }

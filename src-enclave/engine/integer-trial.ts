@@ -2,7 +2,7 @@
 
 import { expectDefined } from '../base/expect.ts';
 import { createRandom } from '../base/random.ts';
-import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/run-events.ts';
+import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/results/run-events.ts';
 import { gradients } from '../tensor/gradient.ts';
 import { Graph, type Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';

@@ -1,6 +1,6 @@
 // The executor that has an arithmetic on the processor.
 
-import type { Arithmetic } from '../protocol/run-events.ts';
+import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts';
 import { WasmExecutor } from './wasm/wasm-executor.ts';

@@ -4,7 +4,7 @@
 import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { hopeless } from '../protocol/combining.ts';
+import { hopeless } from '../protocol/wire/aggregation-rule.ts';
 import type { Standout } from './coordinator-snapshot.ts';
 import { weightOf, withPart, type Share } from './shares.ts';
 

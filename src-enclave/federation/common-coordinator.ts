@@ -3,14 +3,14 @@
 
 import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import type { Combining } from '../protocol/combining.ts';
-import type { FederationMessage, RefusalCode } from '../protocol/federation-messages.ts';
+import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
+import type { FederationMessage, RefusalCode } from '../protocol/wire/federation-messages.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
 import type { CompletedRound, CoordinatorSnapshot, CoordinatorState, Standout } from './coordinator-snapshot.ts';
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
-import { withStandout } from './standouts.ts';
+import { withStandout } from './outliers.ts';
 import { openedAt, steered, type SteeringOrder } from './steering.ts';
 import { copyOf } from './tensor-checks.ts';
 
@@ -18,7 +18,7 @@ export type MessageOf<Kind extends FederationMessage['kind']> = Extract<Federati
 
 export abstract class CommonCoordinator<State extends CoordinatorState = CoordinatorState> {
   protected readonly clock: Clock;
-  protected readonly combining: Combining | undefined;
+  protected readonly combining: AggregationRule | undefined;
   /** Who joined since this process started: connections do not survive it. */
   protected readonly joined = new Set<string>();
   protected outbox: Outbox;

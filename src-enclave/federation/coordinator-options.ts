@@ -2,8 +2,8 @@
 
 import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import type { Combining } from '../protocol/combining.ts';
-import type { HeadSteps } from '../protocol/run-events.ts';
+import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
+import type { HeadSteps } from '../protocol/results/run-events.ts';
 import type { ContributionStore } from './contribution-store.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 
@@ -23,7 +23,7 @@ export type CoordinatorOptions = {
   /** Its wall clock is used, since deadlines outlive the process. */
   readonly clock: Clock;
   /** How contributions become one. FedAvg weighted by examples unless given. */
-  readonly combining?: Combining | undefined;
+  readonly combining?: AggregationRule | undefined;
   /** In memory unless given. */
   readonly contributions?: ContributionStore | undefined;
 };

@@ -1,6 +1,6 @@
 // Where a coordinator stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
 
-import type { SumQuestion } from '../protocol/secure-sum.ts';
+import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf } from './steering.ts';
 

@@ -1,7 +1,7 @@
 // What one transition of the coordinator asks for and tells. Events carry counts and metrics, and the published adapter.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
-import type { RefusalCode } from '../protocol/federation-messages.ts';
+import type { RefusalCode } from '../protocol/wire/federation-messages.ts';
 import type { Exchange, Standout } from './coordinator-snapshot.ts';
 
 export type CoordinatorEvent =

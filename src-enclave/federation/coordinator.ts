@@ -24,7 +24,7 @@ import { initialState } from './initial-state.ts';
 import { nextLabels, withLabels, withoutLabels } from './known-labels.ts';
 import { announcementOf, publicationOf } from './outbox.ts';
 import { readSent } from './read-sent.ts';
-import { describeStandouts } from './standouts.ts';
+import { describeStandouts } from './outliers.ts';
 import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './steering.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 

@@ -5,10 +5,10 @@
 import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { labelWeightRange } from '../protocol/federation-messages.ts';
-import type { HeadSteps } from '../protocol/run-events.ts';
+import { labelWeightRange } from '../protocol/wire/federation-messages.ts';
+import type { HeadSteps } from '../protocol/results/run-events.ts';
 import { balancedWeights } from '../training/linear/logistic-regression.ts';
-import { linearSchedule, scheduleFactor } from '../training/schedule.ts';
+import { linearSchedule, scheduleFactor } from '../training/optimizer/schedule.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { CombinedStep, Gradient } from './combine-step.ts';
 import type { Stepping } from './coordinator-snapshot.ts';

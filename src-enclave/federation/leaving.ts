@@ -1,7 +1,7 @@
 // A hospital leaves a study: one message and its answer. From then on the coordinator takes nothing from it.
 
 import { Failure } from '../base/failure.ts';
-import { decodeFrame, encodeFrame, senderOf } from '../protocol/federation-messages.ts';
+import { decodeFrame, encodeFrame, senderOf } from '../protocol/wire/federation-messages.ts';
 import type { Conversation, ParticipantOptions } from './participant.ts';
 
 /** Ends once the coordinator has it on disk. @throws Failure contribution-refused, and those of the transport. */

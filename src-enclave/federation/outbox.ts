@@ -6,8 +6,8 @@ import {
   laterMessages,
   type FederationMessage,
   type RefusalCode,
-} from '../protocol/federation-messages.ts';
-import { refusalReason } from '../protocol/refusal-words.ts';
+} from '../protocol/wire/federation-messages.ts';
+import { refusalReason } from '../protocol/words/refusal-words.ts';
 import { remainingOf, type CompletedRound, type CoordinatorState, type Exchange } from './coordinator-snapshot.ts';
 import type { CoordinatorEvent, CoordinatorStep, OutgoingFrame } from './coordinator-step.ts';
 import { isoTime } from './coordinator-status.ts';

@@ -11,13 +11,13 @@ import {
   type FederationMessage,
   senderOf,
   type Sender,
-} from '../protocol/federation-messages.ts';
-import { FrameError } from '../protocol/tensor-frame.ts';
+} from '../protocol/wire/federation-messages.ts';
+import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { SumPart, type SummingOptions } from './sum-part.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from './tensor-checks.ts';
 import type { Transport } from '../channel/transport.ts';
-import { beginsAgain, learnedNothing } from '../training/watch.ts';
+import { beginsAgain, learnedNothing } from '../training/collapse-detection.ts';
 
 /** `examples`: how many training examples are behind the adapter, its weight. `loss`: their mean training loss. */
 export type TrainingResult = {

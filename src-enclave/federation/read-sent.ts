@@ -6,8 +6,8 @@ import {
   type FederationFrame,
   type FederationMessage,
   type RefusalCode,
-} from '../protocol/federation-messages.ts';
-import { FrameError } from '../protocol/tensor-frame.ts';
+} from '../protocol/wire/federation-messages.ts';
+import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import type { CoordinatorState } from './coordinator-snapshot.ts';
 import type { Outbox } from './outbox.ts';
 

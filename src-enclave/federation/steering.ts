@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import type { FederationMessage } from '../protocol/federation-messages.ts';
+import type { FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 
 export const steeringSchema = z.object({

@@ -5,7 +5,7 @@
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { mostHeadRows } from '../protocol/study.ts';
+import { mostHeadRows } from '../protocol/study/study.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { combineStep, standoutsOf, type Gradient } from './combine-step.ts';
 import type { StepCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
@@ -22,7 +22,7 @@ import { combineHeadStep, isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalt
 import { initialState } from './initial-state.ts';
 import { readSent } from './read-sent.ts';
 import { beginShares, nextTurn, withRows } from './shares.ts';
-import { describeStandouts } from './standouts.ts';
+import { describeStandouts } from './outliers.ts';
 import { awaitedIn, deadlineOf, heardFrom, isOverdue, openedAt } from './steering.ts';
 import { StepOptimiser } from './step-optimiser.ts';
 import {

@@ -2,8 +2,16 @@
 // learned all begin again from the first adapter, more gently; where all is learned the rounds that follow are short, and where there is
 // still much to learn the last one is long. The rates go with it: they end near 0 whatever a round's length.
 
-import { linearSchedule, scheduleFactor } from '../training/schedule.ts';
-import { gentlerRate, isStuck, lossOfMix, mixOnly, noNorms, stepsBetweenLooks, withNorm } from '../training/watch.ts';
+import { linearSchedule, scheduleFactor } from '../training/optimizer/schedule.ts';
+import {
+  gentlerRate,
+  isStuck,
+  lossOfMix,
+  mixOnly,
+  noNorms,
+  stepsBetweenLooks,
+  withNorm,
+} from '../training/collapse-detection.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 import type { Share } from './shares.ts';
 

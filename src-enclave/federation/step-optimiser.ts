@@ -4,8 +4,8 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
 import { joinParameters, layOutParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
-import { updateAdamW, type AdamWState } from '../training/adamw.ts';
-import { clipByGlobalNorm } from '../training/clip.ts';
+import { updateAdamW, type AdamWState } from '../training/optimizer/adamw.ts';
+import { clipByGlobalNorm } from '../training/optimizer/clip.ts';
 
 const weightDecay = 0;
 const maxGradientNorm = 1;

@@ -4,7 +4,7 @@
 import { changeNorm, clipChange } from '../aggregation/norm-clipping.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
-import type { Combining } from '../protocol/combining.ts';
+import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { dequantise, quantise, toNearest, type Grid } from '../secagg/quantise.ts';
 
 /** Rows that a hospital counts for at most in the first round, unless the terms say fewer. */
@@ -12,7 +12,7 @@ const firstMostRows = 100_000;
 
 /** With more than there are, changes would lose digits: none has more than all had in the round before. */
 export const mostRowsOf = (
-  combining: Pick<Combining, 'mostRows'> | undefined,
+  combining: Pick<AggregationRule, 'mostRows'> | undefined,
   previous: { readonly examples: number } | null,
 ): number => Math.min(combining?.mostRows ?? Infinity, previous?.examples ?? firstMostRows);
 

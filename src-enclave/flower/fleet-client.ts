@@ -5,7 +5,7 @@ import { createPublicKey, sign, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
-import type { SealedClass } from '../protocol/hospital-events.ts';
+import type { SealedClass } from '../protocol/study/hospital-events.ts';
 import { answers, decodeFleet, encodeFleet, type FleetType } from './fleet-messages.ts';
 
 export type HttpAnswer = { readonly status: number; readonly body: Uint8Array };

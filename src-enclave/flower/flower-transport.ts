@@ -5,7 +5,7 @@ import type { Transport } from '../channel/transport.ts';
 import { Failure } from '../base/failure.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { hasOnlyFiniteValues } from '../federation/tensor-checks.ts';
-import { decodeFrame, encodeFrame, type FederationMessage } from '../protocol/federation-messages.ts';
+import { decodeFrame, encodeFrame, type FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { refusalCodes, type FlowerMessage, type FlowerNode } from './flower-node.ts';
 
 /** Of the shared adapter, on this hospital's own held-out rows. */

@@ -6,7 +6,7 @@ import { connect } from 'node:tls';
 import { callbackify } from 'node:util';
 import { asError, Failure } from '../base/failure.ts';
 import type { Transport } from '../channel/transport.ts';
-import type { SealedClass } from '../protocol/hospital-events.ts';
+import type { SealedClass } from '../protocol/study/hospital-events.ts';
 import type { HttpAnswer, Post } from './fleet-client.ts';
 
 /** An object has 5 MiB at most, and a head. */

@@ -3,9 +3,9 @@
 
 import { Failure } from '../base/failure.ts';
 import type { Clock } from '../base/clock.ts';
-import { createClient, RemoteFailure, type Bridge, type Client } from '../protocol/contract.ts';
-import { enclaveContract, type EnclaveContract } from '../protocol/enclave-contract.ts';
-import { enclaveMessageSchema } from '../protocol/enclave-wire.ts';
+import { createClient, RemoteFailure, type Bridge, type Client } from '../protocol/contracts/contract.ts';
+import { enclaveContract, type EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
+import { enclaveMessageSchema } from '../protocol/contracts/enclave-wire.ts';
 import type { EnclaveProcess, Fork } from './enclave-process.ts';
 
 export type EnclaveHostConfig = {

@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { asError, Failure, failureCodes } from '../base/failure.ts';
 import { ownModule } from '../base/source-program.ts';
-import { RemoteFailure } from '../protocol/contract.ts';
+import { RemoteFailure } from '../protocol/contracts/contract.ts';
 import {
   fromEnclaveSchema,
   noBytes,
@@ -14,9 +14,9 @@ import {
   type ServerAnswer,
   type SealedClass,
   type ToEnclave,
-} from '../protocol/hospital-events.ts';
-import type { AskingJob, HospitalJob, LeavingJob, OfficeJob, StudyStart } from '../protocol/hospital-job.ts';
-import type { OfficeNews, OfficeOrder } from '../protocol/office.ts';
+} from '../protocol/study/hospital-events.ts';
+import type { AskingJob, HospitalJob, LeavingJob, OfficeJob, StudyStart } from '../protocol/study/hospital-job.ts';
+import type { OfficeNews, OfficeOrder } from '../protocol/study/office.ts';
 import type { Accelerators } from './accelerator-host.ts';
 import type { Fork, ProcessExit } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
@@ -24,7 +24,7 @@ import { openRelay, proxyOfEnvironment, type Relay } from './relay.ts';
 import { openTunnel } from './tunnel.ts';
 import { smallYoungHeap } from '../base/source-program.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
-import type { Learning } from '../protocol/personal-privacy.ts';
+import type { Learning } from '../protocol/dp/dp-plan.ts';
 
 const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../client/hospital/hospital-process.ts', 'hospital'));
@@ -62,7 +62,7 @@ export type HospitalProcessOptions = {
   readonly openAccelerators?: () => Promise<Accelerators>;
   readonly turns?: Turns;
   readonly data?: DataKeeper;
-  /** Computes for the process what it asks for; engine/lent/engine-lender.ts does. */
+  /** Computes for the process what it asks for; engine/remote/engine-lender.ts does. */
   readonly compute?: (request: unknown) => Promise<unknown>;
   readonly onConnect?: () => void;
   /** Bytes of sealed messages, to and from the server; `use` is the enclave's word for those that leave. */

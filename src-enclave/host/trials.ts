@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { ownModule } from '../base/source-program.ts';
-import { graphicsSchema, keepGraphics, knownGraphics } from '../engine/graphics-answer.ts';
+import { gpuProviderSchema, keepGpu, knownGpu } from '../engine/graphics-answer.ts';
 import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
@@ -13,7 +13,7 @@ import { scrubbedEnvironment } from './scrubbed-environment.ts';
 const longestMs = 20_000;
 /** Where Vulkan looks for drivers instead of in the system. */
 const driverVariables = ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
-const answerSchema = z.object({ graphics: graphicsSchema.nullable() });
+const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 
 type Trial = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
 
@@ -50,9 +50,9 @@ async function answerOf(
 
 /** Once for each driver (engine/graphics-answer.ts); no answer is a no. Does nothing where there is no such device. */
 export async function tryGraphics(storeRoot: string, threads: number, trial: Trial = {}): Promise<void> {
-  if ((await knownGraphics(storeRoot)) !== undefined) return;
+  if ((await knownGpu(storeRoot)) !== undefined) return;
   const answer = await answerOf(['graphics', storeRoot, String(threads)], trial);
-  await keepGraphics(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
+  await keepGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
 }
 
 /** The process keeps its answer in the store; where it has none, whoever needs one finds it out. */

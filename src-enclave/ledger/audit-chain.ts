@@ -8,7 +8,7 @@ import { mkdir } from 'node:fs/promises';
 import { asFailure, Failure, hasCode, whileDoing } from '../base/failure.ts';
 import { type FolderLock, takeFolder } from '../base/folder-lock.ts';
 import { createInTurn } from '../base/in-turn.ts';
-import { type AuditEvent, auditEventSchema } from '../protocol/audit-event.ts';
+import { type AuditEvent, auditEventSchema } from '../protocol/datasets/audit-event.ts';
 import { type DeviceKey, openDeviceKey } from './device-key.ts';
 import { type Head, retentionStatement, signHead } from './head.ts';
 import { findEnd } from './open-end.ts';

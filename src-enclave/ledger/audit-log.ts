@@ -2,7 +2,7 @@
 // command can all write to the one chain of this computer.
 
 import { createInTurn } from '../base/in-turn.ts';
-import type { AuditEvent } from '../protocol/audit-event.ts';
+import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import { openAuditChain, type AuditChain } from './audit-chain.ts';
 import type { AuditEntry } from './read-chain.ts';
 

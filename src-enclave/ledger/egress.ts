@@ -3,9 +3,9 @@
 
 import { Failure } from '../base/failure.ts';
 import { createInTurn } from '../base/in-turn.ts';
-import type { AuditEvent } from '../protocol/audit-event.ts';
-import type { StudyEgress } from '../protocol/data-view.ts';
-import { noBytes, sealedClasses, type SealedBytes } from '../protocol/hospital-events.ts';
+import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
+import type { StudyEgress } from '../protocol/datasets/data-view.ts';
+import { noBytes, sealedClasses, type SealedBytes } from '../protocol/study/hospital-events.ts';
 import type { AuditLog } from './audit-log.ts';
 import { readEntries, type AuditEntry } from './read-chain.ts';
 

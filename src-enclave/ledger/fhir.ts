@@ -10,7 +10,12 @@ import type {
   Coding,
 } from 'fhir/r5.js';
 import { assertNever } from '../base/expect.ts';
-import { type AuditOutcome, auditActions, type AuditAction, type ReadAuditEvent } from '../protocol/audit-event.ts';
+import {
+  type AuditOutcome,
+  auditActions,
+  type AuditAction,
+  type ReadAuditEvent,
+} from '../protocol/datasets/audit-event.ts';
 import type { AuditEntry } from './read-chain.ts';
 import type { RecordEvent } from './record.ts';
 

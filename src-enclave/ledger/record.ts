@@ -5,7 +5,7 @@
 
 import { z } from 'zod';
 import { canonicalJson, sha256Hex } from '../base/digest.ts';
-import { readAuditEventSchema } from '../protocol/audit-event.ts';
+import { readAuditEventSchema } from '../protocol/datasets/audit-event.ts';
 
 export const chainFormat = 1;
 /** The longest line that is read; what `append` accepts is far below. */

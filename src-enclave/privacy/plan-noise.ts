@@ -1,7 +1,7 @@
 // From a wanted ε to the noise of a training.
 
-import { noiseFor } from '../protocol/noise-for.ts';
-import { usualDelta } from '../protocol/personal-privacy.ts';
+import { noiseFor } from '../protocol/dp/noise-for.ts';
+import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import type { NoisySteps } from './mechanism.ts';
 import { privacyLossEpsilon } from './privacy-loss.ts';
 

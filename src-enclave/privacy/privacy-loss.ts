@@ -2,8 +2,8 @@
 // Losses lie on a grid, between whose points they are shared out so that δ is never too small (Doroshenko et al., arXiv 2207.04380:
 // "connect the dots"). Steps add up by Fourier's transform.
 
-import { gaussianDelta, gaussianEpsilon } from '../protocol/gaussian-noise.ts';
-import { normalTail } from '../protocol/normal-tail.ts';
+import { gaussianDelta, gaussianEpsilon } from '../protocol/dp/gaussian-noise.ts';
+import { normalTail } from '../protocol/dp/normal-tail.ts';
 import { fourierOf, type Complex } from './fourier.ts';
 import { expectDelta, expectNoisySteps, type NoisySteps } from './mechanism.ts';
 

@@ -1,7 +1,7 @@
 // A record is written to the audit log, then kept.
 
-import type { AuditEvent } from '../protocol/audit-event.ts';
-import type { GovernanceRecord } from '../protocol/records.ts';
+import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
+import type { GovernanceRecord } from '../protocol/datasets/records.ts';
 import type { HospitalData } from './hospital-data.ts';
 
 /** @throws Failure record-invalid, record-missing, disk-full when it cannot be logged; nothing is kept then. */

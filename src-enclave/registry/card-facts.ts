@@ -1,6 +1,6 @@
 // What follows from a card.
 
-import type { DatasetCard } from '../protocol/dataset.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 
 /** Where identifiers were kept, a second steward signs. */
 export function needsSecondSignatureOf({ identifiers }: Pick<DatasetCard, 'identifiers'>): boolean {

@@ -4,10 +4,10 @@
 
 import { Failure } from '../base/failure.ts';
 import type { TaskDataset } from '../data/task-data.ts';
-import type { AuditEvent } from '../protocol/audit-event.ts';
-import type { DatasetCard } from '../protocol/dataset.ts';
-import type { Learning } from '../protocol/personal-privacy.ts';
-import type { Permission, Retraining } from '../protocol/records.ts';
+import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { Permission, Retraining } from '../protocol/datasets/records.ts';
 import { sealGrant } from '../storage/key-grant.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { requirePermission } from './permission.ts';

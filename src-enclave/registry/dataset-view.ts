@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import type { DatasetView } from '../protocol/dataset.ts';
+import type { DatasetView } from '../protocol/datasets/dataset.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { leftOutOf } from './left-out.ts';

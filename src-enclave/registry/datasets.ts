@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import { linesOf } from '../data/import/staging.ts';
-import { maskingOfReport } from '../protocol/masking.ts';
+import { maskingOfReport } from '../protocol/datasets/masking.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import {
   datasetCardSchema,
@@ -17,8 +17,8 @@ import {
   type DatasetGrant,
   type DatasetRow,
   type DatasetUse,
-} from '../protocol/dataset.ts';
-import { retrainingSchema, type Retraining } from '../protocol/records.ts';
+} from '../protocol/datasets/dataset.ts';
+import { retrainingSchema, type Retraining } from '../protocol/datasets/records.ts';
 import { countedAs } from '../storage/person-key.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';

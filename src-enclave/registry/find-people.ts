@@ -2,8 +2,8 @@
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
-import type { WithdrawalEffect } from '../protocol/data-view.ts';
-import type { DatasetCard } from '../protocol/dataset.ts';
+import type { WithdrawalEffect } from '../protocol/datasets/data-view.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import { countedAs, personHash } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { wasMisread } from './card-facts.ts';

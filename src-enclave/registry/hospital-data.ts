@@ -3,9 +3,9 @@
 
 import { dataFolders } from '../base/data-root.ts';
 import { openAuditLog, type AuditLog } from '../ledger/audit-log.ts';
-import type { AuditEvent } from '../protocol/audit-event.ts';
-import type { DatasetCard } from '../protocol/dataset.ts';
-import type { Consent } from '../protocol/records.ts';
+import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import type { Consent } from '../protocol/datasets/records.ts';
 import { needsSecondSignatureOf } from './card-facts.ts';
 import { DatasetRegistry } from './datasets.ts';
 import { dayOf } from './days.ts';

@@ -1,9 +1,9 @@
 // What a card keeps of the identifiers check: counts by class and what was decided.
 
 import { identifierCheckVersion } from '../data/identifiers/identifier-class.ts';
-import type { DatasetCard, SinglyDecided } from '../protocol/dataset.ts';
-import type { ReadingFacts } from '../protocol/import-facts.ts';
-import type { ImportAnswer } from '../protocol/import-steps.ts';
+import type { DatasetCard, SinglyDecided } from '../protocol/datasets/dataset.ts';
+import type { ReadingFacts } from '../protocol/datasets/import-facts.ts';
+import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 
 type Report = Omit<DatasetCard['identifiers'], 'sample'>;
 

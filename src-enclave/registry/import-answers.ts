@@ -3,8 +3,8 @@
 import { Failure } from '../base/failure.ts';
 import { identifierClasses } from '../data/identifiers/identifier-class.ts';
 import { suggestAnswers } from '../data/import/suggest.ts';
-import { currentStep, importProblems, type ImportAnswer } from '../protocol/import-steps.ts';
-import type { ImportView } from '../protocol/import-view.ts';
+import { currentStep, importProblems, type ImportAnswer } from '../protocol/datasets/import-steps.ts';
+import type { ImportView } from '../protocol/datasets/import-view.ts';
 import type { Draft } from './import-draft.ts';
 
 /** @throws Failure option-invalid: a class that is spelt wrongly would decide nothing. */

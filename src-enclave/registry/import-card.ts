@@ -2,9 +2,9 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { WrittenContent } from '../data/import/build-content.ts';
-import type { DatasetCard } from '../protocol/dataset.ts';
-import { needsSecondSignature, undecidedClasses } from '../protocol/import-steps.ts';
-import { sampleState } from '../protocol/text-sample.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import { needsSecondSignature, undecidedClasses } from '../protocol/datasets/import-steps.ts';
+import { sampleState } from '../protocol/datasets/text-sample.ts';
 import { identifierReportOf } from './identifier-report-of.ts';
 import type { Draft } from './import-draft.ts';
 

@@ -10,11 +10,11 @@ import { sha256OfJson } from '../base/digest.ts';
 import { asFailure, Failure, whileDoing } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import { moveInto } from '../base/move-into.ts';
-import { importFactsSchema } from '../protocol/import-facts.ts';
-import { importFormsSchema, type ImportForms } from '../protocol/import-forms.ts';
-import { importAnswersSchema } from '../protocol/import-steps.ts';
-import { importIdSchema } from '../protocol/import-view.ts';
-import { runIdSchema } from '../protocol/run-record.ts';
+import { importFactsSchema } from '../protocol/datasets/import-facts.ts';
+import { importFormsSchema, type ImportForms } from '../protocol/datasets/import-forms.ts';
+import { importAnswersSchema } from '../protocol/datasets/import-steps.ts';
+import { importIdSchema } from '../protocol/datasets/import-view.ts';
+import { runIdSchema } from '../protocol/results/run-record.ts';
 import { readSealedFile, writeSealedFile } from '../storage/sealed-file.ts';
 import type { Vault } from '../storage/vault.ts';
 

@@ -1,9 +1,9 @@
 // What surrounds imports: records to check against, the log, and what a caller may say of each piece of work.
 
-import type { DatasetCard } from '../protocol/dataset.ts';
-import type { RecordDates } from '../protocol/import-facts.ts';
-import type { ImportAnswer } from '../protocol/import-steps.ts';
-import type { ImportProgress } from '../protocol/import-view.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import type { RecordDates } from '../protocol/datasets/import-facts.ts';
+import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
+import type { ImportProgress } from '../protocol/datasets/import-view.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { OpenDetector } from './with-detector.ts';
 

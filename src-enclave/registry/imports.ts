@@ -1,5 +1,5 @@
 // From a file to a registered dataset, step by step: keeps the answers, does the work that the next step needs, and signs at the
-// end. The steps and their rules are in protocol/import-steps.ts.
+// end. The steps and their rules are in protocol/datasets/import-steps.ts.
 
 import { basename } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
@@ -12,9 +12,9 @@ import { FindingDecisions } from '../data/import/finding-decisions.ts';
 import { LeftWords } from '../data/import/left-words.ts';
 import { sampleTexts } from '../data/import/text-sample.ts';
 import { readStaging, type Staged } from '../data/import/staging.ts';
-import type { DatasetCard } from '../protocol/dataset.ts';
-import { noFacts, type ImportFacts } from '../protocol/import-facts.ts';
-import type { ImportForms } from '../protocol/import-forms.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import { noFacts, type ImportFacts } from '../protocol/datasets/import-facts.ts';
+import type { ImportForms } from '../protocol/datasets/import-forms.ts';
 import {
   importAnswerSchemas,
   importProblems,
@@ -22,7 +22,7 @@ import {
   type ImportAnswer,
   type ImportAnswers,
   type ImportStepId,
-} from '../protocol/import-steps.ts';
+} from '../protocol/datasets/import-steps.ts';
 import type {
   FindingsPage,
   FindingsRequest,
@@ -31,7 +31,7 @@ import type {
   PreviewRows,
   SamplePage,
   SampleRequest,
-} from '../protocol/import-view.ts';
+} from '../protocol/datasets/import-view.ts';
 import { DatasetRegistry } from './datasets.ts';
 import { expectKnownClasses, viewOf } from './import-answers.ts';
 import { cardOfImport } from './import-card.ts';

@@ -2,7 +2,7 @@
 // that was given, and looked up.
 
 import { dateText } from '../data/readers/cell-format.ts';
-import type { DatasetCard } from '../protocol/dataset.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 
 const isNumber = (key: string): boolean => /^\d+$/.test(key);
 const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');

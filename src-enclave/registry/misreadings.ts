@@ -1,10 +1,10 @@
 // What may be wrong in a stored dataset, by the readers that read it and the kind of its source. Its rows were signed and are never
 // changed, and the source is not kept: only a new import mends it.
 
-import type { DatasetCard } from '../protocol/dataset.ts';
-import type { misreadingWords } from '../protocol/misreading-words.ts';
-import { noteInWords, type DataNote } from '../protocol/note-words.ts';
-import type { SourceKind } from '../protocol/source-kinds.ts';
+import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import type { misreadingWords } from '../protocol/words/misreading-words.ts';
+import { noteInWords, type DataNote } from '../protocol/words/note-words.ts';
+import type { SourceKind } from '../protocol/datasets/source-kinds.ts';
 
 type Fault = {
   readonly code: keyof typeof misreadingWords.en;

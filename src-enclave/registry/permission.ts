@@ -3,8 +3,8 @@
 
 import { assertNever } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import { matchUse } from '../protocol/duo.ts';
-import type { Consent, Permission, PermissionRefusal } from '../protocol/records.ts';
+import { matchUse } from '../protocol/datasets/duo.ts';
+import type { Consent, Permission, PermissionRefusal } from '../protocol/datasets/records.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { dayOf } from './days.ts';
 import type { Records } from './records.ts';

@@ -7,10 +7,10 @@ import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
 import type { AuditEntry } from '../ledger/read-chain.ts';
 import type { NoisySteps } from '../privacy/mechanism.ts';
-import { usualGuesses } from '../protocol/gaussian-noise.ts';
+import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
 import { privacyLossEpsilon, rightGuesses } from '../privacy/privacy-loss.ts';
 import { renyiEpsilon } from '../privacy/renyi.ts';
-import { usualDelta, type Learning, type PrivacyAccount, type WantedPrivacy } from '../protocol/personal-privacy.ts';
+import { usualDelta, type Learning, type PrivacyAccount, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 
 /** ε is told with two digits. */
 const rounding = 0.005;

@@ -9,7 +9,7 @@ import {
   type Consent,
   type GovernanceRecord,
   type StudyEntry,
-} from '../protocol/records.ts';
+} from '../protocol/datasets/records.ts';
 import type { Vault } from '../storage/vault.ts';
 
 const row = z.object({ body: z.string() });

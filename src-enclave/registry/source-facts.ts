@@ -3,8 +3,8 @@
 import { basename } from 'node:path';
 import { readOptionsOf } from '../data/import/read-source.ts';
 import { inspectSource } from '../data/readers/inspect-source.ts';
-import type { SourceFacts } from '../protocol/import-facts.ts';
-import type { ImportAnswer } from '../protocol/import-steps.ts';
+import type { SourceFacts } from '../protocol/datasets/import-facts.ts';
+import type { ImportAnswer } from '../protocol/datasets/import-steps.ts';
 
 /** @throws Failure of inspecting it. */
 export async function sourceFacts(

@@ -4,8 +4,8 @@ import { throwIfCancelled } from '../base/failure.ts';
 import type { FindingDecisions } from '../data/import/finding-decisions.ts';
 import { readStaging, type Staged } from '../data/import/staging.ts';
 import type { Example } from '../data/task-data.ts';
-import type { TrainingTrial } from '../protocol/import-facts.ts';
-import type { Task } from '../protocol/run-events.ts';
+import type { TrainingTrial } from '../protocol/datasets/import-facts.ts';
+import type { Task } from '../protocol/results/run-events.ts';
 
 type TrainingSample = {
   readonly task: Task;

@@ -3,9 +3,9 @@
 
 import { hasCode } from '../base/failure.ts';
 import { isFolderTaken } from '../base/folder-lock.ts';
-import type { WithdrawalEffect } from '../protocol/data-view.ts';
-import type { DatasetUse } from '../protocol/dataset.ts';
-import type { Certificate } from '../protocol/records.ts';
+import type { WithdrawalEffect } from '../protocol/datasets/data-view.ts';
+import type { DatasetUse } from '../protocol/datasets/dataset.ts';
+import type { Certificate } from '../protocol/datasets/records.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOf } from './card-facts.ts';
 import type { DatasetRegistry, OpenUse } from './datasets.ts';

@@ -7,14 +7,14 @@ import { Failure, orFail } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import type { AuditEntry } from '../ledger/read-chain.ts';
 import { verifierOf } from '../ledger/device-key.ts';
-import type { AuditEvent } from '../protocol/audit-event.ts';
-import type { Withdrawn } from '../protocol/data-view.ts';
+import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
+import type { Withdrawn } from '../protocol/datasets/data-view.ts';
 import {
   signedCertificateSchema,
   type Certificate,
   type Retraining,
   type SignedCertificate,
-} from '../protocol/records.ts';
+} from '../protocol/datasets/records.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import type { Records } from './records.ts';

@@ -1,7 +1,7 @@
 // An adapter in a few words: for the report, the terminal, the terms of a study and the card beside an exported one.
 
 import { assertNever } from '../base/expect.ts';
-import type { RunPlan } from '../protocol/run-events.ts';
+import type { RunPlan } from '../protocol/results/run-events.ts';
 import { en, type ReportWords } from './words/en.ts';
 
 type Words = Pick<ReportWords, 'adapters'>;

@@ -1,9 +1,9 @@
 // How the adapters of a round become one, in plain words.
 
-import type { Aggregation, Combining } from '../protocol/combining.ts';
+import type { Aggregation, AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { formatCount, plural } from './format.ts';
 
-function ruleOf({ rule, hostile = 1 }: Combining): string {
+function ruleOf({ rule, hostile = 1 }: AggregationRule): string {
   switch (rule) {
     case 'mean':
       return 'by weighted average (FedAvg)';
@@ -25,7 +25,7 @@ function ruleOf({ rule, hostile = 1 }: Combining): string {
 const serverNames = { fedavgm: 'FedAvgM', fedadagrad: 'FedAdagrad', fedyogi: 'FedYogi', fedadam: 'FedAdam' } as const;
 
 /** Empty where a hospital counts for all rows that it says it has. */
-export const describeMostRows = ({ mostRows }: Pick<Combining, 'mostRows'>): readonly string[] =>
+export const describeMostRows = ({ mostRows }: Pick<AggregationRule, 'mostRows'>): readonly string[] =>
   mostRows === undefined ? [] : [`a hospital counts for ${formatCount(mostRows)} rows at most`];
 
 /** Without a full stop. */

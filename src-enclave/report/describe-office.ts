@@ -1,7 +1,7 @@
 // How a study stands, for its office, in lines of text: hospitals, rounds, who contributed how much, what was refused and why.
 
-import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/office.ts';
-import { toldLoss } from '../protocol/personal-privacy.ts';
+import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/study/office.ts';
+import { toldLoss } from '../protocol/dp/dp-plan.ts';
 import { plural } from './format.ts';
 
 const states: Readonly<Record<OfficeHospital['state'], string>> = {

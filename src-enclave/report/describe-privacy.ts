@@ -1,10 +1,10 @@
 // What noise on a training means for a person in the data, for the terminal, in words that need no Greek letters; the letters follow for
 // who wants them. Always against whom, and how much.
 
-import { usualGuesses } from '../protocol/gaussian-noise.ts';
-import { noiseCostOf } from '../protocol/noise-costs.ts';
-import { formatIn } from '../protocol/number-format.ts';
-import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/personal-privacy.ts';
+import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
+import { noiseCostOf } from '../protocol/dp/noise-costs.ts';
+import { formatIn } from '../protocol/words/number-format.ts';
+import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 import { en, type ReportWords } from './words/en.ts';
 
 export const describePrivacy = en.people.says;

@@ -1,6 +1,6 @@
 // A proposal of how hospitals train together, as one sentence.
 
-import type { Proposal } from '../training/choose-together.ts';
+import type { Proposal } from '../training/federated/choose-together.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 
 /** @param stepSeconds What a hospital computes in a step, on a computer like this one; null where the run itself will say. */

@@ -1,9 +1,9 @@
-// What the run showed, in one figure and one sentence that its numbers support (protocol/run-finding.ts decides which); nothing is
+// What the run showed, in one figure and one sentence that its numbers support (protocol/results/run-finding.ts decides which); nothing is
 // claimed about patients or care.
 
-import { caseWords, largeFigures } from '../protocol/case-words.ts';
-import { findingLines } from '../protocol/finding-words.ts';
-import { findingOf, type Finding as Found } from '../protocol/run-finding.ts';
+import { caseWords, largeFigures } from '../protocol/words/case-words.ts';
+import { findingLines } from '../protocol/words/finding-words.ts';
+import { findingOf, type Finding as Found } from '../protocol/results/run-finding.ts';
 import { mainTest, scoreOf, type RunView } from './run-view.ts';
 
 export type Finding = {

@@ -1,7 +1,7 @@
 // How the terminal writes numbers, in English: decimal units, and a dash for what is no number. Pages and screens have their language
-// (protocol/number-format.ts).
+// (protocol/words/number-format.ts).
 
-import { createFormat, formatIn } from '../protocol/number-format.ts';
+import { createFormat, formatIn } from '../protocol/words/number-format.ts';
 
 const { count, number, percent, perplexity } = formatIn('en');
 

@@ -3,7 +3,7 @@
 
 import { readFile, stat } from 'node:fs/promises';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
-import { runEventSchema, type RunEvent } from '../protocol/run-events.ts';
+import { runEventSchema, type RunEvent } from '../protocol/results/run-events.ts';
 
 /** An event is some hundred bytes; a million steps stay below this. */
 const maxFileBytes = 512 * 1024 * 1024;

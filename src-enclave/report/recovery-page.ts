@@ -1,7 +1,7 @@
 // The page of a recovery sheet, in the language of the app. To be printed, kept where keys are kept, and deleted.
 
-import { formatIn } from '../protocol/number-format.ts';
-import type { ResultLanguage } from '../protocol/result-numbers.ts';
+import { formatIn } from '../protocol/words/number-format.ts';
+import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
 import { html } from './html-escape.ts';
 import { renderPage } from './page.ts';
 

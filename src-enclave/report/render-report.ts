@@ -1,7 +1,7 @@
 // From the events of a run to one HTML file: the order of the page, and nothing else.
 
-import type { ResultLanguage } from '../protocol/result-numbers.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
+import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 import { textureDefinitions } from './charts/series-style.ts';
 import { html, type Html } from './html-escape.ts';
 import { renderPage } from './page.ts';

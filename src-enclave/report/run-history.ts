@@ -2,8 +2,8 @@
 // place counts. Steps are most of a run, and are not kept.
 
 import { isDeepStrictEqual } from 'node:util';
-import { withConfusion } from '../protocol/case-figures.ts';
-import type { RunEvent, RunPlan, RunResult } from '../protocol/run-events.ts';
+import { withConfusion } from '../protocol/results/case-figures.ts';
+import type { RunEvent, RunPlan, RunResult } from '../protocol/results/run-events.ts';
 
 export type EventOf<Kind extends RunEvent['kind']> = Extract<RunEvent, { kind: Kind }>;
 

@@ -1,12 +1,12 @@
 // A run as the report draws it, in one language. Holds no markup.
 
 import { Failure } from '../base/failure.ts';
-import { measureOf, scoreBy } from '../protocol/case-figures.ts';
-import { combiningNames } from '../protocol/combining.ts';
-import type { Measure } from '../protocol/metrics.ts';
-import { formatIn, type Format } from '../protocol/number-format.ts';
-import type { ResultLanguage } from '../protocol/result-numbers.ts';
-import type { Confusion, Exchanged, Metrics, RunEvent, RunPlan, RunResult } from '../protocol/run-events.ts';
+import { measureOf, scoreBy } from '../protocol/results/case-figures.ts';
+import { combiningNames } from '../protocol/wire/aggregation-rule.ts';
+import type { Measure } from '../protocol/results/metrics.ts';
+import { formatIn, type Format } from '../protocol/words/number-format.ts';
+import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
+import type { Confusion, Exchanged, Metrics, RunEvent, RunPlan, RunResult } from '../protocol/results/run-events.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
 import { de } from './words/de.ts';
 import { en, type ReportWords } from './words/en.ts';

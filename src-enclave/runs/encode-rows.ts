@@ -8,9 +8,9 @@ import type { Parts } from '../data/split.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
-import type { Reading } from '../protocol/reading.ts';
-import { encodeExamples, type EncodedText } from '../training/encode.ts';
-import { TokenPool } from '../training/token-pool.ts';
+import type { Reading } from '../protocol/options/reading.ts';
+import { encodeExamples, type EncodedText } from '../training/batching/encode.ts';
+import { TokenPool } from '../training/batching/token-pool.ts';
 import type { DataControls } from './run-data.ts';
 
 const together = 128;

@@ -13,7 +13,7 @@ import type { LoraConfig } from '../model/adapters/lora.ts';
 import { publishedClassifier, type PublishedClassifier } from '../model/heads/published-classifier.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
 import { withChangedTensors } from '../model/weights/changed-store.ts';
-import type { EvaluateOptions } from '../protocol/run-options.ts';
+import type { EvaluateOptions } from '../protocol/options/run-options.ts';
 import { initialParameters, openNamedModel } from './run-model.ts';
 
 type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'storeRoot'>;

@@ -8,24 +8,24 @@ import { createRandom } from '../base/random.ts';
 import type { TaskDataset } from '../data/task-data.ts';
 import { partitionDirichlet, partitionIid } from '../data/partition.ts';
 import type { Computing } from '../engine/choose-engine.ts';
-import { computingFor } from './model-computing.ts';
+import { computingFor } from './compute/model-computing.ts';
 import type { Executor } from '../engine/executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isPromptMethod, type ModelDefinition } from '../model/model-definition.ts';
-import type { DataNote } from '../protocol/note-words.ts';
-import type { RunPlan } from '../protocol/run-events.ts';
-import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
-import { fingerprintTexts, type EncodedText } from '../training/encode.ts';
-import { openSession } from '../training/kept-states.ts';
+import type { DataNote } from '../protocol/words/note-words.ts';
+import type { RunPlan } from '../protocol/results/run-events.ts';
+import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import { fingerprintTexts, type EncodedText } from '../training/batching/encode.ts';
+import { openSession } from '../training/activations/activation-cache.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
-import { chooseReading, expectMostlyRead } from './choose-reading.ts';
-import { chooseRecipe } from './choose-recipe.ts';
+import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
+import { chooseRecipe } from './plan/choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
-import { openPlainEngine, type OpenEngine } from './run-engine.ts';
+import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
 import {
   defineModel,
   expectCut,
@@ -36,7 +36,7 @@ import {
   startPrefix,
   type SharedOptions,
 } from './run-model.ts';
-import { startingClassifier } from './starting-classifier.ts';
+import { startingClassifier } from './plan/starting-classifier.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 

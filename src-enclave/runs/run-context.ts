@@ -3,28 +3,28 @@
 
 import { join, resolve } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
-import { hidingOf, type Learning } from '../protocol/personal-privacy.ts';
-import type { Metrics, RunEvent, RunResult, Task } from '../protocol/run-events.ts';
-import type { SimulateOptions, TrainOptions } from '../protocol/run-options.ts';
+import { hidingOf, type Learning } from '../protocol/dp/dp-plan.ts';
+import type { Metrics, RunEvent, RunResult, Task } from '../protocol/results/run-events.ts';
+import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
-import type { Decision } from '../training/decision.ts';
-import type { Evaluation } from '../training/evaluation.ts';
+import type { Decision } from '../training/evaluation/decision.ts';
+import type { Evaluation } from '../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { Trainer, type TrainerOptions, type TrainingStep } from '../training/trainer.ts';
-import type { EncodedText } from '../training/encode.ts';
-import { besideUntrained } from './beside-untrained.ts';
-import { environment } from './environment.ts';
-import { MemoryWatch } from './memory-watch.ts';
-import { learningUpTo, whose } from './personal-privacy.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
+import { besideUntrained } from './evaluation/beside-untrained.ts';
+import { environment } from './folder/environment.ts';
+import { MemoryWatch } from './compute/memory-watch.ts';
+import { learningUpTo, whose } from './plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
-import { saveRunAdapter } from './run-adapter.ts';
-import { RunFolder } from './run-folder.ts';
-import { RunJudge, type Judged, type Split, type Trained } from './run-judge.ts';
-import { initialRunState, type RunState } from './run-state.ts';
-import { earlyWarning, fewCasesWarnings, remaskedWarning, warningsOf, type RunWarning } from './run-warnings.ts';
-import { seenWarnings } from './seen-rows.ts';
+import { saveRunAdapter } from './folder/run-adapter.ts';
+import { RunFolder } from './folder/run-folder.ts';
+import { RunJudge, type Judged, type Split, type Trained } from './evaluation/run-judge.ts';
+import { initialRunState, type RunState } from './folder/run-state.ts';
+import { earlyWarning, fewCasesWarnings, remaskedWarning, warningsOf, type RunWarning } from './plan/run-warnings.ts';
+import { seenWarnings } from './plan/seen-rows.ts';
 
 /** Steps between two journal entries: what a crash may cost is this much work, never a different result. */
 export const journalEvery = 10;

@@ -4,13 +4,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../base/expect.ts';
 import { assetPath } from '../base/assets.ts';
 import { Failure } from '../base/failure.ts';
-import { LabelSpelling } from '../protocol/label-spelling.ts';
+import { LabelSpelling } from '../protocol/datasets/label-spelling.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../data/task-data.ts';
-import type { MaskStyle } from '../protocol/masking.ts';
-import type { DataSplit } from '../protocol/option-values.ts';
-import type { Task } from '../protocol/run-events.ts';
-import type { TrainOptions } from '../protocol/run-options.ts';
-import { formerSampleFile, sampleOfTask, samples, type SampleName } from '../protocol/samples.ts';
+import type { MaskStyle } from '../protocol/datasets/masking.ts';
+import type { DataSplit } from '../protocol/options/option-values.ts';
+import type { Task } from '../protocol/results/run-events.ts';
+import type { TrainOptions } from '../protocol/options/run-options.ts';
+import { formerSampleFile, sampleOfTask, samples, type SampleName } from '../protocol/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 
 /** Where a sample has its split. */

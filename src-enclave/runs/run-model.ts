@@ -15,9 +15,9 @@ import { embeddingSite } from '../model/families/forward.ts';
 import { isPublishedForMean } from '../model/heads/published-classifier.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../model/model-definition.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
-import type { Task } from '../protocol/run-events.ts';
-import type { SimulateOptions, TrainOptions, WeightsChoice } from '../protocol/run-options.ts';
-import type { Recipe } from '../protocol/study.ts';
+import type { Task } from '../protocol/results/run-events.ts';
+import type { SimulateOptions, TrainOptions, WeightsChoice } from '../protocol/options/run-options.ts';
+import type { Recipe } from '../protocol/study/study.ts';
 import type { ModelSession } from '../training/model-session.ts';
 
 /** The models that come with the program, by name, with their folders. */

@@ -1,9 +1,9 @@
 // What happens beside the steps of `cloister train`: whether it learns is looked at early, validation rows say which parameters are
 // kept, and a patience ends it.
 
-import type { Metrics, RunEvent } from '../protocol/run-events.ts';
-import type { TrainOptions } from '../protocol/run-options.ts';
-import { initialEarlyStopping, updateEarlyStopping } from '../training/early-stopping.ts';
+import type { Metrics, RunEvent } from '../protocol/results/run-events.ts';
+import type { TrainOptions } from '../protocol/options/run-options.ts';
+import { initialEarlyStopping, updateEarlyStopping } from '../training/optimizer/early-stopping.ts';
 import { Trainer } from '../training/trainer.ts';
 import {
   beginsAgain,
@@ -16,9 +16,9 @@ import {
   scoreOf,
   stepsBetweenLooks,
   withNorm,
-} from '../training/watch.ts';
+} from '../training/collapse-detection.ts';
 import type { AfterStep, RunContext } from './run-context.ts';
-import type { RunState } from './run-state.ts';
+import type { RunState } from './folder/run-state.ts';
 
 /** It learns nothing: whoever trains begins again from the first step, with lower rates. */
 export async function* beginAgain(context: RunContext, what: string): AsyncGenerator<RunEvent, void, void> {

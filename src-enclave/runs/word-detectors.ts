@@ -5,7 +5,7 @@ import { openCheckpoint } from '../model/checkpoint.ts';
 import { resolveEngine } from '../engine/choose-engine.ts';
 import type { SecondDetector } from '../data/identifiers/second-detector.ts';
 import { TokenLabeller, tokenLabels } from '../training/token-labels.ts';
-import { openPlainEngine } from './run-engine.ts';
+import { openPlainEngine } from './compute/run-engine.ts';
 import { embeddedModels, openNamedModel } from './run-model.ts';
 
 export type Detectors = {

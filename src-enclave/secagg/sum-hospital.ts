@@ -7,7 +7,7 @@ import { createCipheriv } from 'node:crypto';
 import { z } from 'zod';
 import { canonicalJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
-import { sumQuestionSchema, type SumAnswer, type SumQuestion } from '../protocol/secure-sum.ts';
+import { sumQuestionSchema, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
 import type { OpenPart } from './masks.ts';
 import { byCodeUnit, fewestHolders, thresholdOf } from './neighbours.ts';
 import {

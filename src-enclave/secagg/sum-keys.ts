@@ -13,7 +13,7 @@ import {
   type KeyObject,
 } from 'node:crypto';
 import { sha256Hex } from '../base/digest.ts';
-import type { PublicKeys } from '../protocol/secure-sum.ts';
+import type { PublicKeys } from '../protocol/wire/secure-sum.ts';
 
 /** RFC 8410: what stands before the bytes of a key. */
 const privatePrefix = Buffer.from('302e020100300506032b656e04220420', 'hex');

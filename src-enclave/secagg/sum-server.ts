@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
-import type { PublicKeys, SumAnswer, SumQuestion } from '../protocol/secure-sum.ts';
+import type { PublicKeys, SumAnswer, SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { addTo, applyMask } from './masks.ts';
 import { holdersOf, ringOf, thresholdOf } from './neighbours.ts';
 import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';

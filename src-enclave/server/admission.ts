@@ -7,8 +7,8 @@ import { Failure } from '../base/failure.ts';
 import { verifyDeviceEvidence } from '../channel/device-evidence.ts';
 import { ChannelError } from '../channel/errors.ts';
 import { enrolmentSecretOf, officeSecretOf } from '../channel/invitation.ts';
-import { officeClaimSchema } from '../protocol/office.ts';
-import { claimSchema, type StudyTerms } from '../protocol/study.ts';
+import { officeClaimSchema } from '../protocol/study/office.ts';
+import { claimSchema, type StudyTerms } from '../protocol/study/study.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { parseJsonBytes } from '../base/json.ts';
 

@@ -7,7 +7,7 @@ import { sha256Hex } from '../base/digest.ts';
 import { asFailure, Failure, orFail } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { ContributionStore } from '../federation/contribution-store.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../protocol/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 
 const suffix = '.contribution';
 

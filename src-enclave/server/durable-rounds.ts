@@ -9,7 +9,7 @@ import { toldRows, type CoordinatorState } from '../federation/coordinator-snaps
 import type { CoordinatorEvent, CoordinatorStep } from '../federation/coordinator-step.ts';
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import { deadlineOf } from '../federation/steering.ts';
-import type { StudyTerms } from '../protocol/study.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 import type { ContributionFiles } from './contribution-files.ts';
 import { openStudyCoordinator } from './open-coordinator.ts';
 import type { Saving } from './saving.ts';

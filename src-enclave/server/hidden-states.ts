@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { ChannelError } from '../channel/errors.ts';
 import { nameOfSealed, openRecords, openRecordsFile, type SealedRecords } from '../storage/sealed-records.ts';
-import { areWithin, partAboutSchema, textsBehindCut, type CutLimits } from '../training/cut-parts.ts';
-import type { EncodedText } from '../training/encode.ts';
-import { readingWindows, type CutStates } from '../training/cut-states.ts';
-import { decodeStates, type StateFormat } from '../training/state-bytes.ts';
+import { areWithin, partAboutSchema, textsBehindCut, type CutLimits } from '../training/activations/cut-parts.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
+import { readingWindows, type CutStates } from '../training/activations/cut-states.ts';
+import { decodeStates, type StateFormat } from '../training/activations/state-bytes.ts';
 
 export type Offer = { readonly key: Uint8Array; readonly parts: readonly string[] };
 

@@ -4,8 +4,13 @@
 import { asFailure, Failure, type FailureCode } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { PartialTransfers, TransferTransport, type Messages, type TransferOptions } from '../channel/transfers.ts';
-import { officeQuestionSchema, type OfficeAnswer, type OfficeOrder, type OfficeView } from '../protocol/office.ts';
-import { decodeTensorFrame, encodeTensorFrame, FrameError } from '../protocol/tensor-frame.ts';
+import {
+  officeQuestionSchema,
+  type OfficeAnswer,
+  type OfficeOrder,
+  type OfficeView,
+} from '../protocol/study/office.ts';
+import { decodeTensorFrame, encodeTensorFrame, FrameError } from '../protocol/wire/tensor-frame.ts';
 
 type OfficeDeskWork = {
   readonly view: () => OfficeView;

@@ -16,7 +16,7 @@ import {
   studyFiles,
   type InvitationBody,
   type StudyTerms,
-} from '../protocol/study.ts';
+} from '../protocol/study/study.ts';
 import { serverFileSuffix, writeServerFile } from './server-file.ts';
 import { readStudyFiles } from './study-files.ts';
 import { policyFacts } from './study-policy.ts';

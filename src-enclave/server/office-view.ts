@@ -2,8 +2,8 @@
 
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import { deadlineOf } from '../federation/steering.ts';
-import type { OfficeHospital, OfficeView } from '../protocol/office.ts';
-import type { StudyTerms } from '../protocol/study.ts';
+import type { OfficeHospital, OfficeView } from '../protocol/study/office.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Presence } from './presence.ts';
 import type { SavingTrouble } from './saving.ts';
 import type { StudyHistory } from './study-history.ts';

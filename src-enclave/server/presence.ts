@@ -3,7 +3,7 @@
 import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
 import type { Transport } from '../channel/transport.ts';
-import { progressNoteSchema, type ProgressNote } from '../protocol/study.ts';
+import { progressNoteSchema, type ProgressNote } from '../protocol/study/study.ts';
 import { ChannelError } from '../channel/errors.ts';
 
 type Heard = { readonly atMs: number; readonly progress: ProgressNote | null };

@@ -9,14 +9,14 @@ import { asFailure, Failure } from '../base/failure.ts';
 import { takeFolder } from '../base/folder-lock.ts';
 import { encodeEvidence } from '../channel/evidence-message.ts';
 import { expectPrimitives } from '../channel/self-test.ts';
-import type { StudyTerms } from '../protocol/study.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 import type { ServerLayersWork } from './server-layers.ts';
 import { openProvider, type ProviderOptions } from './evidence/provider.ts';
 import { listen, type Address } from './listen.ts';
 import type { ServerLog } from './server-log.ts';
 import { readNamedFile, type StudyFiles } from './study-files.ts';
 import { StudyServer } from './study-server.ts';
-import { statusFileName, statusFileText } from '../protocol/status-file.ts';
+import { statusFileName, statusFileText } from '../protocol/contracts/status-file.ts';
 
 const statusEveryMs = 2000;
 

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure, hasCode } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
-import { termsSchema } from '../protocol/study.ts';
+import { termsSchema } from '../protocol/study/study.ts';
 
 export const serverFileSuffix = '.cloister-server';
 

@@ -15,13 +15,13 @@ import {
   encodeSplitMessage,
   type SplitMessage,
   type SplitQuestion,
-} from '../protocol/split-messages.ts';
-import type { StudyTerms } from '../protocol/study.ts';
-import { FrameError } from '../protocol/tensor-frame.ts';
+} from '../protocol/wire/split-messages.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { areSealedRecords } from '../storage/sealed-records.ts';
-import type { Evaluation } from '../training/evaluation.ts';
-import type { CutLimits } from '../training/cut-parts.ts';
-import type { BackModel } from '../training/split-answers.ts';
+import type { Evaluation } from '../training/evaluation/evaluation.ts';
+import type { CutLimits } from '../training/activations/cut-parts.ts';
+import type { BackModel } from '../training/activations/split-answers.ts';
 import { describeServerLayers, describeKeptModel } from './server-layers-status.ts';
 import type { HiddenStates, CutExamples, Offer } from './hidden-states.ts';
 

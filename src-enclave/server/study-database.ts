@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { coordinatorStateSchema, type CoordinatorState, type Receipt } from '../federation/coordinator-snapshot.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../protocol/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { databaseGuard } from '../storage/database-failure.ts';
 import { historyTables, StudyHistory, type NewRound } from './study-history.ts';
 

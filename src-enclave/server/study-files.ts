@@ -8,7 +8,7 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { devicePublicBytes } from '../channel/device-evidence.ts';
 import { parseStudySecret, readTerms } from '../channel/invitation.ts';
 import { floatTensors, readSafetensorsFile } from '../model/weights/safetensors-file.ts';
-import { studyFiles, type StudyTerms } from '../protocol/study.ts';
+import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
 import { readServerFile, serverFileSuffix, unreadable } from './server-file.ts';
 
 export type StudyFiles = {

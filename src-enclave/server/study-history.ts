@@ -4,8 +4,8 @@
 import type Database from 'libsql';
 import { z } from 'zod';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { officeRoundSchema, type OfficeRefusal, type OfficeRound } from '../protocol/office.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../protocol/tensor-frame.ts';
+import { officeRoundSchema, type OfficeRefusal, type OfficeRound } from '../protocol/study/office.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 
 /** Since version 5 of the database. */
 export const historyTables = `

@@ -4,7 +4,7 @@
 import { describePolicy, PolicyFileError } from '../attestation/policy-file.ts';
 import { Failure } from '../base/failure.ts';
 import { readRenewal } from '../channel/policy-renewal.ts';
-import type { OfficeView } from '../protocol/office.ts';
+import type { OfficeView } from '../protocol/study/office.ts';
 import type { StudyHistory } from './study-history.ts';
 
 type StudyPolicyOptions = {

@@ -2,20 +2,20 @@
 // rows. A run whose plan has no `headFirst` trains them with the numbers of its federation.
 
 import { expectDefined } from '../base/expect.ts';
-import type { RunEvent, Setting } from '../protocol/run-events.ts';
-import type { SimulateOptions } from '../protocol/run-options.ts';
-import { usualNumbers } from '../protocol/usual-numbers.ts';
-import { aloneRows } from '../runs/evaluated-rows.ts';
-import { trainingHospitals } from '../runs/fitting-batch.ts';
-import { learnInOnePlace, plainTuning, readOnce } from '../runs/one-place.ts';
+import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
+import type { SimulateOptions } from '../protocol/options/run-options.ts';
+import { usualNumbers } from '../protocol/options/usual-numbers.ts';
+import { aloneRows } from '../runs/evaluation/evaluated-rows.ts';
+import { trainingHospitals } from '../runs/plan/fitting-batch.ts';
+import { learnInOnePlace, plainTuning, readOnce } from '../runs/centralised.ts';
 import type { RunContext } from '../runs/run-context.ts';
-import type { Judged } from '../runs/run-judge.ts';
-import type { EncodedText } from '../training/encode.ts';
-import { evenlySpread } from '../training/evaluation.ts';
-import { besideShared } from '../training/paired.ts';
+import type { Judged } from '../runs/evaluation/run-judge.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
+import { evenlySpread } from '../training/evaluation/evaluation.ts';
+import { besideShared } from '../training/evaluation/paired.ts';
 import { trainingRecipe, type TrainingNumbers } from '../training/recipe.ts';
 import { Trainer, type TrainingStep } from '../training/trainer.ts';
-import { areLong } from '../training/windows.ts';
+import { areLong } from '../training/batching/windows.ts';
 import { measured } from './measured.ts';
 
 type Party = {

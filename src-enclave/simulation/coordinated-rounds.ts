@@ -8,7 +8,7 @@ import { runFederation, type FederationEvent } from '../federation/local-federat
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import type { ParticipantOptions } from '../federation/participant.ts';
 import { inOneProcess, summingOf } from '../federation/sum-part.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 import { journalEvery, type RunContext } from '../runs/run-context.ts';
 import { endRound } from './end-round.ts';
 import { federationWarning } from './federation-warning.ts';

@@ -1,10 +1,10 @@
 // After the first round: whether the average of what hospitals trained is worse than what each has by itself. Where they saw different
 // cases it often is, and more rounds seldom help.
 
-import type { Metrics, RunEvent } from '../protocol/run-events.ts';
-import { findingOf } from '../protocol/run-finding.ts';
+import type { Metrics, RunEvent } from '../protocol/results/run-events.ts';
+import { findingOf } from '../protocol/results/run-finding.ts';
 import { formatPercent } from '../report/format.ts';
-import type { RunWarning } from '../runs/run-warnings.ts';
+import type { RunWarning } from '../runs/plan/run-warnings.ts';
 import { meanMetrics } from './mean-metrics.ts';
 
 /** @param shared On held-out rows. @param events Of the run so far; hospitals measure their own models only where they train by themselves. */

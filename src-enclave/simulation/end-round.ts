@@ -4,7 +4,7 @@ import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import type { CoordinatorSnapshot } from '../federation/coordinator-snapshot.ts';
-import type { Exchanged, RunEvent } from '../protocol/run-events.ts';
+import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import type { RunContext } from '../runs/run-context.ts';
 
 type Round = Extract<RunEvent, { kind: 'round' }>;

@@ -3,9 +3,9 @@
 
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import type { HospitalEvent } from '../protocol/hospital-events.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
-import type { FaultName } from '../protocol/fault-options.ts';
+import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
+import type { FaultName } from '../protocol/options/fault-options.ts';
 import { startHospital } from '../host/hospital-host.ts';
 import { falseServer, type FalseKind } from './false-server.ts';
 import type { FaultHooks, ProcessFederation } from './process-federation.ts';

@@ -2,9 +2,9 @@
 
 import type { CoordinatorEvent } from '../federation/coordinator-step.ts';
 import type { FederationEvent } from '../federation/local-federation.ts';
-import { describeStandout } from '../federation/standouts.ts';
-import type { RunEvent } from '../protocol/run-events.ts';
-import { beginsAgain, learnedNothing } from '../training/watch.ts';
+import { describeStandout } from '../federation/outliers.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
+import { beginsAgain, learnedNothing } from '../training/collapse-detection.ts';
 
 type Told =
   | Extract<FederationEvent<RunEvent>, { kind: 'warning' }>

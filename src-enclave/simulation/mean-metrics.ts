@@ -1,8 +1,8 @@
 // What hospitals reach by themselves, as one row of a table.
 
 import { expectDefined } from '../base/expect.ts';
-import { caseFigures } from '../protocol/case-figures.ts';
-import type { Metrics } from '../protocol/run-events.ts';
+import { caseFigures } from '../protocol/results/case-figures.ts';
+import type { Metrics } from '../protocol/results/run-events.ts';
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 

@@ -1,7 +1,7 @@
 // An evaluation as an event of a simulation.
 
-import type { RunEvent, Setting } from '../protocol/run-events.ts';
-import type { Evaluation } from '../training/evaluation.ts';
+import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
+import type { Evaluation } from '../training/evaluation/evaluation.ts';
 
 /** `hospital` and `round`: null where it is of all, or of no round. */
 export function measured(

@@ -2,18 +2,18 @@
 
 import { toHex } from '../attestation/bytes.ts';
 import { expectDefined } from '../base/expect.ts';
-import { EngineLender } from '../engine/lent/engine-lender.ts';
+import { EngineLender } from '../engine/remote/engine-lender.ts';
 import { flatParameters } from '../engine/parameter-layout.ts';
-import type { Exchanged, RunEvent } from '../protocol/run-events.ts';
+import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import { simulatedMeasurement } from '../server/evidence/simulated.ts';
-import { executorToLend } from '../training/kept-states.ts';
+import { executorToLend } from '../training/activations/activation-cache.ts';
 import { endRound } from './end-round.ts';
 import { FaultSchedule } from './faults.ts';
 import { placeOf, ProcessFederation, type ToldBefore } from './process-federation.ts';
 import { OrderedTurns } from './ordered-turns.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { openSimulatedStudy } from './simulated-study.ts';
-import type { Learning } from '../protocol/personal-privacy.ts';
+import type { Learning } from '../protocol/dp/dp-plan.ts';
 
 /** The turn of this process, which evaluates what is shared. */
 const ownTurn = 'this computer';

@@ -8,9 +8,9 @@ import { splitParameters } from '../engine/parameter-layout.ts';
 import type { SteppingPlan } from '../federation/coordinator-options.ts';
 import { openCoordinator, type AnyCoordinator } from '../federation/open-coordinator.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
-import type { RunState } from '../runs/run-state.ts';
-import { steppingPlan } from '../training/stepping-plan.ts';
-import { tensorRates } from '../training/tensor-rates.ts';
+import type { RunState } from '../runs/folder/run-state.ts';
+import { steppingPlan } from '../training/federated/stepping-plan.ts';
+import { tensorRates } from '../training/optimizer/tensor-rates.ts';
 
 type Planned = Pick<PreparedRun, 'plan' | 'definition' | 'initial'>;
 

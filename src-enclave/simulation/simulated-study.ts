@@ -10,17 +10,17 @@ import { expectDefined } from '../base/expect.ts';
 import { makeInvitation, parseStudySecret, readInvitation, readTerms, termsHash } from '../channel/invitation.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
-import { fileChoicesOf, type HospitalJob } from '../protocol/hospital-job.ts';
-import type { TrainingNumber } from '../protocol/run-events.ts';
-import type { SimulateOptions } from '../protocol/run-options.ts';
-import { studyFiles, type StudyTerms } from '../protocol/study.ts';
-import { encodeTensorFrame } from '../protocol/tensor-frame.ts';
+import { fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
+import type { TrainingNumber } from '../protocol/results/run-events.ts';
+import type { SimulateOptions } from '../protocol/options/run-options.ts';
+import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
+import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { recipeOf, stepsOf, writeStudy } from '../studies/create-study.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
-import { textsSha256 } from '../training/encode.ts';
-import { glanceRows } from '../runs/evaluated-rows.ts';
+import { textsSha256 } from '../training/batching/encode.ts';
+import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../attestation/context.ts';
-import { readingOf } from '../protocol/reading.ts';
+import { readingOf } from '../protocol/options/reading.ts';
 
 const dayMs = 86_400_000;
 /** A policy that nobody signed, for a year. */

@@ -1,11 +1,11 @@
 // What a simulation is given by whoever starts it: where its rounds run, when it may stand still, who opens its data.
 
-import type { RunEvent } from '../protocol/run-events.ts';
-import type { SimulateOptions } from '../protocol/run-options.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
+import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import type { PausePoint, RunContext } from '../runs/run-context.ts';
 import type { DataControls } from '../runs/run-data.ts';
-import type { OpenEngine } from '../runs/run-engine.ts';
+import type { OpenEngine } from '../runs/compute/run-engine.ts';
 
 /** Evaluates the shared adapter of a round and journals that it did. */
 export type FollowRound = (parameters: Float32Array, round: number) => AsyncGenerator<RunEvent, void, void>;

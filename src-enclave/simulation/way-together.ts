@@ -1,15 +1,15 @@
 // A simulation whose person left open how its hospitals train together: its rows decide, and it says why.
 
 import { expectDefined } from '../base/expect.ts';
-import type { SimulateOptions } from '../protocol/run-options.ts';
+import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { describeTogether } from '../report/describe-together.ts';
-import { proposeTogether, type Proposal } from '../training/choose-together.ts';
+import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
 import { warmupFraction } from '../training/recipe.ts';
-import { steppingPlan } from '../training/stepping-plan.ts';
-import { withFittingBatch } from '../runs/fitting-batch.ts';
+import { steppingPlan } from '../training/federated/stepping-plan.ts';
+import { withFittingBatch } from '../runs/plan/fitting-batch.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
-import { areLong } from '../training/windows.ts';
+import { areLong } from '../training/batching/windows.ts';
 
 type Whole = { readonly prepared: PreparedRun; readonly options: SimulateOptions };
 

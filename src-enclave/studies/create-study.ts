@@ -11,14 +11,14 @@ import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import { studyFiles, termsSchema, type Recipe, type StudyTerms } from '../protocol/study.ts';
-import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/tensor-frame.ts';
+import { studyFiles, termsSchema, type Recipe, type StudyTerms } from '../protocol/study/study.ts';
+import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/wire/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { mostStepBytes } from '../training/answer-memory.ts';
+import { mostStepBytes } from '../training/generation/answer-memory.ts';
 import { ModelSession } from '../training/model-session.ts';
-import { proposeTogether, type Proposal } from '../training/choose-together.ts';
-import { leastRows, steppingPlan } from '../training/stepping-plan.ts';
-import { tensorRates } from '../training/tensor-rates.ts';
+import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
+import { leastRows, steppingPlan } from '../training/federated/stepping-plan.ts';
+import { tensorRates } from '../training/optimizer/tensor-rates.ts';
 import {
   defineModel,
   expectCut,
@@ -29,11 +29,11 @@ import {
   startPrefix,
   type SharedOptions,
 } from '../runs/run-model.ts';
-import { expectHideable } from '../runs/personal-privacy.ts';
+import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
-import type { Reading } from '../protocol/reading.ts';
-import type { HeadSteps } from '../protocol/run-events.ts';
-import { chooseReading } from '../runs/choose-reading.ts';
+import type { Reading } from '../protocol/options/reading.ts';
+import type { HeadSteps } from '../protocol/results/run-events.ts';
+import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { hasLinearHead } from '../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
 import { writeFlowerStudy } from './flower-study.ts';
@@ -146,7 +146,7 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
     };
     const rest = { ...others, recipe };
     expectSendable(definition);
-    if (recipe.privacy !== undefined) expectHideable(definition);
+    if (recipe.privacy !== undefined) expectDpCompatible(definition);
     const initial = initialParameters(definition, recipe.seed, checkpoint);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
     let head: HeadSteps | undefined;

@@ -7,8 +7,8 @@ import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import type { StudyTerms } from '../protocol/study.ts';
-import { saveTrainedAdapter } from '../runs/run-adapter.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
 import { ModelSession } from '../training/model-session.ts';
 
 type Model = { readonly definition: ModelDefinition; readonly checkpoint: Checkpoint };

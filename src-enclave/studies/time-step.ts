@@ -2,13 +2,13 @@
 // texts are made up; only their number and length count.
 
 import { availableParallelism } from 'node:os';
-import { usualThreads } from '../protocol/run-options.ts';
+import { usualThreads } from '../protocol/options/run-options.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import type { StudyTerms } from '../protocol/study.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
 import { defineModel, initialParameters, openNamedModel } from '../runs/run-model.ts';
 import { ModelSession } from '../training/model-session.ts';
-import { leastRows } from '../training/stepping-plan.ts';
+import { leastRows } from '../training/federated/stepping-plan.ts';
 
 /** Of a text, where the terms let it be as long: most letters and sentences have fewer. */
 const usualTokens = 64;

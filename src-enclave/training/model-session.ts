@@ -6,14 +6,14 @@ import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine
 import { crossEntropy, poolWindows } from '../model/heads/window-pooling.ts';
 import { plusWords } from '../model/heads/word-head.ts';
 import type { Bucket, ModelDefinition, ProgramMode } from '../model/model-definition.ts';
-import { fittingTexts, inParts, longestOf, type StepResult } from './answer-memory.ts';
-import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batch-inputs.ts';
-import { StateBatches, type BorrowedStates, type CutStates } from './cut-states.ts';
-import type { EncodedText } from './encode.ts';
+import { fittingTexts, inParts, longestOf, type StepResult } from './generation/answer-memory.ts';
+import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batching/collate.ts';
+import { StateBatches, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
+import type { EncodedText } from './batching/encode.ts';
 import { leadProgram } from '../model/lead-program.ts';
-import { gradientNorm } from './clip.ts';
+import { gradientNorm } from './optimizer/clip.ts';
 import { KeptPrograms } from './kept-programs.ts';
-import { TextGenerator } from './generation.ts';
+import { TextGenerator } from './generation/generation.ts';
 import {
   addScaled,
   addWindowGradients,
@@ -22,7 +22,7 @@ import {
   rowsIn,
   windowsAtOnce,
   type WindowModel,
-} from './window-steps.ts';
+} from './batching/window-steps.ts';
 
 type Prediction = {
   /** [texts, classes], and perhaps rows that only fill the batch; none where text is written. */

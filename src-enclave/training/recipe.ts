@@ -3,8 +3,8 @@
 // gradients of all hospitals where they meet (`rows` are then those of all of them together). The same rows always give the same
 // recipe, so it may be worked out again wherever it is needed. docs/accuracy.md has the table that each number comes from.
 
-import type { Task, TrainingNumber } from '../protocol/run-events.ts';
-import { usualBatch } from '../protocol/usual-numbers.ts';
+import type { Task, TrainingNumber } from '../protocol/results/run-events.ts';
+import { usualBatch } from '../protocol/options/usual-numbers.ts';
 
 /** What the options say: defaults for plenty of rows, and what a person chose. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };

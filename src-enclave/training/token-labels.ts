@@ -12,7 +12,7 @@ import type { Executor } from '../engine/executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
-import type { EncodedText } from './encode.ts';
+import type { EncodedText } from './batching/encode.ts';
 import { ModelSession } from './model-session.ts';
 
 type LabelledWord = { readonly start: number; readonly end: number; readonly label: string };

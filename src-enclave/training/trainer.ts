@@ -6,15 +6,15 @@ import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
-import { initAdamW, updateAdamW, type AdamWSegment, type AdamWState } from './adamw.ts';
-import { planEpoch } from './batches.ts';
-import { labelledCount } from './batch-inputs.ts';
-import { clipByGlobalNorm } from './clip.ts';
-import type { EncodedText } from './encode.ts';
+import { initAdamW, updateAdamW, type AdamWSegment, type AdamWState } from './optimizer/adamw.ts';
+import { planEpoch } from './batching/batches.ts';
+import { labelledCount } from './batching/collate.ts';
+import { clipByGlobalNorm } from './optimizer/clip.ts';
+import type { EncodedText } from './batching/encode.ts';
 import type { ModelSession } from './model-session.ts';
-import { PersonalGradients, type PersonalPrivacy } from './personal-gradients.ts';
-import { scheduleFactor, type Schedule } from './schedule.ts';
-import { tensorRates } from './tensor-rates.ts';
+import { PersonalGradients, type PersonalPrivacy } from './dp/dp-sgd.ts';
+import { scheduleFactor, type Schedule } from './optimizer/schedule.ts';
+import { tensorRates } from './optimizer/tensor-rates.ts';
 
 export type TrainerOptions = {
   readonly seed: number;

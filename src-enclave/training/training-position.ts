@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../protocol/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import type { TrainerSnapshot } from './trainer.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);

@@ -1,7 +1,7 @@
 // The upload contract (src-main/contract/uploads.ts) over the uploads of this program.
 
 import { Failure } from '../../src-enclave/base/failure.ts';
-import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/protocol/contract.ts';
+import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
 import { uploadContract, type UploadContract } from '../contract/uploads.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { mostCallBytes } from './read-json.ts';

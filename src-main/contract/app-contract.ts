@@ -15,8 +15,8 @@ import {
   padIdSchema,
   savedSchema,
   shieldingCostSchema,
-} from '../../src-enclave/protocol/app-records.ts';
-import { invoke, notify } from '../../src-enclave/protocol/contract.ts';
+} from '../../src-enclave/protocol/contracts/app-records.ts';
+import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
 import {
   auditCalls,
   datasetCalls,
@@ -24,19 +24,23 @@ import {
   recordCalls,
   vaultCalls,
   withdrawalCalls,
-} from '../../src-enclave/protocol/data-calls.ts';
-import { runCalls } from '../../src-enclave/protocol/enclave-contract.ts';
-import { importViewSchema } from '../../src-enclave/protocol/import-view.ts';
-import { certificateIdSchema } from '../../src-enclave/protocol/records.ts';
-import { runIdSchema } from '../../src-enclave/protocol/run-record.ts';
-import { textLengthsSchema } from '../../src-enclave/protocol/text-lengths.ts';
+} from '../../src-enclave/protocol/contracts/data-calls.ts';
+import { runCalls } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { importViewSchema } from '../../src-enclave/protocol/datasets/import-view.ts';
+import { certificateIdSchema } from '../../src-enclave/protocol/datasets/records.ts';
+import { runIdSchema } from '../../src-enclave/protocol/results/run-record.ts';
+import { textLengthsSchema } from '../../src-enclave/protocol/datasets/text-lengths.ts';
 import {
   startTrialSchema,
   trialReadingSchema,
   trialTextsSchema,
   trialViewSchema,
-} from '../../src-enclave/protocol/trial.ts';
-import { pageRequestSchema, reportRequestSchema, tryingCalls } from '../../src-enclave/protocol/tried-models.ts';
+} from '../../src-enclave/protocol/results/trial.ts';
+import {
+  pageRequestSchema,
+  reportRequestSchema,
+  tryingCalls,
+} from '../../src-enclave/protocol/results/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
 import { menuActions } from './menu.ts';
 import { proxyLoginSchema, settingsChangeSchema, settingsViewSchema } from './settings.ts';

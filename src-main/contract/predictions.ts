@@ -1,16 +1,16 @@
 // A file of new texts that a trained model answers, as the window sees it.
 
 import { z } from 'zod';
-import { invoke, notify } from '../../src-enclave/protocol/contract.ts';
+import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
 import {
   fileColumnsSchema,
   predictedSchema,
   predictionProgressSchema,
   predictionRequestSchema,
-} from '../../src-enclave/protocol/predictions.ts';
-import { failureSchema } from '../../src-enclave/protocol/run-record.ts';
-import { trialReadingSchema } from '../../src-enclave/protocol/trial.ts';
-import { triedModelSchema } from '../../src-enclave/protocol/tried-models.ts';
+} from '../../src-enclave/protocol/results/predictions.ts';
+import { failureSchema } from '../../src-enclave/protocol/results/run-record.ts';
+import { trialReadingSchema } from '../../src-enclave/protocol/results/trial.ts';
+import { triedModelSchema } from '../../src-enclave/protocol/results/tried-models.ts';
 
 const predictionStateSchema = z.object({
   tried: triedModelSchema,

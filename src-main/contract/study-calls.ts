@@ -1,10 +1,14 @@
 // Calls and notices of the app about studies: those that this hospital takes part in, and those whose office this computer is.
 
 import { z } from 'zod';
-import { savedSchema } from '../../src-enclave/protocol/app-records.ts';
-import { invoke, notify } from '../../src-enclave/protocol/contract.ts';
-import { officeIdSchema, officeRecordSchema, officeWishSchema } from '../../src-enclave/protocol/office-record.ts';
-import { hidingEpsilonSchema } from '../../src-enclave/protocol/personal-privacy.ts';
+import { savedSchema } from '../../src-enclave/protocol/contracts/app-records.ts';
+import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
+import {
+  officeIdSchema,
+  officeRecordSchema,
+  officeWishSchema,
+} from '../../src-enclave/protocol/study/office-record.ts';
+import { hidingEpsilonSchema } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
   columnLabelsSchema,
@@ -14,8 +18,8 @@ import {
   studyDatasetSchema,
   studyIdSchema,
   studyViewSchema,
-} from '../../src-enclave/protocol/study-record.ts';
-import { pageRequestSchema } from '../../src-enclave/protocol/tried-models.ts';
+} from '../../src-enclave/protocol/study/study-record.ts';
+import { pageRequestSchema } from '../../src-enclave/protocol/results/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
 
 const study = z.object({ id: studyIdSchema });

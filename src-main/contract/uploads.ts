@@ -4,7 +4,7 @@
 // that is aborted, cut off or left alone is removed. Served by the browser shell only.
 
 import { z } from 'zod';
-import { invoke } from '../../src-enclave/protocol/contract.ts';
+import { invoke } from '../../src-enclave/protocol/contracts/contract.ts';
 import { chosenFileSchema } from './files.ts';
 
 const mostUploadFiles = 1000;

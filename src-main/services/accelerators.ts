@@ -3,8 +3,8 @@
 
 import { startAccelerators, type Accelerators } from '../../src-enclave/host/accelerator-host.ts';
 import { asError } from '../../src-enclave/base/failure.ts';
-import type { Client } from '../../src-enclave/protocol/contract.ts';
-import type { AcceleratorRequest, EnclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
+import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
+import type { AcceleratorRequest, EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { Shell } from './shell.ts';
 
 export class AcceleratorProcesses {

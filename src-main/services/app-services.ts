@@ -4,9 +4,14 @@
 import { homedir } from 'node:os';
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { createDispatch, listenToAll, type Dispatch, type Emit } from '../../src-enclave/protocol/contract.ts';
-import { enclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
-import { causeOf, type RunSummary } from '../../src-enclave/protocol/run-record.ts';
+import {
+  createDispatch,
+  listenToAll,
+  type Dispatch,
+  type Emit,
+} from '../../src-enclave/protocol/contracts/contract.ts';
+import { enclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { causeOf, type RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import { productVersion } from '../../src-enclave/base/assets.ts';
 import {
   appContract,

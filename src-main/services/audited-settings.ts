@@ -1,7 +1,7 @@
 // Which settings the audit log is told of: those that change whom this computer talks to or believes. How the window looks, and
 // whether it asks before it closes, changes neither. A secret is told of as there or not.
 
-import { auditName } from '../../src-enclave/protocol/audit-event.ts';
+import { auditName } from '../../src-enclave/protocol/datasets/audit-event.ts';
 import { settingsSchema, type Settings } from '../contract/settings.ts';
 
 type Asked = { readonly [Name in keyof Settings]?: Settings[Name] | undefined };

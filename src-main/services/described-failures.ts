@@ -2,7 +2,7 @@
 // of this computer or advises the command line; of a bug only that it happened.
 
 import { describeCallError } from '../../src-enclave/host/enclave-host.ts';
-import type { DescribeError } from '../../src-enclave/protocol/contract.ts';
+import type { DescribeError } from '../../src-enclave/protocol/contracts/contract.ts';
 
 /** An absolute path of either kind; not the slashes of an address or of `org/name`. */
 const path = /(^|[\s"'`(])(?:[A-Za-z]:\\|\\\\|~?\/)\S/;

@@ -2,7 +2,7 @@
 // above this program's network code: request lines, headers and bodies as they are handed over. What is added below (headers
 // of the network code's own, TLS, TCP, retries) is not seen. A request that fails is counted as if it had gone out.
 
-import type { StudyEgress } from '../../src-enclave/protocol/data-view.ts';
+import type { StudyEgress } from '../../src-enclave/protocol/datasets/data-view.ts';
 import type { Egress } from '../contract/app-contract.ts';
 import { trafficClasses } from '../contract/app-contract.ts';
 

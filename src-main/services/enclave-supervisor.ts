@@ -4,8 +4,13 @@
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
-import { createClient, RemoteFailure, type Bridge, type Client } from '../../src-enclave/protocol/contract.ts';
-import { enclaveContract, type EnclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
+import {
+  createClient,
+  RemoteFailure,
+  type Bridge,
+  type Client,
+} from '../../src-enclave/protocol/contracts/contract.ts';
+import { enclaveContract, type EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { EnclaveStatus } from '../contract/app-contract.ts';
 import { residentBytes } from './resident-memory.ts';
 import type { Shell } from './shell.ts';

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { createInTurn } from '../../src-enclave/base/in-turn.ts';
 import { tryGraphics } from '../../src-enclave/host/trials.ts';
-import { usualThreads } from '../../src-enclave/protocol/run-options.ts';
+import { usualThreads } from '../../src-enclave/protocol/options/run-options.ts';
 import type { Shell } from './shell.ts';
 
 export function graphicsTrial(

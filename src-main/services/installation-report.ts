@@ -11,10 +11,10 @@ import { codeOf, failed, fine, makeCheck, notChecked, type Check } from '../../s
 import { checkUp } from '../../src-enclave/host/checkup/check-up.ts';
 import { EnclaveHost } from '../../src-enclave/host/enclave-host.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
-import type { CheckLine } from '../../src-enclave/protocol/app-records.ts';
-import { createListen, RemoteFailure } from '../../src-enclave/protocol/contract.ts';
-import { enclaveContract, simulationChoiceSchema } from '../../src-enclave/protocol/enclave-contract.ts';
-import type { RunSummary } from '../../src-enclave/protocol/run-record.ts';
+import type { CheckLine } from '../../src-enclave/protocol/contracts/app-records.ts';
+import { createListen, RemoteFailure } from '../../src-enclave/protocol/contracts/contract.ts';
+import { enclaveContract, simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import type { Shell } from './shell.ts';
 import { releaseSource, type ReleaseSource } from './updates/release-source.ts';
 import { UpdateFailure, type Updater } from './updates/updater.ts';

@@ -8,9 +8,9 @@ import { checkHubRequest, downloadModel, type HubRequest } from '../../src-encla
 import type { HubFetch } from '../../src-enclave/host/hub/hub-client.ts';
 import { withoutDownload } from '../../src-enclave/host/hub/hub-cache.ts';
 import { discardUseless } from '../../src-enclave/host/hub/partial-downloads.ts';
-import type { Client } from '../../src-enclave/protocol/contract.ts';
-import type { EnclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
-import type { FailureRecord } from '../../src-enclave/protocol/run-record.ts';
+import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { FailureRecord } from '../../src-enclave/protocol/results/run-record.ts';
 import type { Job } from '../contract/index.ts';
 import type { TicketedPath } from './tickets.ts';
 

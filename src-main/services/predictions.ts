@@ -3,11 +3,11 @@
 
 import { rm } from 'node:fs/promises';
 import { Failure } from '../../src-enclave/base/failure.ts';
-import type { Client } from '../../src-enclave/protocol/contract.ts';
-import type { EnclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
-import type { PredictionProgress, PredictionRequest } from '../../src-enclave/protocol/predictions.ts';
-import type { FailureRecord } from '../../src-enclave/protocol/run-record.ts';
-import type { TriedModel } from '../../src-enclave/protocol/tried-models.ts';
+import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { PredictionProgress, PredictionRequest } from '../../src-enclave/protocol/results/predictions.ts';
+import type { FailureRecord } from '../../src-enclave/protocol/results/run-record.ts';
+import type { TriedModel } from '../../src-enclave/protocol/results/tried-models.ts';
 import type { PredictionState } from '../contract/predictions.ts';
 import type { Tickets } from './tickets.ts';
 

@@ -1,7 +1,7 @@
 // What a run's change of state means for the people: an entry of the activity list, and a notification. Pure: remembers the
 // last state of each run and nothing else.
 
-import type { RunState, RunSummary } from '../../src-enclave/protocol/run-record.ts';
+import type { RunState, RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import type { ActivityEntry } from '../contract/app-contract.ts';
 
 type Kind = ActivityEntry['kind'];

@@ -8,7 +8,7 @@ import { federatedAverage } from '../../src-enclave/aggregation/fedavg.ts';
 import { changeNorm } from '../../src-enclave/aggregation/norm-clipping.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { defaultCombining, type Combining } from '../../src-enclave/protocol/combining.ts';
+import { defaultCombining, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { adapterOf, bitsOf, contributionsOf, headName } from './contributions.ts';
 
 const start = adapterOf(9);
@@ -77,7 +77,7 @@ describe('combineRound', () => {
     expect(changeNorm(start, combineRound(start, idle, defaultCombining, null).adapter)).toBeLessThan(1e-6);
   });
 
-  it.each<Combining>([
+  it.each<AggregationRule>([
     { rule: 'median' },
     { rule: 'trimmed-mean', hostile: 1 },
     { rule: 'krum', hostile: 1 },
@@ -94,7 +94,7 @@ describe('combineRound', () => {
   });
 
   it('goes on from the state of its server optimiser as it went on without a stop', () => {
-    const how: Combining = { rule: 'mean', server: { kind: 'fedadam', rate: 0.01 } };
+    const how: AggregationRule = { rule: 'mean', server: { kind: 'fedadam', rate: 0.01 } };
     const first = combineRound(start, honest, how, null);
     const second = combineRound(first.adapter, contributionsOf(2, 8), how, first.state);
     expect(second.state?.step).toBe(2);

@@ -14,7 +14,7 @@ import { coordinateMedian } from '../../src-enclave/aggregation/median.ts';
 import { trimmedMean } from '../../src-enclave/aggregation/trimmed-mean.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { defaultCombining } from '../../src-enclave/protocol/combining.ts';
+import { defaultCombining } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { adapterOf, bitsOf, contributionsOf, moduleName } from './contributions.ts';
 
 const rules: readonly (readonly [string, (contributions: readonly Contribution[]) => NamedTensors])[] = [

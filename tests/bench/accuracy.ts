@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { runEventSchema, type RunResult } from '../../src-enclave/protocol/run-events.ts';
+import { runEventSchema, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
 import { answersSplit } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({

@@ -9,11 +9,11 @@ import { processorExecutor } from '../../src-enclave/engine/processor-executor.t
 import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
 import { isEncoder } from '../../src-enclave/model/config.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { arithmeticSchema } from '../../src-enclave/protocol/run-events.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { arithmeticSchema } from '../../src-enclave/protocol/results/run-events.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { greedy } from '../../src-enclave/training/sampling.ts';
+import { greedy } from '../../src-enclave/training/generation/sampling.ts';
 import { loadSample } from '../../src-enclave/runs/run-data.ts';
 
 const [batch, tokens, warmUps, laps, threads] = [8, 64, 2, 5, 2];

@@ -24,8 +24,8 @@ import { Participant, type Train } from '../../src-enclave/federation/participan
 import { inOneProcess, summingOf } from '../../src-enclave/federation/sum-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { HospitalConnection } from '../../src-enclave/client/hospital/hospital-connection.ts';
-import { studyFiles } from '../../src-enclave/protocol/study.ts';
-import { encodeTensorFrame } from '../../src-enclave/protocol/tensor-frame.ts';
+import { studyFiles } from '../../src-enclave/protocol/study/study.ts';
+import { encodeTensorFrame } from '../../src-enclave/protocol/wire/tensor-frame.ts';
 import { socketPipe } from '../../src-enclave/server/socket-pipe.ts';
 import { writeStudy } from '../../src-enclave/studies/create-study.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';

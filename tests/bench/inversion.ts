@@ -15,9 +15,9 @@ import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import { Graph } from '../../src-enclave/tensor/graph.ts';
 import { operators } from '../../src-enclave/tensor/operators.ts';
-import { encodeExamples, type EncodedText } from '../../src-enclave/training/encode.ts';
+import { encodeExamples, type EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { addNoise, decodeStates, encodeStates } from '../../src-enclave/training/state-bytes.ts';
+import { addNoise, decodeStates, encodeStates } from '../../src-enclave/training/activations/state-bytes.ts';
 import { ridge } from './ridge.ts';
 import { publicRows } from './public-sets.ts';
 

@@ -11,7 +11,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { elementCount } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { processorExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { arithmeticSchema } from '../../src-enclave/protocol/run-events.ts';
+import { arithmeticSchema } from '../../src-enclave/protocol/results/run-events.ts';
 import { sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
 import { initialValues } from '../../src-enclave/model/adapters/adapter.ts';
 import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/model/checkpoint.ts';

@@ -2,7 +2,7 @@
 // Usage: node tests/bench/personal-step.ts [ROWS]
 
 import { median } from '../../src-enclave/bench/bench-report.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 
 const rows = Number(process.argv[2] ?? 16);

@@ -15,13 +15,13 @@ import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
-import { initAdamW, updateAdamW } from '../../src-enclave/training/adamw.ts';
-import { encodeExamples } from '../../src-enclave/training/encode.ts';
-import { softmax } from '../../src-enclave/training/evaluation.ts';
-import { predictedClass } from '../../src-enclave/training/metrics.ts';
-import { judgeAttack, type AttackResult } from '../../src-enclave/training/membership.ts';
+import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
+import { encodeExamples } from '../../src-enclave/training/batching/encode.ts';
+import { softmax } from '../../src-enclave/training/evaluation/evaluation.ts';
+import { predictedClass } from '../../src-enclave/training/evaluation/metrics.ts';
+import { judgeAttack, type AttackResult } from '../../src-enclave/training/dp/membership.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { personalPasses } from '../../src-enclave/training/personal-recipe.ts';
+import { personalPasses } from '../../src-enclave/training/dp/dp-recipe.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { loadDataset, type TaskDataset } from '../../src-enclave/data/task-data.ts';
-import { samples } from '../../src-enclave/protocol/samples.ts';
+import { samples } from '../../src-enclave/protocol/datasets/samples.ts';
 
 const rows = z.array(z.int());
 const splitSchema = z.object({ train: rows, val: rows, test: rows });

@@ -13,7 +13,7 @@ import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/run-events.ts';
+import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,

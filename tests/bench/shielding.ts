@@ -16,7 +16,7 @@ import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { RingThread } from '../../src-enclave/engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../src-enclave/engine/shielded/shielded-executor.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { openPlainEngine, type OpenEngine } from '../../src-enclave/runs/run-engine.ts';
+import { openPlainEngine, type OpenEngine } from '../../src-enclave/runs/compute/run-engine.ts';
 import { train } from '../../src-enclave/runs/train.ts';
 import { withoutMasks } from '../support/multipliers.ts';
 

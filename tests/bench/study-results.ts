@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { metricsSchema, type Metrics } from '../../src-enclave/protocol/run-events.ts';
+import { metricsSchema, type Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 
 export const taskNames = {
   rqe: 'RQE: does one question entail the other',

@@ -5,7 +5,7 @@ import { html } from '../../src-enclave/report/html-escape.ts';
 import { renderPage } from '../../src-enclave/report/page.ts';
 import { card, dataTable, numberColumn, tableUnder, textColumn } from '../../src-enclave/report/tables.ts';
 import { en } from '../../src-enclave/report/words/en.ts';
-import type { Metrics } from '../../src-enclave/protocol/run-events.ts';
+import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 import { meanScore, methodNames, studyScores, taskNames, type StudyCell, type StudyRow } from './study-results.ts';
 
 /** Of the paper's abstract, in our words. */

@@ -14,7 +14,7 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { readStudyResults, studyFacts, studyRows, type StudyResult } from './study-results.ts';
 import { studyPage, studyTable } from './study-table.ts';
 import { answersSplit } from './public-sets.ts';

@@ -9,9 +9,9 @@ import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { isEncoder } from '../../src-enclave/model/config.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { trainSchema } from '../../src-enclave/protocol/run-options.ts';
-import { suggestedModels } from '../../src-enclave/protocol/suggested-models.ts';
-import { MemoryWatch } from '../../src-enclave/runs/memory-watch.ts';
+import { trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
+import { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
+import { MemoryWatch } from '../../src-enclave/runs/compute/memory-watch.ts';
 import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 

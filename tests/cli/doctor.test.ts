@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { doctorFlags } from '../../src-enclave/cli/flags.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
 import { checkIds } from '../../src-enclave/host/checkup/check.ts';
-import { checkLineSchema } from '../../src-enclave/protocol/app-records.ts';
+import { checkLineSchema } from '../../src-enclave/protocol/contracts/app-records.ts';
 import { healthy, setProxies, startHttp, startProxy, startTls, tlsFile } from '../host/checkup/servers.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';

@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { RunEvent, RunResult } from '../../src-enclave/protocol/run-events.ts';
+import type { RunEvent, RunResult } from '../../src-enclave/protocol/results/run-events.ts';
 import { readEvents } from '../../src-enclave/report/read-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';

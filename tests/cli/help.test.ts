@@ -13,7 +13,7 @@ import { generateFlags } from '../../src-enclave/cli/generate-flags.ts';
 import { flagOf } from '../../src-enclave/cli/parse-options.ts';
 import { predictFlags } from '../../src-enclave/cli/predict-flags.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
-import { evaluateSchema, simulateSchema, trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { evaluateSchema, simulateSchema, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { fakeContext } from './support/fake-context.ts';
 
 const longFlag = (flags: string) => flags.split(' ')[0] ?? '';

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { fakeContext } from './support/fake-context.ts';
 import { resultEvent, startedEvent, stepEvent } from './support/sample-events.ts';
 

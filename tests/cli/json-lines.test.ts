@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
-import { runEventSchema } from '../../src-enclave/protocol/run-events.ts';
+import { runEventSchema } from '../../src-enclave/protocol/results/run-events.ts';
 import { fakeContext, fakeModels, stream } from './support/fake-context.ts';
 import { evaluationEvent, resultEvent, roundEvent, startedEvent, stepEvent } from './support/sample-events.ts';
 

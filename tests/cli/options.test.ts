@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runProgram } from '../../src-enclave/cli/program.ts';
-import type { RunOptions } from '../../src-enclave/protocol/run-options.ts';
+import type { RunOptions } from '../../src-enclave/protocol/options/run-options.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { fakeContext, stream } from './support/fake-context.ts';
 import { resultEvent } from './support/sample-events.ts';

@@ -5,7 +5,7 @@ import { describeEvent, describeMetrics } from '../../src-enclave/cli/describe-e
 import { createPresenter } from '../../src-enclave/cli/presenter.ts';
 import { createReadingLine } from '../../src-enclave/cli/reading-line.ts';
 import { createRunProgress } from '../../src-enclave/cli/run-progress.ts';
-import type { RunPlan } from '../../src-enclave/protocol/run-events.ts';
+import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
 import { fakeContext } from './support/fake-context.ts';
 import {
   evaluationEvent,

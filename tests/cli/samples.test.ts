@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
-import { planSchema, type RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { planSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, runCli } from '../support/cli-process.ts';

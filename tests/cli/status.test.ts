@@ -7,7 +7,7 @@ import { describeCompared } from '../../src-enclave/cli/compare-alone.ts';
 import { describeLeft } from '../../src-enclave/cli/egress-command.ts';
 import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
 import { showStatus } from '../../src-enclave/cli/status-command.ts';
-import { statusFileName, statusFileText } from '../../src-enclave/protocol/status-file.ts';
+import { statusFileName, statusFileText } from '../../src-enclave/protocol/contracts/status-file.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it('a hospital that has left is no hospital that is not connected', () => {

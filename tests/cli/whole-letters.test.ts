@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSafetensorsFile, floatTensors } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { planSchema, type RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { planSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';

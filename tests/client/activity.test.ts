@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { newestEntries } from '../../src-enclave/client/data/audit-reader.ts';
 import { noted, openActivity } from '../../src-enclave/client/activity.ts';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const nowMs = (): number => Date.UTC(2026, 11, 1);

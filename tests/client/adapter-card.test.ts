@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { adapterCard } from '../../src-enclave/client/runs/adapter-card.ts';
-import type { Metrics } from '../../src-enclave/protocol/run-events.ts';
+import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 import { summary } from '../renderer/records.ts';
 import { planIn, simulateEvents } from '../support/run-events.ts';
 

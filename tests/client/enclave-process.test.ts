@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { productVersion } from '../../src-enclave/base/assets.ts';
-import type { Job } from '../../src-enclave/protocol/app-records.ts';
+import type { Job } from '../../src-enclave/protocol/contracts/app-records.ts';
 import { enclaveInTest } from '../support/enclave-in-test.ts';
 import { startEnclaveProcess } from '../support/enclave-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

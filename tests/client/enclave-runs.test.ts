@@ -6,8 +6,8 @@ import {
   sampleSimulation,
   trainingChoiceSchema,
   type SimulationChoice,
-} from '../../src-enclave/protocol/enclave-contract.ts';
-import type { RunRecord, RunState } from '../../src-enclave/protocol/run-record.ts';
+} from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { RunRecord, RunState } from '../../src-enclave/protocol/results/run-record.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
 import { enclaveInTest } from '../support/enclave-in-test.ts';

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { HospitalStatusFile } from '../../src-enclave/client/hospital/hospital-status-file.ts';
-import type { HospitalEvent } from '../../src-enclave/protocol/hospital-events.ts';
-import { statusFileName, statusFileSchema } from '../../src-enclave/protocol/status-file.ts';
-import type { StudyTerms } from '../../src-enclave/protocol/study.ts';
+import type { HospitalEvent } from '../../src-enclave/protocol/study/hospital-events.ts';
+import { statusFileName, statusFileSchema } from '../../src-enclave/protocol/contracts/status-file.ts';
+import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { RelayPort } from '../../src-enclave/client/hospital/relay-pipe.ts';
-import type { FromEnclave } from '../../src-enclave/protocol/hospital-events.ts';
+import type { FromEnclave } from '../../src-enclave/protocol/study/hospital-events.ts';
 
 it.each(['constructor', 'to-string', 'valueOf'])('takes %s for no word of a server that closes', async (code) => {
   let tell: (message: unknown) => void = () => undefined;

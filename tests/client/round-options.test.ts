@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { privacyHere, roundOptions } from '../../src-enclave/client/hospital/round-options.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
-import type { WantedPrivacy } from '../../src-enclave/protocol/personal-privacy.ts';
+import type { WantedPrivacy } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { meanHead, tinySession, tinyTexts } from '../training/tiny-models.ts';
 

@@ -9,7 +9,7 @@ import { makeSimulated } from '../../src-enclave/attestation/simulated/verify.ts
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { encodeEvidence } from '../../src-enclave/channel/evidence-message.ts';
 import { expectProved, serverCheck, ServerRefused } from '../../src-enclave/client/hospital/server-check.ts';
-import type { Recipe } from '../../src-enclave/protocol/study.ts';
+import type { Recipe } from '../../src-enclave/protocol/study/study.ts';
 import { casesNamed, filesOf, verifyCase } from '../attestation/evidence-cases.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { studyCard } from '../../src-enclave/client/office/study-card.ts';
-import type { OfficeRound, OfficeView } from '../../src-enclave/protocol/office.ts';
+import type { OfficeRound, OfficeView } from '../../src-enclave/protocol/study/office.ts';
 import { noisyStudy } from '../support/study-views.ts';
 
 const roundOf = (loss: number): OfficeRound => ({

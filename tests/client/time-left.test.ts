@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { timeAhead } from '../../src-enclave/client/runs/time-ahead.ts';
 import { TimeLeft } from '../../src-enclave/client/runs/time-left.ts';
 import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
-import { chosenRunSchema } from '../../src-enclave/protocol/enclave-contract.ts';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { chosenRunSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { goldenJson } from '../support/golden.ts';
 import { simulateEvents, trainEvents } from '../support/run-events.ts';
 

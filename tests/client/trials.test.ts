@@ -10,8 +10,8 @@ import { createProgressNotices } from '../../src-enclave/client/runs/progress-no
 import { createRunExports } from '../../src-enclave/client/runs/run-exports.ts';
 import { openRunFiles } from '../../src-enclave/client/runs/run-files.ts';
 import { RunManager } from '../../src-enclave/client/runs/run-manager.ts';
-import type { RunSummary } from '../../src-enclave/protocol/run-record.ts';
-import { trialDays, type TrialChoice } from '../../src-enclave/protocol/trial.ts';
+import type { RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
+import { trialDays, type TrialChoice } from '../../src-enclave/protocol/results/trial.ts';
 import { loadChosenData } from '../../src-enclave/runs/run-data.ts';
 import { noKeystore } from '../../src-enclave/storage/keystore.ts';
 import { modelsInTest, passphrase } from '../support/steward.ts';

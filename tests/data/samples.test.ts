@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { assetPath } from '../../src-enclave/base/assets.ts';
-import { hospitalName } from '../../src-enclave/protocol/hospital-names.ts';
-import { hospitalsOfLetters, samples } from '../../src-enclave/protocol/samples.ts';
+import { hospitalName } from '../../src-enclave/protocol/words/hospital-names.ts';
+import { hospitalsOfLetters, samples } from '../../src-enclave/protocol/datasets/samples.ts';
 import { loadSample, samplePath } from '../../src-enclave/runs/run-data.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

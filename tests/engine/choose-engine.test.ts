@@ -1,10 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  chooseEngine,
-  chooseEngineOnce,
-  chooseGraphics,
-  resolveEngine,
-} from '../../src-enclave/engine/choose-engine.ts';
+import { chooseEngine, chooseEngineOnce, chooseGpu, resolveEngine } from '../../src-enclave/engine/choose-engine.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it('takes ONNX Runtime where it computes right', async () => {
@@ -37,11 +32,11 @@ it('takes a graphics processor only when it is asked for one, and only one that 
     tried.push(kind);
     return { isRight: kind === right };
   };
-  await expect(chooseGraphics(test(null))).rejects.toMatchObject({ code: 'engine-failed' });
+  await expect(chooseGpu(test(null))).rejects.toMatchObject({ code: 'engine-failed' });
   expect(tried.length).toBeGreaterThan(0);
   expect(tried).not.toContain('onnx');
   const last = tried.at(-1) ?? '';
-  expect(await chooseGraphics(test(last))).toBe(last);
+  expect(await chooseGpu(test(last))).toBe(last);
 });
 
 it('asks nothing of an engine that was named', async () => {

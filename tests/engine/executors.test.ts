@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { EngineLender } from '../../src-enclave/engine/lent/engine-lender.ts';
+import { EngineLender } from '../../src-enclave/engine/remote/engine-lender.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { ReferenceExecutor } from '../../src-enclave/engine/reference/reference-executor.ts';
 import { TfjsExecutor } from '../../src-enclave/engine/tfjs/tfjs-executor.ts';

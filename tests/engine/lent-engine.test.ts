@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { CompiledProgram, Executor } from '../../src-enclave/engine/executor.ts';
-import { EngineLender } from '../../src-enclave/engine/lent/engine-lender.ts';
+import { EngineLender } from '../../src-enclave/engine/remote/engine-lender.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { borrow } from '../support/borrow.ts';
 import { noWeights, operatorProgram } from '../support/programs.ts';

@@ -8,7 +8,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import { coordinatorStateSchema } from '../../src-enclave/federation/coordinator-snapshot.ts';
 import { Coordinator } from '../../src-enclave/federation/coordinator.ts';
-import { encodeFrame } from '../../src-enclave/protocol/federation-messages.ts';
+import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import {
   contribute,
   deliver,

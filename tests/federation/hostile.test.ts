@@ -8,8 +8,8 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import type { CoordinatorEvent } from '../../src-enclave/federation/coordinator-step.ts';
 import { Coordinator } from '../../src-enclave/federation/coordinator.ts';
 import { StepCoordinator } from '../../src-enclave/federation/step-coordinator.ts';
-import { defaultCombining, type Combining } from '../../src-enclave/protocol/combining.ts';
-import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/federation-messages.ts';
+import { defaultCombining, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import {
   contribute,
   deliver,
@@ -45,7 +45,7 @@ const attacks: Readonly<Record<string, (own: NamedTensors, start: NamedTensors) 
 /** How far from the common goal the hospitals end, and what was told on the way. */
 function endOf(
   attack: string,
-  combining: Combining | undefined,
+  combining: AggregationRule | undefined,
 ): { error: number; told: CoordinatorEvent[]; status: string } {
   const coordinator = toyCoordinator({ participants, rounds: 10, quorum: 5, combining });
   for (const id of participants) deliver(coordinator, id, join(id));
@@ -99,7 +99,7 @@ describe('rounds with one hostile hospital of eight', () => {
 
 describe('a server optimiser', () => {
   it('goes on from a snapshot with the bits of an undisturbed run', () => {
-    const combining: Combining = { rule: 'mean', server: { kind: 'fedadam', rate: 0.05 } };
+    const combining: AggregationRule = { rule: 'mean', server: { kind: 'fedadam', rate: 0.05 } };
     const run = (isRestarted: boolean): unknown => {
       let coordinator = toyCoordinator({ rounds: 4, combining });
       for (let round = 1; round <= 4; round++)

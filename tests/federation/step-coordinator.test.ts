@@ -10,8 +10,8 @@ import type { Stepping } from '../../src-enclave/federation/participant.ts';
 import type { SteppingPlan } from '../../src-enclave/federation/coordinator-options.ts';
 import { StepCoordinator } from '../../src-enclave/federation/step-coordinator.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { encodeFrame } from '../../src-enclave/protocol/federation-messages.ts';
-import { decodeRunState, encodeRunState, initialRunState } from '../../src-enclave/runs/run-state.ts';
+import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { decodeRunState, encodeRunState, initialRunState } from '../../src-enclave/runs/folder/run-state.ts';
 import { deliver, fakeClock, planHash, sentTo, toyAdapter, type FakeClock } from './toy-federation.ts';
 
 const stepping: SteppingPlan = {

@@ -11,7 +11,7 @@ import { coordinatorStateSchema } from '../../src-enclave/federation/coordinator
 import { runFederation } from '../../src-enclave/federation/local-federation.ts';
 import { SumCoordinator, type SumCoordinatorOptions } from '../../src-enclave/federation/sum-coordinator.ts';
 import { SumPart } from '../../src-enclave/federation/sum-part.ts';
-import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/federation-messages.ts';
+import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { fakeClock, join, memoryJournal, planHash, toyAdapter, toyTraining } from './toy-federation.ts';
 

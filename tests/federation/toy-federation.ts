@@ -14,7 +14,7 @@ import {
   encodeFrame,
   type FederationFrame,
   type FederationMessage,
-} from '../../src-enclave/protocol/federation-messages.ts';
+} from '../../src-enclave/protocol/wire/federation-messages.ts';
 
 export const planHash = sha256Hex('the plan');
 export const startMs = Date.UTC(2026, 0, 1);

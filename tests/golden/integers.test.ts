@@ -6,9 +6,9 @@ import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts'
 import { isEncoder } from '../../src-enclave/model/config.ts';
 import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import type { Arithmetic } from '../../src-enclave/protocol/run-events.ts';
+import type { Arithmetic } from '../../src-enclave/protocol/results/run-events.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { greedy } from '../../src-enclave/training/sampling.ts';
+import { greedy } from '../../src-enclave/training/generation/sampling.ts';
 import { goldenModels, openGolden } from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';
 

@@ -4,10 +4,10 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { f1ByClass, macroF1OfOccurring } from '../../src-enclave/training/confusion.ts';
-import { binaryAuroc, classificationMetrics, perplexity } from '../../src-enclave/training/metrics.ts';
-import { exactMatch, normaliseAnswer, rougeL, rougeN } from '../../src-enclave/training/text-metrics.ts';
-import type { PrecisionRecall } from '../../src-enclave/training/text-metrics.ts';
+import { f1ByClass, macroF1OfOccurring } from '../../src-enclave/training/evaluation/confusion.ts';
+import { binaryAuroc, classificationMetrics, perplexity } from '../../src-enclave/training/evaluation/metrics.ts';
+import { exactMatch, normaliseAnswer, rougeL, rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
+import type { PrecisionRecall } from '../../src-enclave/training/evaluation/text-metrics.ts';
 import { goldenJson } from '../support/golden.ts';
 
 const tolerance = 1e-9;

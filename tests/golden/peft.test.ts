@@ -15,7 +15,7 @@ import { isEncoder } from '../../src-enclave/model/config.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
-import { initAdamW, updateAdamW } from '../../src-enclave/training/adamw.ts';
+import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
 import { goldenJson, goldenNames, goldenPath } from '../support/golden.ts';
 import {
   builtFamilies,

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { noiseFor } from '../../src-enclave/protocol/noise-for.ts';
-import { gaussianEpsilon } from '../../src-enclave/protocol/gaussian-noise.ts';
+import { noiseFor } from '../../src-enclave/protocol/dp/noise-for.ts';
+import { gaussianEpsilon } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
 import type { NoisySteps } from '../../src-enclave/privacy/mechanism.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
 import { renyiEpsilon, renyiOfStep } from '../../src-enclave/privacy/renyi.ts';

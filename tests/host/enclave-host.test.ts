@@ -4,8 +4,8 @@ import { systemClock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, type EnclaveExit, type EnclaveHostConfig } from '../../src-enclave/host/enclave-host.ts';
 import { nodeFork } from '../../src-enclave/host/node-fork.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
-import { createListen } from '../../src-enclave/protocol/contract.ts';
-import { enclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
+import { createListen } from '../../src-enclave/protocol/contracts/contract.ts';
+import { enclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 
 const modulePath = join(import.meta.dirname, '../support/fragile-enclave.ts');
 const hosts: EnclaveHost[] = [];

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { knownGraphics } from '../../src-enclave/engine/graphics-answer.ts';
+import { knownGpu } from '../../src-enclave/engine/graphics-answer.ts';
 import { areIntegersTried } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../src-enclave/engine/choose-engine.ts';
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
@@ -46,7 +46,7 @@ it('asks once for each driver, and runs take what was found', async () => {
   });
   if (globalThis.process.platform !== 'linux') return;
   withDriver('/drivers/two');
-  expect(await knownGraphics(folder)).toBeUndefined();
+  expect(await knownGpu(folder)).toBeUndefined();
 });
 
 it.each(['ends', 'hangs', { graphics: null }, { graphics: 'abacus' }])(
@@ -55,7 +55,7 @@ it.each(['ends', 'hangs', { graphics: null }, { graphics: 'abacus' }])(
     withDriver('/drivers/one');
     const folder = temporaryFolder();
     await tryGraphics(folder, 1, { ...trial, fork: process(answer).fork });
-    expect(await knownGraphics(folder)).toBeNull();
+    expect(await knownGpu(folder)).toBeNull();
   },
 );
 

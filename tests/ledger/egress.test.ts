@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { egressEvent, EgressLog, egressOf } from '../../src-enclave/ledger/egress.ts';
-import { noBytes } from '../../src-enclave/protocol/hospital-events.ts';
+import { noBytes } from '../../src-enclave/protocol/study/hospital-events.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const sent = (adapters: number) => ({ ...noBytes, handshake: 300, adapters });

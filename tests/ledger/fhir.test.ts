@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { toFhir } from '../../src-enclave/ledger/fhir.ts';
 import { type AuditEntry, readEntries } from '../../src-enclave/ledger/read-chain.ts';
-import { auditActions, auditOutcomes, auditRoles } from '../../src-enclave/protocol/audit-event.ts';
+import { auditActions, auditOutcomes, auditRoles } from '../../src-enclave/protocol/datasets/audit-event.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { event, writeChain } from './support/chains.ts';
 

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../../src-enclave/model/model-definition.ts';
-import { batchInputs } from '../../src-enclave/training/batch-inputs.ts';
+import { batchInputs } from '../../src-enclave/training/batching/collate.ts';
 import { goldenPath } from '../support/golden.ts';
 import { largestDifference, makeExecutor } from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';

@@ -12,9 +12,9 @@ import {
   readSafetensorsFile,
   writeSafetensorsFile,
 } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { defineModel } from '../../src-enclave/runs/run-model.ts';
-import { startingClassifier } from '../../src-enclave/runs/starting-classifier.ts';
+import { startingClassifier } from '../../src-enclave/runs/plan/starting-classifier.ts';
 import { writeRandomModel } from '../support/random-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

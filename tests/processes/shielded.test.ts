@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { readEntries } from '../../src-enclave/ledger/read-chain.ts';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { alteredWire, flipBit } from '../support/altered-wire.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';

@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { faultNames } from '../../src-enclave/protocol/fault-options.ts';
-import { simulateSchema, resolveRunOptions } from '../../src-enclave/protocol/run-options.ts';
+import { faultNames } from '../../src-enclave/protocol/options/fault-options.ts';
+import { simulateSchema, resolveRunOptions } from '../../src-enclave/protocol/options/run-options.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { resultOf, runCli } from '../support/cli-process.ts';

@@ -13,9 +13,13 @@ import { flatParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import { loadAdapter } from '../../src-enclave/model/adapters/adapter-files.ts';
 import { sparseName } from '../../src-enclave/model/adapters/sparse.ts';
-import { EngineLender } from '../../src-enclave/engine/lent/engine-lender.ts';
+import { EngineLender } from '../../src-enclave/engine/remote/engine-lender.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { resolveRunOptions, simulateSchema, type SimulateOptions } from '../../src-enclave/protocol/run-options.ts';
+import {
+  resolveRunOptions,
+  simulateSchema,
+  type SimulateOptions,
+} from '../../src-enclave/protocol/options/run-options.ts';
 import { simulatedMeasurement } from '../../src-enclave/server/evidence/simulated.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { OrderedTurns } from '../../src-enclave/simulation/ordered-turns.ts';

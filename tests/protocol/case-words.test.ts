@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { measureOf, withConfusion } from '../../src-enclave/protocol/case-figures.ts';
-import { largeFigures, sayBriefly } from '../../src-enclave/protocol/case-words.ts';
-import { findingLines } from '../../src-enclave/protocol/finding-words.ts';
-import type { Metrics } from '../../src-enclave/protocol/metrics.ts';
-import { findingOf, hasLearnedNothing } from '../../src-enclave/protocol/run-finding.ts';
-import { accuracy, macroF1OfOccurring } from '../../src-enclave/training/confusion.ts';
+import { measureOf, withConfusion } from '../../src-enclave/protocol/results/case-figures.ts';
+import { largeFigures, sayBriefly } from '../../src-enclave/protocol/words/case-words.ts';
+import { findingLines } from '../../src-enclave/protocol/words/finding-words.ts';
+import type { Metrics } from '../../src-enclave/protocol/results/metrics.ts';
+import { findingOf, hasLearnedNothing } from '../../src-enclave/protocol/results/run-finding.ts';
+import { accuracy, macroF1OfOccurring } from '../../src-enclave/training/evaluation/confusion.ts';
 
 /** As an older version wrote them down, with what follows from their matrix. */
 function of(counts: number[][], more: Partial<Metrics> = {}): Metrics {

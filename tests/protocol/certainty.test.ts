@@ -8,7 +8,7 @@ import {
   intervalOf,
   isClear,
   pairedDifference,
-} from '../../src-enclave/protocol/certainty.ts';
+} from '../../src-enclave/protocol/results/certainty.ts';
 
 const rounded = ({ low, high }: { readonly low: number; readonly high: number }) => [
   Number(low.toFixed(4)),

@@ -8,7 +8,7 @@ import {
   combiningSchema,
   combiningText,
   defaultCombining,
-} from '../../src-enclave/protocol/combining.ts';
+} from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 
 describe('combining, as a person writes it', () => {
   it.each([

@@ -7,8 +7,8 @@ import {
   encodeFrame,
   refusalCodeSchema,
   type FederationMessage,
-} from '../../src-enclave/protocol/federation-messages.ts';
-import { encodeTensorFrame, FrameError, largestHeaderBytes } from '../../src-enclave/protocol/tensor-frame.ts';
+} from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { encodeTensorFrame, FrameError, largestHeaderBytes } from '../../src-enclave/protocol/wire/tensor-frame.ts';
 
 const positive = fc.integer({ min: 1, max: 1_000_000 });
 const participant = fc.string({ minLength: 1, maxLength: 20, unit: 'grapheme' });

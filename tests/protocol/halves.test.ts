@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { decodeTensorFrame, encodeTensorFrame } from '../../src-enclave/protocol/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../../src-enclave/protocol/wire/tensor-frame.ts';
 
 function inHalves(values: readonly number[]): number[] {
   const { tensors } = decodeTensorFrame(

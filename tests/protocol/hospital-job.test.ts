@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { dataFields } from '../../src-enclave/protocol/data-options.ts';
-import { fileChoiceNames, fileChoicesOf } from '../../src-enclave/protocol/hospital-job.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { dataFields } from '../../src-enclave/protocol/options/data-options.ts';
+import { fileChoiceNames, fileChoicesOf } from '../../src-enclave/protocol/study/hospital-job.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 
 const said = {
   data: 'letters.csv',

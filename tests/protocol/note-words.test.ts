@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { sourceNoteCodes } from '../../src-enclave/data/readers/source-types.ts';
-import { noteInWords, noteWords } from '../../src-enclave/protocol/note-words.ts';
-import { resultLanguages } from '../../src-enclave/protocol/result-numbers.ts';
+import { noteInWords, noteWords } from '../../src-enclave/protocol/words/note-words.ts';
+import { resultLanguages } from '../../src-enclave/protocol/words/result-numbers.ts';
 
 describe.each(resultLanguages)('in %s', (language) => {
   it.each(sourceNoteCodes)('has words for %s', (code) => {

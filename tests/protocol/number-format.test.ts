@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createFormat } from '../../src-enclave/protocol/number-format.ts';
+import { createFormat } from '../../src-enclave/protocol/words/number-format.ts';
 
 const en = createFormat('en', 'UTC');
 const de = createFormat('de', 'UTC');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { refusalCodeSchema } from '../../src-enclave/protocol/federation-messages.ts';
-import { refusalReason, sayRefusal } from '../../src-enclave/protocol/refusal-words.ts';
+import { refusalCodeSchema } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { refusalReason, sayRefusal } from '../../src-enclave/protocol/words/refusal-words.ts';
 
 it('says why something was refused in the language of the window, whatever the server wrote', () => {
   for (const code of refusalCodeSchema.options) {

@@ -1,8 +1,8 @@
 // What a run shows is decided in one place, and never more strongly than its numbers.
 
 import { describe, expect, it } from 'vitest';
-import type { Metrics } from '../../src-enclave/protocol/run-events.ts';
-import { sayFinding } from '../../src-enclave/protocol/finding-words.ts';
+import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
+import { sayFinding } from '../../src-enclave/protocol/words/finding-words.ts';
 import {
   findingOf,
   hasLearnedNothing,
@@ -10,7 +10,7 @@ import {
   isNoSuccess,
   mainMetrics,
   showsLearning,
-} from '../../src-enclave/protocol/run-finding.ts';
+} from '../../src-enclave/protocol/results/run-finding.ts';
 
 const metrics = (accuracy: number, commonest?: number, examples = 600) => ({
   examples,

@@ -5,7 +5,7 @@ import {
   resolveRunOptions,
   simulateSchema,
   trainSchema,
-} from '../../src-enclave/protocol/run-options.ts';
+} from '../../src-enclave/protocol/options/run-options.ts';
 
 const around = { cores: 6, storeRoot: '/models', given: [] };
 const simulate = (given: object) => resolveRunOptions('simulate', simulateSchema.parse(given), around);

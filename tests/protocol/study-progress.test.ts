@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { HospitalEvent } from '../../src-enclave/protocol/hospital-events.ts';
-import { noProgress, unlinked, withEvent } from '../../src-enclave/protocol/study-progress.ts';
-import type { StudyProgress } from '../../src-enclave/protocol/study-record.ts';
+import type { HospitalEvent } from '../../src-enclave/protocol/study/hospital-events.ts';
+import { noProgress, unlinked, withEvent } from '../../src-enclave/protocol/study/study-progress.ts';
+import type { StudyProgress } from '../../src-enclave/protocol/study/study-record.ts';
 
 const proof = { kind: 'simulated', class: 'simulated', facts: {}, validUntilMs: null, checks: [] };
 const metrics = (accuracy: number) => ({ metrics: { examples: 8, loss: 0.5, accuracy }, confusion: null });

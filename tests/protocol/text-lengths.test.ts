@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { simulationChoiceSchema, trainingChoiceSchema } from '../../src-enclave/protocol/enclave-contract.ts';
-import { cutBy, fewCasesAmong } from '../../src-enclave/protocol/text-lengths.ts';
-import { startTrialSchema } from '../../src-enclave/protocol/trial.ts';
+import { simulationChoiceSchema, trainingChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { cutBy, fewCasesAmong } from '../../src-enclave/protocol/datasets/text-lengths.ts';
+import { startTrialSchema } from '../../src-enclave/protocol/results/trial.ts';
 
 const lengths = { tokens: [100, 100, 200, 600] };
 

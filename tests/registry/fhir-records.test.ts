@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { recordSchema } from '../../src-enclave/protocol/records.ts';
+import { recordSchema } from '../../src-enclave/protocol/datasets/records.ts';
 import { toFhirR5 } from '../../src-enclave/registry/export/fhir-r5.ts';
 import { consent } from '../support/governance-samples.ts';
 

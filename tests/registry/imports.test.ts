@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
-import type { ImportAnswer } from '../../src-enclave/protocol/import-steps.ts';
+import type { ImportAnswer } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
 import { clinical } from '../data/readers/malformed-clinical.ts';
 import { columnar, json } from '../data/readers/malformed-objects.ts';

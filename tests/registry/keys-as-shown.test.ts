@@ -1,7 +1,7 @@
 // A key finds its person as a cell shows it and as it stores it, also in what the first readers made of it.
 
 import { expect, it, onTestFinished } from 'vitest';
-import type { ImportAnswers } from '../../src-enclave/protocol/import-steps.ts';
+import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import { datasetView } from '../../src-enclave/registry/dataset-view.ts';
 import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
 import { write } from '../data/readers/reading.ts';

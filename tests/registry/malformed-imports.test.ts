@@ -4,7 +4,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
-import { importAnswerSchemas } from '../../src-enclave/protocol/import-steps.ts';
+import { importAnswerSchemas } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import { clinical } from '../data/readers/malformed-clinical.ts';
 import { columnar, json } from '../data/readers/malformed-objects.ts';
 import { formats, paths } from '../data/readers/malformed-paths.ts';

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { leftIdOf, sampleState } from '../../src-enclave/protocol/text-sample.ts';
+import { leftIdOf, sampleState } from '../../src-enclave/protocol/datasets/text-sample.ts';
 import { maskAll, openStewardData, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

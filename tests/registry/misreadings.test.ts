@@ -1,8 +1,8 @@
 // A dataset that faulty readers have read says what may be wrong in it, by the kind of its source.
 
 import { expect, it } from 'vitest';
-import { readersVersion } from '../../src-enclave/protocol/dataset.ts';
-import { sourceKinds } from '../../src-enclave/protocol/source-kinds.ts';
+import { readersVersion } from '../../src-enclave/protocol/datasets/dataset.ts';
+import { sourceKinds } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 import { misreadWarning, misreadingsOf } from '../../src-enclave/registry/misreadings.ts';
 
 const source = { fileName: 'letters', encoding: null, sizeBytes: 1, rows: 1, rowErrors: 0 };

@@ -5,7 +5,7 @@ import { openAuditChain } from '../../src-enclave/ledger/audit-chain.ts';
 import { openAuditLog, type AuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
 import { renyiEpsilon } from '../../src-enclave/privacy/renyi.ts';
-import type { Learning } from '../../src-enclave/protocol/personal-privacy.ts';
+import type { Learning } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import {
   expectBudgetFor,
   limitPrivacy,

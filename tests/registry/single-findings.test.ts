@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { ImportAnswers } from '../../src-enclave/protocol/import-steps.ts';
+import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import { maskAll, openStewardData, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { OfficeHospital, OfficeView } from '../../src-enclave/protocol/office.ts';
+import type { OfficeHospital, OfficeView } from '../../src-enclave/protocol/study/office.ts';
 import { StudyNews } from '../../src-enclave/report/describe-office.ts';
 
 const at = (second: number): string => new Date(second * 1000).toISOString();

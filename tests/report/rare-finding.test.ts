@@ -3,10 +3,10 @@ import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
 import { closingTable } from '../../src-enclave/cli/closing-table.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/enclave-contract.ts';
-import { findingLines } from '../../src-enclave/protocol/finding-words.ts';
-import type { Metrics, RunEvent } from '../../src-enclave/protocol/run-events.ts';
-import { findingOf } from '../../src-enclave/protocol/run-finding.ts';
+import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { findingLines } from '../../src-enclave/protocol/words/finding-words.ts';
+import type { Metrics, RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
+import { findingOf } from '../../src-enclave/protocol/results/run-finding.ts';
 import { renderReport } from '../../src-enclave/report/render-report.ts';
 import { rareFindingEvents } from '../support/finding-scenarios.ts';
 

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { findMain } from '../../src-enclave/report/findings.ts';
 import { renderReport } from '../../src-enclave/report/render-report.ts';
 import { viewRun } from '../../src-enclave/report/run-view.ts';

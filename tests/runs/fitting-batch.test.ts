@@ -1,9 +1,9 @@
 // The size of a batch that nobody chose follows the data.
 
 import { describe, expect, it } from 'vitest';
-import type { RunPlan } from '../../src-enclave/protocol/run-events.ts';
-import { resolveRunOptions, simulateSchema } from '../../src-enclave/protocol/run-options.ts';
-import { stepsOf, withFittingBatch } from '../../src-enclave/runs/fitting-batch.ts';
+import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import { resolveRunOptions, simulateSchema } from '../../src-enclave/protocol/options/run-options.ts';
+import { stepsOf, withFittingBatch } from '../../src-enclave/runs/plan/fitting-batch.ts';
 import { planIn, simulateEvents } from '../support/run-events.ts';
 
 const before = planIn(simulateEvents());

@@ -1,7 +1,7 @@
 // PEFT's adapters name no labels: an accuracy that only the order of the labels made is never told.
 
 import { expect, it } from 'vitest';
-import { expectLikeliestOrder } from '../../src-enclave/runs/label-order.ts';
+import { expectLikeliestOrder } from '../../src-enclave/runs/evaluation/label-order.ts';
 
 /** Six of eight rows are right when the first row of the classifier stands for the second label. */
 const counts = [

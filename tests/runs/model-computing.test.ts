@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { withChangedTensors } from '../../src-enclave/model/weights/changed-store.ts';
-import { computingFor, movedByRounding, suitingArithmetic } from '../../src-enclave/runs/model-computing.ts';
+import { computingFor, movedByRounding, suitingArithmetic } from '../../src-enclave/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -1,8 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { estimateSeconds, fittingRounds, type RunCost, type RunWork } from '../../src-enclave/runs/round-budget.ts';
-import { planSchema } from '../../src-enclave/protocol/run-events.ts';
+import {
+  estimateSeconds,
+  fittingRounds,
+  type RunCost,
+  type RunWork,
+} from '../../src-enclave/runs/plan/round-budget.ts';
+import { planSchema } from '../../src-enclave/protocol/results/run-events.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';

@@ -1,8 +1,8 @@
 // What is said before a run begins.
 
 import { describe, expect, it } from 'vitest';
-import type { RunPlan } from '../../src-enclave/protocol/run-events.ts';
-import { cutTexts, earlyWarning, warningsOf } from '../../src-enclave/runs/run-warnings.ts';
+import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import { cutTexts, earlyWarning, warningsOf } from '../../src-enclave/runs/plan/run-warnings.ts';
 import { planIn, simulateEvents } from '../support/run-events.ts';
 
 const plan = planIn(simulateEvents());

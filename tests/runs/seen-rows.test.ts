@@ -1,7 +1,7 @@
 // Test rows that say nothing about new ones.
 
 import { expect, it } from 'vitest';
-import { countOfKnownPeople, countRepeated, seenWarnings } from '../../src-enclave/runs/seen-rows.ts';
+import { countOfKnownPeople, countRepeated, seenWarnings } from '../../src-enclave/runs/plan/seen-rows.ts';
 
 const text = (ids: readonly number[], person?: string) => ({
   ids: [...ids],

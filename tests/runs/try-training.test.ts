@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { trainingTrial } from '../../src-enclave/runs/try-training.ts';
+import { trainingTrial } from '../../src-enclave/runs/compute/probe-training.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const example = (row: number) => ({ row, first: `a short note ${row}`, second: null, label: row % 2, answer: null });

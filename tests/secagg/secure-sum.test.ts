@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import type { SumQuestion } from '../../src-enclave/protocol/secure-sum.ts';
+import type { SumQuestion } from '../../src-enclave/protocol/wire/secure-sum.ts';
 import { respond, UnsafeQuestion } from '../../src-enclave/secagg/sum-hospital.ts';
 import { askOne, beginSum, bytesFrom, maskedView, membersOf, randomRound, sumOf } from './summing.ts';
 

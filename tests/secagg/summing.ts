@@ -2,7 +2,7 @@
 
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom, type Random } from '../../src-enclave/base/random.ts';
-import type { SumQuestion } from '../../src-enclave/protocol/secure-sum.ts';
+import type { SumQuestion } from '../../src-enclave/protocol/wire/secure-sum.ts';
 import { applyMask, type OpenPart } from '../../src-enclave/secagg/masks.ts';
 import { contextOf, respond, type SummingHospital, type SumMemory } from '../../src-enclave/secagg/sum-hospital.ts';
 import { SecureSum } from '../../src-enclave/secagg/sum-server.ts';

@@ -11,7 +11,7 @@ import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import { takingPart, type Stepping } from '../../src-enclave/federation/participant.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { openOfficeLink, type OfficeLink } from '../../src-enclave/client/office/office-link.ts';
-import type { StudyTerms } from '../../src-enclave/protocol/study.ts';
+import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import type { StudyServer } from '../../src-enclave/server/study-server.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { ServerLayersWork } from '../../src-enclave/server/server-layers.ts';
-import { mostPartBytes } from '../../src-enclave/training/cut-parts.ts';
+import { mostPartBytes } from '../../src-enclave/training/activations/cut-parts.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { invitationFor, openedToyServer, refusedBy, toyTerms, type ToyJoin } from './toy-study.ts';
 

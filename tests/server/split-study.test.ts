@@ -11,15 +11,15 @@ import type { ParticipantEvent } from '../../src-enclave/federation/participant.
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { leaveSplit, takeSplitPart } from '../../src-enclave/client/hospital/split-part.ts';
 import { Failure } from '../../src-enclave/base/failure.ts';
-import type { Metrics } from '../../src-enclave/protocol/run-events.ts';
-import { decodeSplitMessage, encodeSplitMessage } from '../../src-enclave/protocol/split-messages.ts';
-import type { StudyTerms } from '../../src-enclave/protocol/study.ts';
+import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
+import { decodeSplitMessage, encodeSplitMessage } from '../../src-enclave/protocol/wire/split-messages.ts';
+import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import type { ServerLayersWork } from '../../src-enclave/server/server-layers.ts';
 import { listPlaces } from '../../src-enclave/server/places.ts';
 import type { StudyServer, StudyServerOptions } from '../../src-enclave/server/study-server.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
-import type { PartAbout } from '../../src-enclave/training/cut-parts.ts';
-import { encodeStates } from '../../src-enclave/training/state-bytes.ts';
+import type { PartAbout } from '../../src-enclave/training/activations/cut-parts.ts';
+import { encodeStates } from '../../src-enclave/training/activations/state-bytes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import {
   initialAdapter,

@@ -20,7 +20,7 @@ import {
   type HospitalConnectionEvent,
   type HospitalConnectionOptions,
 } from '../../src-enclave/client/hospital/hospital-connection.ts';
-import type { InvitationBody, StudyTerms } from '../../src-enclave/protocol/study.ts';
+import type { InvitationBody, StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { simulatedProvider } from '../../src-enclave/server/evidence/simulated.ts';
 import { StudyServer, type StudyServerOptions } from '../../src-enclave/server/study-server.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { defineModel, initialParameters } from '../../src-enclave/runs/run-model.ts';
-import { initAdamW, updateAdamW } from '../../src-enclave/training/adamw.ts';
+import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { makeExecutor, openGolden } from '../support/golden-models.ts';
 import { languageModel, tinyTexts } from '../training/tiny-models.ts';

@@ -1,7 +1,7 @@
 // A federation whose average is worse than its hospitals says so after the first round.
 
 import { expect, it } from 'vitest';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { worseThanAlone } from '../../src-enclave/simulation/early-comparison.ts';
 
 const metrics = (accuracy: number, examples = 200) => ({ examples, loss: 0.5, accuracy, commonest: 0.3 });

@@ -12,17 +12,21 @@ import { runFederation } from '../../src-enclave/federation/local-federation.ts'
 import type { Stepping } from '../../src-enclave/federation/participant.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { sha256OfJson } from '../../src-enclave/base/digest.ts';
-import { defaultCombining } from '../../src-enclave/protocol/combining.ts';
-import { resolveRunOptions, simulateSchema, type SimulateOptions } from '../../src-enclave/protocol/run-options.ts';
-import { withFittingBatch } from '../../src-enclave/runs/fitting-batch.ts';
-import { roundTrainer } from '../../src-enclave/runs/trainer-options.ts';
+import { defaultCombining } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import {
+  resolveRunOptions,
+  simulateSchema,
+  type SimulateOptions,
+} from '../../src-enclave/protocol/options/run-options.ts';
+import { withFittingBatch } from '../../src-enclave/runs/plan/fitting-batch.ts';
+import { roundTrainer } from '../../src-enclave/runs/plan/trainer-options.ts';
 import { prepareRun, type PreparedRun } from '../../src-enclave/runs/prepare-run.ts';
 import { runCoordinator } from '../../src-enclave/simulation/run-coordinator.ts';
 import { withWayTogether } from '../../src-enclave/simulation/way-together.ts';
-import type { EncodedText } from '../../src-enclave/training/encode.ts';
-import { evaluateModel } from '../../src-enclave/training/evaluation.ts';
-import { linearSchedule } from '../../src-enclave/training/schedule.ts';
-import { StepGradients } from '../../src-enclave/training/step-gradients.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { evaluateModel } from '../../src-enclave/training/evaluation/evaluation.ts';
+import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
+import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -9,7 +9,7 @@ import { writeSmallData } from '../support/cli-data.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
-import { judgeAttack } from '../../src-enclave/training/membership.ts';
+import { judgeAttack } from '../../src-enclave/training/dp/membership.ts';
 
 const attack = z.object({ right: z.number(), error: z.number(), auroc: z.number(), found: z.number() });
 const found = z.object({ attacks: z.object({ loss: attack, ratio: attack }), allowed: z.number().nullable() });

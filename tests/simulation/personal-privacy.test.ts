@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { privacyLossEpsilon, rightGuesses } from '../../src-enclave/privacy/privacy-loss.ts';
-import { planSchema } from '../../src-enclave/protocol/run-events.ts';
+import { planSchema } from '../../src-enclave/protocol/results/run-events.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';

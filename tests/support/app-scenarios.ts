@@ -4,8 +4,8 @@
 import { simulationChoiceSchema, type Job } from '../../src-main/contract/index.ts';
 import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
-import type { RunRecord, RunState, RunSummary } from '../../src-enclave/protocol/run-record.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
+import type { RunRecord, RunState, RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { simulateEvents } from './run-events.ts';
 import { dataScenarios } from './data-scenarios.ts';

@@ -1,8 +1,8 @@
 // A lent engine whose borrower is reached as another process is: everything crosses as bytes.
 
 import { deserialize, serialize } from 'node:v8';
-import type { LentEngine } from '../../src-enclave/engine/lent/engine-lender.ts';
-import { LentExecutor } from '../../src-enclave/engine/lent/lent-executor.ts';
+import type { LentEngine } from '../../src-enclave/engine/remote/engine-lender.ts';
+import { LentExecutor } from '../../src-enclave/engine/remote/lent-executor.ts';
 
 export function borrow(engine: LentEngine): LentExecutor {
   const cross = (message: unknown): unknown => deserialize(serialize(message));

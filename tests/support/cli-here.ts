@@ -5,7 +5,7 @@ import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import type { CommandTable } from '../../src-enclave/cli/commands.ts';
 import { connectedCommands, localEngines } from '../../src-enclave/cli/connected-commands.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
-import type { RunEvent } from '../../src-enclave/protocol/run-events.ts';
+import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
 import { fakeContext } from '../cli/support/fake-context.ts';
 import { endOf, type CliEnd } from './cli-process.ts';

@@ -7,9 +7,9 @@ import {
   type Client,
   type Listen,
   type Notifications,
-} from '../../src-enclave/protocol/contract.ts';
-import { enclaveContract, type EnclaveContract } from '../../src-enclave/protocol/enclave-contract.ts';
-import { enclaveMessageSchema } from '../../src-enclave/protocol/enclave-wire.ts';
+} from '../../src-enclave/protocol/contracts/contract.ts';
+import { enclaveContract, type EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { enclaveMessageSchema } from '../../src-enclave/protocol/contracts/enclave-wire.ts';
 import { builtProgram } from './built-programs.ts';
 
 export type EnclaveExit = { readonly code: number | null; readonly signal: NodeJS.Signals | null };

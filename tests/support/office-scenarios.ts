@@ -1,7 +1,7 @@
 // The page of a study office, in states that are made up.
 
 import type { OfficeHospital, OfficeRecord } from '../../src-main/contract/index.ts';
-import { refusalReason } from '../../src-enclave/protocol/refusal-words.ts';
+import { refusalReason } from '../../src-enclave/protocol/words/refusal-words.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 
 const at = (minutesAgo: number): string => new Date(pictureNowMs - minutesAgo * 60_000).toISOString();

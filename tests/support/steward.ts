@@ -4,12 +4,12 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { identifierClasses } from '../../src-enclave/data/identifiers/identifier-class.ts';
-import type { DatasetCard } from '../../src-enclave/protocol/dataset.ts';
-import type { ImportAnswer, ImportAnswers } from '../../src-enclave/protocol/import-steps.ts';
-import type { Approval, StudyEntry } from '../../src-enclave/protocol/records.ts';
+import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts';
+import type { ImportAnswer, ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
+import type { Approval, StudyEntry } from '../../src-enclave/protocol/datasets/records.ts';
 import { openHospitalData, type HospitalData } from '../../src-enclave/registry/hospital-data.ts';
 import type { TryTraining } from '../../src-enclave/registry/training-sample.ts';
-import type { MeasureLengths } from '../../src-enclave/runs/text-lengths.ts';
+import type { MeasureLengths } from '../../src-enclave/runs/plan/text-lengths.ts';
 import type { Detectors } from '../../src-enclave/runs/word-detectors.ts';
 import { noKeystore } from '../../src-enclave/storage/keystore.ts';
 import { createVault, pathsIn, vaultFolder } from '../../src-enclave/storage/vault.ts';

@@ -4,8 +4,8 @@
 
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { ParameterLayout } from '../../src-enclave/engine/parameter-layout.ts';
-import type { EncodedText } from '../../src-enclave/training/encode.ts';
-import { binaryAuroc } from '../../src-enclave/training/metrics.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { binaryAuroc } from '../../src-enclave/training/evaluation/metrics.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 
 /** What of a row is left of rounding is no direction. */

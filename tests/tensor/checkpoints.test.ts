@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { Program } from '../../src-enclave/engine/executor.ts';
 import { activationBytes, checkpointedGradients } from '../../src-enclave/tensor/checkpoints.ts';
-import { batchInputs, labelledCount } from '../../src-enclave/training/batch-inputs.ts';
+import { batchInputs, labelledCount } from '../../src-enclave/training/batching/collate.ts';
 import { largestDifference, makeExecutor, openGolden, runOnce } from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinySession, tinyTexts } from '../training/tiny-models.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { initAdamW, updateAdamW } from '../../src-enclave/training/adamw.ts';
+import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
 
 const options = { betas: [0.9, 0.999], epsilon: 1e-8 } as const;
 const whole = (length: number, learningRate = 5e-3, weightDecay = 0.01) => [

@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
-import { fittingTexts, inParts, mostStepBytes, tokensWithin } from '../../src-enclave/training/answer-memory.ts';
-import { labelledCount } from '../../src-enclave/training/batch-inputs.ts';
+import {
+  fittingTexts,
+  inParts,
+  mostStepBytes,
+  tokensWithin,
+} from '../../src-enclave/training/generation/answer-memory.ts';
+import { labelledCount } from '../../src-enclave/training/batching/collate.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 
 const smolLm2 = { layers: 30, heads: 9, hiddenSize: 576, intermediateSize: 1536, vocabSize: 49_152 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { batchInputs, labelledCount, type BatchInputs } from '../../src-enclave/training/batch-inputs.ts';
+import { batchInputs, labelledCount, type BatchInputs } from '../../src-enclave/training/batching/collate.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { executorKinds, largestDifference } from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';

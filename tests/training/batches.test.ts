@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { planEpoch, planEvaluation } from '../../src-enclave/training/batches.ts';
+import { planEpoch, planEvaluation } from '../../src-enclave/training/batching/batches.ts';
 
 const lengthsArbitrary = fc.array(fc.integer({ min: 1, max: 128 }), { maxLength: 400 });
 const sizeArbitrary = fc.integer({ min: 1, max: 20 });

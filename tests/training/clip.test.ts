@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { clipByGlobalNorm } from '../../src-enclave/training/clip.ts';
+import { clipByGlobalNorm } from '../../src-enclave/training/optimizer/clip.ts';
 
 const norm = (values: Float32Array): number => Math.sqrt(values.reduce((sum, value) => sum + value * value, 0));
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
-import { mostPartBytes, planParts, type PartAbout } from '../../src-enclave/training/cut-parts.ts';
-import { bytesPerToken } from '../../src-enclave/training/state-bytes.ts';
+import { mostPartBytes, planParts, type PartAbout } from '../../src-enclave/training/activations/cut-parts.ts';
+import { bytesPerToken } from '../../src-enclave/training/activations/state-bytes.ts';
 
 const width = 256;
 const maxTokens = 512;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { initialEarlyStopping, updateEarlyStopping } from '../../src-enclave/training/early-stopping.ts';
-import type { EarlyStoppingOptions } from '../../src-enclave/training/early-stopping.ts';
+import { initialEarlyStopping, updateEarlyStopping } from '../../src-enclave/training/optimizer/early-stopping.ts';
+import type { EarlyStoppingOptions } from '../../src-enclave/training/optimizer/early-stopping.ts';
 
 function stopsAt(values: readonly number[], options: EarlyStoppingOptions): number {
   let state = initialEarlyStopping;

@@ -4,7 +4,7 @@ import type { Example } from '../../src-enclave/data/task-data.ts';
 import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
 import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
 import type { TextTokenizer } from '../../src-enclave/model/tokenizer/text-tokenizer.ts';
-import { encodeExamples } from '../../src-enclave/training/encode.ts';
+import { encodeExamples } from '../../src-enclave/training/batching/encode.ts';
 import { goldenJson } from '../support/golden.ts';
 
 function goldenTokenizer(name: string): TextTokenizer {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateModel } from '../../src-enclave/training/evaluation.ts';
+import { evaluateModel } from '../../src-enclave/training/evaluation/evaluation.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 
 const labels = ['benign', 'malign', 'unclear'];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
-import { withBaseline } from '../../src-enclave/training/baseline.ts';
-import { fitDecision } from '../../src-enclave/training/decision.ts';
-import { judgeLogits } from '../../src-enclave/training/evaluation.ts';
-import { besideShared, pairedWith } from '../../src-enclave/training/paired.ts';
+import { withBaseline } from '../../src-enclave/training/evaluation/baseline.ts';
+import { fitDecision } from '../../src-enclave/training/evaluation/decision.ts';
+import { judgeLogits } from '../../src-enclave/training/evaluation/evaluation.ts';
+import { besideShared, pairedWith } from '../../src-enclave/training/evaluation/paired.ts';
 import { scoredRows } from '../support/scored-rows.ts';
 
 const labels = ['no', 'yes'];

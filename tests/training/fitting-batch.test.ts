@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { batchInStudy } from '../../src-enclave/training/fitting-batch.ts';
+import { batchInStudy } from '../../src-enclave/training/batching/fitting-batch.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 
 const terms = sampleTerms();

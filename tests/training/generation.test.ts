@@ -4,8 +4,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/model-definition.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
-import { TextGenerator } from '../../src-enclave/training/generation.ts';
-import { chooseToken, greedy } from '../../src-enclave/training/sampling.ts';
+import { TextGenerator } from '../../src-enclave/training/generation/generation.ts';
+import { chooseToken, greedy } from '../../src-enclave/training/generation/sampling.ts';
 import {
   defaultPositions,
   goldenIo,

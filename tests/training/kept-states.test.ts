@@ -3,9 +3,9 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { Executor } from '../../src-enclave/engine/executor.ts';
-import { EngineLender } from '../../src-enclave/engine/lent/engine-lender.ts';
+import { EngineLender } from '../../src-enclave/engine/remote/engine-lender.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { executorToLend, openSession } from '../../src-enclave/training/kept-states.ts';
+import { executorToLend, openSession } from '../../src-enclave/training/activations/activation-cache.ts';
 import { borrow } from '../support/borrow.ts';
 import { makeExecutor, openGolden } from '../support/golden-models.ts';
 import { lora, meanHead, someParameters, tinyTexts } from './tiny-models.ts';

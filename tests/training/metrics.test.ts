@@ -8,9 +8,14 @@ import {
   macroF1,
   macroF1OfOccurring,
   matthewsCorrelation,
-} from '../../src-enclave/training/confusion.ts';
-import { binaryAuroc, classificationMetrics, perplexity, predictedClass } from '../../src-enclave/training/metrics.ts';
-import { exactMatch, rougeL, rougeN } from '../../src-enclave/training/text-metrics.ts';
+} from '../../src-enclave/training/evaluation/confusion.ts';
+import {
+  binaryAuroc,
+  classificationMetrics,
+  perplexity,
+  predictedClass,
+} from '../../src-enclave/training/evaluation/metrics.ts';
+import { exactMatch, rougeL, rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
 
 const rowsArbitrary = fc.array(
   fc.record({

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { AdapterConfig } from '../../src-enclave/model/model-definition.ts';
-import { batchInputs, labelledCount } from '../../src-enclave/training/batch-inputs.ts';
+import { batchInputs, labelledCount } from '../../src-enclave/training/batching/collate.ts';
 import { makeExecutor, largestDifference, openGolden, runOnce } from '../support/golden-models.ts';
 import { reachableNodes } from '../../src-enclave/tensor/graph.ts';
 import {

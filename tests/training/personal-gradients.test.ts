@@ -1,12 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { gradientNorm } from '../../src-enclave/training/clip.ts';
-import {
-  PersonalGradients,
-  textsByPerson,
-  type PersonalPrivacy,
-} from '../../src-enclave/training/personal-gradients.ts';
+import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
+import { PersonalGradients, textsByPerson, type PersonalPrivacy } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
-import type { EncodedText } from '../../src-enclave/training/encode.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import type { AdapterConfig } from '../../src-enclave/model/model-definition.ts';
 import { largestDifference } from '../support/golden-models.ts';

@@ -1,7 +1,7 @@
 // How long and how gently a model is trained where nobody chose.
 
 import { describe, expect, it } from 'vitest';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/run-options.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { trainingRecipe } from '../../src-enclave/training/recipe.ts';
 
 const data = { data: 'rows.csv', task: 'classification', text: 'text', label: 'label' };

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { linearSchedule, scheduleFactor } from '../../src-enclave/training/schedule.ts';
+import { linearSchedule, scheduleFactor } from '../../src-enclave/training/optimizer/schedule.ts';
 
 const factors = (total: number, warmup: number): number[] =>
   Array.from({ length: total + 1 }, (_, step) => scheduleFactor(linearSchedule(total, warmup), step));

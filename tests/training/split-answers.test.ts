@@ -5,12 +5,12 @@ import {
   decodeSplitMessage,
   encodeSplitMessage,
   type SplitQuestion,
-} from '../../src-enclave/protocol/split-messages.ts';
+} from '../../src-enclave/protocol/wire/split-messages.ts';
 import { ModelDefinition, type HeadConfig } from '../../src-enclave/model/model-definition.ts';
-import { cutLimits } from '../../src-enclave/training/cut-parts.ts';
-import { greedy } from '../../src-enclave/training/sampling.ts';
+import { cutLimits } from '../../src-enclave/training/activations/cut-parts.ts';
+import { greedy } from '../../src-enclave/training/generation/sampling.ts';
 import { ModelSession, type AnsweringModel } from '../../src-enclave/training/model-session.ts';
-import { BackModel, frontModel, type Ask } from '../../src-enclave/training/split-answers.ts';
+import { BackModel, frontModel, type Ask } from '../../src-enclave/training/activations/split-answers.ts';
 import { makeExecutor, openGolden } from '../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinyTexts } from './tiny-models.ts';
 

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { FLOAT32_OF_FLOAT16, narrowFloat16 } from '../../src-enclave/base/half-floats.ts';
-import { addNoise, bytesPerToken, decodeStates, encodeStates } from '../../src-enclave/training/state-bytes.ts';
+import {
+  addNoise,
+  bytesPerToken,
+  decodeStates,
+  encodeStates,
+} from '../../src-enclave/training/activations/state-bytes.ts';
 
 const width = 32;
 const random = createRandom(1, 'states');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { steppingPlan } from '../../src-enclave/training/stepping-plan.ts';
+import { steppingPlan } from '../../src-enclave/training/federated/stepping-plan.ts';
 
 const usual = { task: 'classification', rounds: 3, passes: 3, batch: 16 } as const;
 const all = ['batch', 'epochs', 'learningRate', 'headLearningRate'] as const;

@@ -7,7 +7,7 @@ import { initialValues } from '../../src-enclave/model/adapters/adapter.ts';
 import type { LoraConfig } from '../../src-enclave/model/adapters/lora.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../../src-enclave/model/model-definition.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import type { EncodedText } from '../../src-enclave/training/encode.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { makeExecutor, openGolden, type ExecutorKind } from '../support/golden-models.ts';
 
 export type TinyModel = 'bert' | 'llama_tied';

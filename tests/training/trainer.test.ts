@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import type { AdapterConfig } from '../../src-enclave/model/model-definition.ts';
 import { Trainer, type TrainerOptions, type TrainerSnapshot } from '../../src-enclave/training/trainer.ts';
-import type { EncodedText } from '../../src-enclave/training/encode.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { largestDifference, openGolden } from '../support/golden-models.ts';
 import {

@@ -10,7 +10,7 @@ import {
   noNorms,
   scoreOf,
   withNorm,
-} from '../../src-enclave/training/watch.ts';
+} from '../../src-enclave/training/collapse-detection.ts';
 
 const labelled = (labels: readonly number[]) => labels.map((label) => ({ label }));
 

@@ -3,11 +3,11 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { gradientNorm } from '../../src-enclave/training/clip.ts';
-import { areWithin, cutLimits, withoutWords } from '../../src-enclave/training/cut-parts.ts';
-import type { EncodedText } from '../../src-enclave/training/encode.ts';
-import { openSession } from '../../src-enclave/training/kept-states.ts';
-import { windowsOf } from '../../src-enclave/training/windows.ts';
+import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
+import { areWithin, cutLimits, withoutWords } from '../../src-enclave/training/activations/cut-parts.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { openSession } from '../../src-enclave/training/activations/activation-cache.ts';
+import { windowsOf } from '../../src-enclave/training/batching/windows.ts';
 import { makeExecutor, openGolden } from '../support/golden-models.ts';
 import { lora, meanHead, someParameters, tinyTexts } from './tiny-models.ts';
 

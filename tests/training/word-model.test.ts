@@ -3,10 +3,10 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
-import { softmax } from '../../src-enclave/training/decision.ts';
-import { foldsOf } from '../../src-enclave/training/folds.ts';
+import { softmax } from '../../src-enclave/training/evaluation/decision.ts';
+import { foldsOf } from '../../src-enclave/training/evaluation/folds.ts';
 import { fitBlend, logPrior } from '../../src-enclave/training/head-first/blend.ts';
-import { fitWordModel } from '../../src-enclave/training/word-model.ts';
+import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
 
 const notes = [
   ['dry cough and fever', 0],

@@ -7,8 +7,8 @@ import { Failure } from '../../base/failure.ts';
 import { exportLines } from '../../ledger/export-lines.ts';
 import { readEntries, readLastIndex, type AuditEntry } from '../../ledger/read-chain.ts';
 import { verifyChain } from '../../ledger/verify-chain.ts';
-import type { Saved } from '../../protocol/app-records.ts';
-import type { AuditLine, AuditVerdict } from '../../protocol/data-view.ts';
+import type { Saved } from '../../protocol/contracts/app-records.ts';
+import type { AuditLine, AuditVerdict } from '../../protocol/datasets/data-view.ts';
 import { underFreeName } from '../save-place.ts';
 
 const isNothingLogged = (error: unknown): boolean => error instanceof Failure && error.code === 'run-missing';

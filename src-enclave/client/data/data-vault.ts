@@ -3,7 +3,7 @@
 
 import { createInTurn } from '../../base/in-turn.ts';
 import { Failure } from '../../base/failure.ts';
-import type { VaultState } from '../../protocol/data-view.ts';
+import type { VaultState } from '../../protocol/datasets/data-view.ts';
 import { openHospitalData, type HospitalData } from '../../registry/hospital-data.ts';
 import type { Keystore } from '../../storage/keystore.ts';
 import { createVault, openVault, pathsIn, vaultFolder, vaultStatus } from '../../storage/vault.ts';

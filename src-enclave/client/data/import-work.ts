@@ -3,10 +3,10 @@
 
 import { createInTurn } from '../../base/in-turn.ts';
 import { inSmallHeap } from '../../base/small-heap.ts';
-import type { ImportAnswers, ImportStepId } from '../../protocol/import-steps.ts';
-import { importStepIds } from '../../protocol/import-steps.ts';
-import type { ImportProgress, ImportView } from '../../protocol/import-view.ts';
-import type { FailureRecord } from '../../protocol/run-record.ts';
+import type { ImportAnswers, ImportStepId } from '../../protocol/datasets/import-steps.ts';
+import { importStepIds } from '../../protocol/datasets/import-steps.ts';
+import type { ImportProgress, ImportView } from '../../protocol/datasets/import-view.ts';
+import type { FailureRecord } from '../../protocol/results/run-record.ts';
 import type { WorkControls } from '../../registry/import-surroundings.ts';
 import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';

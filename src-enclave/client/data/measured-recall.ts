@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { assetPath } from '../../base/assets.ts';
-import { recallSchema, type Recall } from '../../protocol/import-view.ts';
+import { recallSchema, type Recall } from '../../protocol/datasets/import-view.ts';
 
 export function measuredRecall(): Recall {
   return recallSchema.parse(JSON.parse(readFileSync(assetPath('identifiers', 'recall.json'), 'utf8')));

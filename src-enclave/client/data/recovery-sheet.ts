@@ -3,8 +3,8 @@
 
 import { writeFile } from 'node:fs/promises';
 import type { AuditLog } from '../../ledger/audit-log.ts';
-import type { Saved } from '../../protocol/app-records.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+import type { Saved } from '../../protocol/contracts/app-records.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import { recoveryPage } from '../../report/recovery-page.ts';
 import type { Vault } from '../../storage/vault.ts';
 import { underFreeName } from '../save-place.ts';

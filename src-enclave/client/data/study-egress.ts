@@ -2,7 +2,7 @@
 
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import { EgressLog, egressOf, type CountedBytes } from '../../ledger/egress.ts';
-import type { StudyEgress } from '../../protocol/data-view.ts';
+import type { StudyEgress } from '../../protocol/datasets/data-view.ts';
 
 type EgressHandlers = {
   readonly egress: () => Promise<StudyEgress[]>;

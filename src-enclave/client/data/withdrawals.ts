@@ -1,8 +1,8 @@
 // The app's calls on withdrawals: what one would do, doing it, and its certificate.
 
 import { writeFile } from 'node:fs/promises';
-import type { Handlers } from '../../protocol/contract.ts';
-import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
+import type { Handlers } from '../../protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import { certificateOf, certificateText, listCertificates, withdraw } from '../../registry/withdrawal.ts';
 import { effectOf } from '../../registry/withdrawal-effect.ts';
 import { underFreeName } from '../save-place.ts';

@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
-import type { StatesProgress } from '../../protocol/run-events.ts';
+import type { StatesProgress } from '../../protocol/results/run-events.ts';
 import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
-import { bytesOfStates, computePart, planParts, type CutOptions } from '../../training/cut-parts.ts';
-import type { EncodedText } from '../../training/encode.ts';
+import { bytesOfStates, computePart, planParts, type CutOptions } from '../../training/activations/cut-parts.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 
 const marker = 'made-for';

@@ -5,9 +5,9 @@ import { asError, Failure, failureCodes } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { Train } from '../../federation/participant.ts';
-import type { Learning } from '../../protocol/personal-privacy.ts';
-import { datasetGrantSchema } from '../../protocol/dataset.ts';
-import type { FromEnclave, ToEnclave } from '../../protocol/hospital-events.ts';
+import type { Learning } from '../../protocol/dp/dp-plan.ts';
+import { datasetGrantSchema } from '../../protocol/datasets/dataset.ts';
+import type { FromEnclave, ToEnclave } from '../../protocol/study/hospital-events.ts';
 import { loadGranted } from '../../registry/datasets.ts';
 import { openGrantRequest } from '../../storage/key-grant.ts';
 

@@ -1,8 +1,8 @@
 // Has whoever started this process compute for it: for a simulation, which has an engine and dealt out the rows.
 
 import { Failure } from '../../base/failure.ts';
-import type { EngineRequest } from '../../engine/lent/messages.ts';
-import type { FromEnclave, ToEnclave } from '../../protocol/hospital-events.ts';
+import type { EngineRequest } from '../../engine/remote/messages.ts';
+import type { FromEnclave, ToEnclave } from '../../protocol/study/hospital-events.ts';
 
 type Answer = Extract<ToEnclave, { kind: 'engine-answered' | 'engine-failed' }>;
 type Waiting = { readonly resolve: (answer: unknown) => void; readonly reject: (error: Error) => void };

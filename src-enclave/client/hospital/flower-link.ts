@@ -15,7 +15,7 @@ import { FlowerTransport, type Judged } from '../../flower/flower-transport.ts';
 import { httpOverPipe } from '../../flower/http-over-pipe.ts';
 import { TakenMessageFile } from '../../flower/taken-message.ts';
 import { knownAuthorities } from '../../host/known-authorities.ts';
-import type { InvitationBody } from '../../protocol/study.ts';
+import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { Connect, HospitalConnectionEvent } from './hospital-connection.ts';
 
 /** Beside the adapter: names, shapes and heads of its objects. */

@@ -19,7 +19,7 @@ import { askRenewal, readRenewal } from '../../channel/policy-renewal.ts';
 import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } from '../../channel/transfers.ts';
 import type { Transport } from '../../channel/transport.ts';
 import type { Conversation, ParticipantEvent } from '../../federation/participant.ts';
-import type { InvitationBody, ProgressNote } from '../../protocol/study.ts';
+import type { InvitationBody, ProgressNote } from '../../protocol/study/study.ts';
 import { isOfNetwork } from './relay-pipe.ts';
 import { serverCheck, ServerRefused, type SeenEvidence } from './server-check.ts';
 

@@ -13,12 +13,12 @@ import { openJournal, type Journal } from '../../base/journal.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import type { CheckedInvitation } from '../../channel/invitation.ts';
 import { readRenewal } from '../../channel/policy-renewal.ts';
-import { maskStyleSchema, type MaskStyle } from '../../protocol/masking.ts';
-import type { InvitationBody } from '../../protocol/study.ts';
+import { maskStyleSchema, type MaskStyle } from '../../protocol/datasets/masking.ts';
+import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { SeenEvidence } from './server-check.ts';
-import { arithmeticSchema, type Arithmetic } from '../../protocol/run-events.ts';
-import { type HospitalEvent, type TimedEvent } from '../../protocol/hospital-events.ts';
-import { eventsOfFolder, studyEventsFile } from '../../runs/study-events.ts';
+import { arithmeticSchema, type Arithmetic } from '../../protocol/results/run-events.ts';
+import { type HospitalEvent, type TimedEvent } from '../../protocol/study/hospital-events.ts';
+import { eventsOfFolder, studyEventsFile } from '../../runs/folder/study-events.ts';
 
 const recordSchema = z.strictObject({
   schema: z.number(),

@@ -5,20 +5,20 @@ import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
-import { LentExecutor, type AskLender } from '../../engine/lent/lent-executor.ts';
+import { LentExecutor, type AskLender } from '../../engine/remote/lent-executor.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ExpectedShapes } from '../../federation/tensor-checks.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
-import type { HospitalJob } from '../../protocol/hospital-job.ts';
-import type { StudyTerms } from '../../protocol/study.ts';
-import { expectRoom } from '../../runs/choose-reading.ts';
+import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+import { expectRoom } from '../../runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
-import { cutTexts } from '../../runs/run-warnings.ts';
-import { encodeExamples, textsSha256, type EncodedText } from '../../training/encode.ts';
-import { openSession } from '../../training/kept-states.ts';
+import { cutTexts } from '../../runs/plan/run-warnings.ts';
+import { encodeExamples, textsSha256, type EncodedText } from '../../training/batching/encode.ts';
+import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { KeptRows } from './kept-rows.ts';
@@ -70,7 +70,7 @@ async function executorsOf(
 ): Promise<() => Executor> {
   if (lender !== undefined) return () => new LentExecutor(lender);
   if (accelerators !== undefined) {
-    const { createShieldedExecutor } = await import('../../runs/shielded-engine.ts');
+    const { createShieldedExecutor } = await import('../../runs/compute/shielded-engine.ts');
     return () => createShieldedExecutor(weights, { threads, addresses: accelerators });
   }
   const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic });

@@ -10,9 +10,9 @@ import {
   leavingJobSchema,
   officeJobSchema,
   studyStartSchema,
-} from '../../protocol/hospital-job.ts';
-import type { FromEnclave, HospitalEvent } from '../../protocol/hospital-events.ts';
-import type { OfficeOrder } from '../../protocol/office.ts';
+} from '../../protocol/study/hospital-job.ts';
+import type { FromEnclave, HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import type { OfficeOrder } from '../../protocol/study/office.ts';
 import { endOnBug, watchForBugs } from '../end-on-bugs.ts';
 import { openParentPort } from '../enclave-port.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';

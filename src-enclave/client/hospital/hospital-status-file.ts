@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
-import type { HospitalEvent } from '../../protocol/hospital-events.ts';
-import { statusFileName, statusFileText } from '../../protocol/status-file.ts';
-import { noProgress, withEvent } from '../../protocol/study-progress.ts';
+import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import { statusFileName, statusFileText } from '../../protocol/contracts/status-file.ts';
+import { noProgress, withEvent } from '../../protocol/study/study-progress.ts';
 import { describeStanding, type StudyPlace } from './hospital-status.ts';
 
 /** Steps change it at most so often. */

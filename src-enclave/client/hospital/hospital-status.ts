@@ -1,8 +1,8 @@
 // Where a hospital stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
 
 import { allRoundsAreComplete, isoTime } from '../../federation/coordinator-status.ts';
-import type { InvitationBody } from '../../protocol/study.ts';
-import type { StudyProgress } from '../../protocol/study-record.ts';
+import type { InvitationBody } from '../../protocol/study/study.ts';
+import type { StudyProgress } from '../../protocol/study/study-record.ts';
 
 export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;
 

@@ -11,7 +11,7 @@ import {
   type FromEnclave,
   type SealedBytes,
   type ToEnclave,
-} from '../../protocol/hospital-events.ts';
+} from '../../protocol/study/hospital-events.ts';
 
 type EnclaveEnd = {
   readonly post: (message: FromEnclave) => void;

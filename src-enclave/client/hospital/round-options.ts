@@ -3,23 +3,23 @@
 
 import { Failure } from '../../base/failure.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
-import type { HospitalJob } from '../../protocol/hospital-job.ts';
-import type { Learning, NoisyTraining, WantedPrivacy } from '../../protocol/personal-privacy.ts';
-import type { InvitationBody, StudyTerms } from '../../protocol/study.ts';
-import { roundTrainer } from '../../runs/trainer-options.ts';
+import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
+import type { Learning, NoisyTraining, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
+import { roundTrainer } from '../../runs/plan/trainer-options.ts';
 import {
-  expectHideable,
-  hidePeople,
+  expectDpCompatible,
+  planDpSgd,
   hiding,
   isByPerson,
   learningUpTo,
   strictest,
-} from '../../runs/personal-privacy.ts';
-import { batchInStudy } from '../../training/fitting-batch.ts';
-import { textsByPerson } from '../../training/personal-gradients.ts';
-import { personalBatch } from '../../training/personal-recipe.ts';
-import { roundRules } from '../../training/round-rules.ts';
-import { linearSchedule } from '../../training/schedule.ts';
+} from '../../runs/plan/plan-dp-sgd.ts';
+import { batchInStudy } from '../../training/batching/fitting-batch.ts';
+import { textsByPerson } from '../../training/dp/dp-sgd.ts';
+import { personalBatch } from '../../training/dp/dp-recipe.ts';
+import { roundRules } from '../../training/federated/round-rules.ts';
+import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { Trainer } from '../../training/trainer.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import type { RoundTrainingOptions } from './round-training.ts';
@@ -61,10 +61,10 @@ export function roundOptions({ invitation: { terms, hospital }, job, model, fold
   const training = { epochs, batchSize, learningRate, headLearningRate, weightDecay: 0, maxGradientNorm: 1 };
   const noisy = (): NoisyTraining | null => {
     if (wanted === null) return null;
-    expectHideable(definition);
+    expectDpCompatible(definition);
     const people = textsByPerson(texts).length;
     const batch = recipe.hasSmallerBatches === true ? personalBatch(people) : recipe.batch;
-    return hidePeople(people, { batch, passes: epochs, rounds }, wanted);
+    return planDpSgd(people, { batch, passes: epochs, rounds }, wanted);
   };
   const noise = noisy();
   const steps = noise?.steps ?? rounds * epochs * Trainer.stepsPerEpoch(texts.length, batchSize);

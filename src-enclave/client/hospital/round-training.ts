@@ -6,7 +6,7 @@ import type { NamedTensors } from '../../base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../../engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import type { Train, TrainingResult } from '../../federation/participant.ts';
-import type { EncodedText } from '../../training/encode.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { readTrainingPosition, writeTrainingPosition } from '../../training/training-position.ts';
 import { Trainer, type TrainerOptions, type TrainingStep } from '../../training/trainer.ts';

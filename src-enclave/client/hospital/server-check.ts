@@ -9,7 +9,7 @@ import type { Check, CheckId, Proved } from '../../attestation/proved.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Failure, type FailureCode } from '../../base/failure.ts';
 import { decodeEvidence } from '../../channel/evidence-message.ts';
-import { clockToleranceMs, type InvitationBody, type StudyTerms } from '../../protocol/study.ts';
+import { clockToleranceMs, type InvitationBody, type StudyTerms } from '../../protocol/study/study.ts';
 
 const minutes = (milliseconds: number): string => {
   const count = Math.round(Math.abs(milliseconds) / 60_000);

@@ -2,11 +2,11 @@
 // counting the words of its own training rows. None of it leaves.
 
 import { isDeepStrictEqual } from 'node:util';
-import { besideUntrained } from '../../runs/beside-untrained.ts';
-import { withBaseline } from '../../training/baseline.ts';
-import { fitDecision, type Decision } from '../../training/decision.ts';
-import type { EncodedText } from '../../training/encode.ts';
-import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation.ts';
+import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
+import { withBaseline } from '../../training/evaluation/baseline.ts';
+import { fitDecision, type Decision } from '../../training/evaluation/decision.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
 import type { HospitalModel } from './hospital-model.ts';
 
 export type Judge = (

@@ -7,9 +7,9 @@ import type { Transport } from '../../channel/transport.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import type { ParticipantEvent } from '../../federation/participant.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../../federation/tensor-checks.ts';
-import type { HospitalEvent } from '../../protocol/hospital-events.ts';
-import { decodeSplitMessage, encodeSplitMessage, type SplitMessage } from '../../protocol/split-messages.ts';
-import { FrameError } from '../../protocol/tensor-frame.ts';
+import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import { decodeSplitMessage, encodeSplitMessage, type SplitMessage } from '../../protocol/wire/split-messages.ts';
+import { FrameError } from '../../protocol/wire/tensor-frame.ts';
 import type { CutFolder } from './cut-folder.ts';
 
 export type SplitEvent = Extract<HospitalEvent, { kind: 'status' | 'states' | 'server-step' | 'evaluation' }>;

@@ -2,11 +2,11 @@
 // journalled: after a crash the server asks again, and the answer has the same bits.
 
 import type { Stepping } from '../../federation/participant.ts';
-import type { HospitalEvent } from '../../protocol/hospital-events.ts';
-import type { StudyTerms } from '../../protocol/study.ts';
+import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
 import { FrozenModel } from '../../training/head-first/frozen-model.ts';
-import { StepGradients } from '../../training/step-gradients.ts';
-import { countLabels } from '../../training/watch.ts';
+import { StepGradients } from '../../training/federated/step-gradients.ts';
+import { countLabels } from '../../training/collapse-detection.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { HospitalModel } from './hospital-model.ts';
 

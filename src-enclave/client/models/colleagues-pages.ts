@@ -2,22 +2,22 @@
 
 import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
-import { withConfusion, withLabelWords } from '../../protocol/case-figures.ts';
-import type { StudyEgress } from '../../protocol/data-view.ts';
-import type { TimedEvent } from '../../protocol/hospital-events.ts';
-import { usualGuesses } from '../../protocol/gaussian-noise.ts';
-import { hospitalName } from '../../protocol/hospital-names.ts';
-import { usualDelta } from '../../protocol/personal-privacy.ts';
-import { isReadWhole } from '../../protocol/reading.ts';
-import type { SignedCertificate } from '../../protocol/records.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
-import { compareWithAlone, mainMetrics, verdictOn } from '../../protocol/run-finding.ts';
-import type { RunRecord } from '../../protocol/run-record.ts';
-import type { StudyRecord } from '../../protocol/study-record.ts';
-import type { PageRequest } from '../../protocol/tried-models.ts';
+import { withConfusion, withLabelWords } from '../../protocol/results/case-figures.ts';
+import type { StudyEgress } from '../../protocol/datasets/data-view.ts';
+import type { TimedEvent } from '../../protocol/study/hospital-events.ts';
+import { usualGuesses } from '../../protocol/dp/gaussian-noise.ts';
+import { hospitalName } from '../../protocol/words/hospital-names.ts';
+import { usualDelta } from '../../protocol/dp/dp-plan.ts';
+import { isReadWhole } from '../../protocol/options/reading.ts';
+import type { SignedCertificate } from '../../protocol/datasets/records.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
+import { compareWithAlone, mainMetrics, verdictOn } from '../../protocol/results/run-finding.ts';
+import type { RunRecord } from '../../protocol/results/run-record.ts';
+import type { StudyRecord } from '../../protocol/study/study-record.ts';
+import type { PageRequest } from '../../protocol/results/tried-models.ts';
 import { modelFactsOf, type PageFacts, type TakenOut } from '../../report/colleagues/page-facts.ts';
 import { renderColleaguesPage } from '../../report/colleagues/render-page.ts';
-import { strictest } from '../../runs/personal-privacy.ts';
+import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 
 /** Certificates of what was withdrawn; null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;

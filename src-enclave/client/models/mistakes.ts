@@ -5,7 +5,12 @@ import type { AuditLog } from '../../ledger/audit-log.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { defaultMasked } from '../../data/identifiers/default-masked.ts';
-import { mostMistakeLetters, mostMistakes, type Mistakes, type TriedModel } from '../../protocol/tried-models.ts';
+import {
+  mostMistakeLetters,
+  mostMistakes,
+  type Mistakes,
+  type TriedModel,
+} from '../../protocol/results/tried-models.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import { openChosenData } from '../../runs/run-data.ts';

@@ -5,9 +5,9 @@ import { basename } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import type { ModelCommands, ModelSummary } from '../../model/store/model-catalogue.ts';
 import type { AddProgress } from '../../model/store/model-store.ts';
-import type { Job, ModelRecord } from '../../protocol/app-records.ts';
-import type { Handlers } from '../../protocol/contract.ts';
-import type { EnclaveContract } from '../../protocol/enclave-contract.ts';
+import type { Job, ModelRecord } from '../../protocol/contracts/app-records.ts';
+import type { Handlers } from '../../protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import { crossingFailure } from '../crossing-failures.ts';
 import { expectNoPickle } from './pickled.ts';
 

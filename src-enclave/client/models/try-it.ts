@@ -4,14 +4,14 @@
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { plusWords, wordLogits, wordsOf } from '../../model/heads/word-head.ts';
-import type { DecidingWords, TryItResult } from '../../protocol/tried-models.ts';
+import type { DecidingWords, TryItResult } from '../../protocol/results/tried-models.ts';
 import { formatCount } from '../../report/format.ts';
 import { predictTexts, type Case, type Prediction } from '../../runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
-import { softmax } from '../../training/decision.ts';
-import { contrastOf, tokenShares } from '../../training/deciding-words.ts';
-import { wordsIn } from '../../training/text-words.ts';
-import { windowsOf } from '../../training/windows.ts';
+import { softmax } from '../../training/evaluation/decision.ts';
+import { contrastOf, tokenShares } from '../../training/attribution/attribution.ts';
+import { wordsIn } from '../../training/attribution/text-words.ts';
+import { windowsOf } from '../../training/batching/windows.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {

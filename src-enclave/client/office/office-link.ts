@@ -10,8 +10,13 @@ import { makeDeviceEvidence } from '../../channel/device-evidence.ts';
 import { ClientHandshake, officePolicyId } from '../../channel/handshake.ts';
 import { officeSecretOf, transferKeyOf } from '../../channel/invitation.ts';
 import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } from '../../channel/transfers.ts';
-import { officeAnswerSchema, type OfficeOrder, type OfficeQuestion, type OfficeView } from '../../protocol/office.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../../protocol/tensor-frame.ts';
+import {
+  officeAnswerSchema,
+  type OfficeOrder,
+  type OfficeQuestion,
+  type OfficeView,
+} from '../../protocol/study/office.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
 import { serverCheck } from '../hospital/server-check.ts';

@@ -8,10 +8,10 @@ import { asFailure, Failure, whileDoing } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
-import type { OfficeJob } from '../../protocol/hospital-job.ts';
-import { officeViewSchema, type OfficeRound, type OfficeView } from '../../protocol/office.ts';
+import type { OfficeJob } from '../../protocol/study/hospital-job.ts';
+import { officeViewSchema, type OfficeRound, type OfficeView } from '../../protocol/study/office.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
-import { saveTrainedAdapter } from '../../runs/run-adapter.ts';
+import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
 import { studyCard } from './study-card.ts';
 

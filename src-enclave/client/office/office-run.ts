@@ -7,8 +7,8 @@ import type { Arrivals } from '../../base/arrivals.ts';
 import { Failure, isAbort } from '../../base/failure.ts';
 import { ChannelError } from '../../channel/errors.ts';
 import { makeRenewal } from '../../channel/policy-renewal.ts';
-import type { OfficeJob } from '../../protocol/hospital-job.ts';
-import type { OfficeNews, OfficeOrder, OfficeStudy, OfficeView } from '../../protocol/office.ts';
+import type { OfficeJob } from '../../protocol/study/hospital-job.ts';
+import type { OfficeNews, OfficeOrder, OfficeStudy, OfficeView } from '../../protocol/study/office.ts';
 import {
   expectInvitable,
   expectUsable,

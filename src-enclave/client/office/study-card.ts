@@ -1,10 +1,10 @@
 // The model card beside the adapter of a study's round: what it is, who took part with how many examples, and what it is not for. A
 // README.md as model hubs read it. Counts and names of the terms only.
 
-import { formatIn } from '../../protocol/number-format.ts';
-import type { OfficeRound, OfficeView } from '../../protocol/office.ts';
-import { toldLoss } from '../../protocol/personal-privacy.ts';
-import type { StudyTerms } from '../../protocol/study.ts';
+import { formatIn } from '../../protocol/words/number-format.ts';
+import type { OfficeRound, OfficeView } from '../../protocol/study/office.ts';
+import { toldLoss } from '../../protocol/dp/dp-plan.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
 import { adapterName } from '../../report/adapter-name.ts';
 import { termsHash } from '../../channel/invitation.ts';
 

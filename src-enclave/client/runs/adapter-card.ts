@@ -1,10 +1,10 @@
 // The model card beside an exported adapter: what it is, how well it does, and what it is not for. A README.md as model hubs
 // read it. Counts and metrics only.
 
-import type { Metrics, RunPlan } from '../../protocol/run-events.ts';
-import { sayFinding } from '../../protocol/finding-words.ts';
-import { findingOf, mainMetrics, showsLearning } from '../../protocol/run-finding.ts';
-import type { RunSummary } from '../../protocol/run-record.ts';
+import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
+import { sayFinding } from '../../protocol/words/finding-words.ts';
+import { findingOf, mainMetrics, showsLearning } from '../../protocol/results/run-finding.ts';
+import type { RunSummary } from '../../protocol/results/run-record.ts';
 import { adapterWithTargets } from '../../report/adapter-name.ts';
 import { combinedBy } from '../../report/run-view.ts';
 import { en } from '../../report/words/en.ts';

@@ -3,11 +3,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { trialSource, type RunChoice } from './run-files.ts';
-import type { FoldedOptions } from '../../runs/cross-validation.ts';
-import { usualFolds } from '../../runs/expected-work.ts';
-import type { Task } from '../../protocol/run-events.ts';
-import { mostTrialRows, type KeptTrial } from '../../protocol/trial.ts';
-import { resolveRunOptions, simulateSchema, trainSchema, type SimulateOptions } from '../../protocol/run-options.ts';
+import type { FoldedOptions } from '../../runs/evaluation/cross-validation.ts';
+import { usualFolds } from '../../runs/plan/expected-work.ts';
+import type { Task } from '../../protocol/results/run-events.ts';
+import { mostTrialRows, type KeptTrial } from '../../protocol/results/trial.ts';
+import {
+  resolveRunOptions,
+  simulateSchema,
+  trainSchema,
+  type SimulateOptions,
+} from '../../protocol/options/run-options.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;

@@ -1,6 +1,6 @@
 // Trials are deleted by themselves when their time is over: at the start of the program, and while it runs.
 
-import { isTrialOver } from '../../protocol/trial.ts';
+import { isTrialOver } from '../../protocol/results/trial.ts';
 import type { RunManager } from './run-manager.ts';
 
 /** One that is worked on, or cannot be deleted, goes the next time. */

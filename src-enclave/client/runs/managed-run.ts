@@ -1,8 +1,8 @@
 // One run as the manager has it, and its summary: what the events say, and how it stands with its person.
 
-import type { RunEvent } from '../../protocol/run-events.ts';
-import type { RunState, RunSummary } from '../../protocol/run-record.ts';
-import { trialEndOf } from '../../protocol/trial.ts';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
+import type { RunState, RunSummary } from '../../protocol/results/run-record.ts';
+import { trialEndOf } from '../../protocol/results/trial.ts';
 import type { RunChoice, RunFiles, StoredRun } from './run-files.ts';
 import { RunFold, type ExpectedRun } from './run-fold.ts';
 

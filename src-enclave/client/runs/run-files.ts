@@ -10,18 +10,18 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { moveInto } from '../../base/move-into.ts';
 import { asFailure, whileDoing } from '../../base/failure.ts';
 import { isLockFile } from '../../base/folder-lock.ts';
-import { simulationChoiceSchema, trainingChoiceSchema } from '../../protocol/enclave-contract.ts';
-import type { RunEvent } from '../../protocol/run-events.ts';
+import { simulationChoiceSchema, trainingChoiceSchema } from '../../protocol/contracts/enclave-contract.ts';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
 import {
   failureSchema,
   runIdSchema,
   runNameSchema,
   runSummarySchema,
   type FailureRecord,
-} from '../../protocol/run-record.ts';
-import { keptTrialSchema, type KeptTrial } from '../../protocol/trial.ts';
+} from '../../protocol/results/run-record.ts';
+import { keptTrialSchema, type KeptTrial } from '../../protocol/results/trial.ts';
 import { readEvents } from '../../report/read-events.ts';
-import { appFiles } from '../../runs/run-folder.ts';
+import { appFiles } from '../../runs/folder/run-folder.ts';
 
 const runFactsSchema = runSummarySchema.omit({
   trial: true,

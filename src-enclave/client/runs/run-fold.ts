@@ -1,8 +1,8 @@
 // The record that the app shows of a run, and what changed in it as patches. Holds counts and metrics only, as events do.
 
-import { hidingOf } from '../../protocol/personal-privacy.ts';
-import type { RunEvent, RunPlan } from '../../protocol/run-events.ts';
-import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/run-record.ts';
+import { hidingOf } from '../../protocol/dp/dp-plan.ts';
+import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
+import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/results/run-record.ts';
 import { RunHistory } from '../../report/run-history.ts';
 import { crossingSentence } from '../crossing-failures.ts';
 import type { RunFacts } from './run-files.ts';

@@ -4,9 +4,9 @@
 
 import { Failure, isAbort } from '../../base/failure.ts';
 import { createInTurn } from '../../base/in-turn.ts';
-import type { RunEvent } from '../../protocol/run-events.ts';
-import type { RunPatch, RunRecord, RunState, RunSummary } from '../../protocol/run-record.ts';
-import { isTrialOver } from '../../protocol/trial.ts';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
+import type { RunPatch, RunRecord, RunState, RunSummary } from '../../protocol/results/run-record.ts';
+import { isTrialOver } from '../../protocol/results/trial.ts';
 import { crossingFailure } from '../crossing-failures.ts';
 import {
   managedRun,

@@ -1,8 +1,8 @@
 // What a run is doing this moment, from its events: the phase, who is at work, and how far. The phase follows from what is
 // done already, so that a run that was gone on with comes to the right one. Times are the listener's.
 
-import type { RunEvent } from '../../protocol/run-events.ts';
-import type { HospitalNow, RunNow } from '../../protocol/run-record.ts';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
+import type { HospitalNow, RunNow } from '../../protocol/results/run-record.ts';
 import type { EventOf, RunHistory } from '../../report/run-history.ts';
 import { TimeLeft } from './time-left.ts';
 

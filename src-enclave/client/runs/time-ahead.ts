@@ -5,10 +5,10 @@ import { createExecutor } from '../../engine/choose-engine.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
-import { sampleSimulation, type RunAhead, type TimeAhead } from '../../protocol/enclave-contract.ts';
-import { usualThreads } from '../../protocol/run-options.ts';
-import { expectedWork, usualFolds, type RunShape } from '../../runs/expected-work.ts';
-import { computingFor } from '../../runs/model-computing.ts';
+import { sampleSimulation, type RunAhead, type TimeAhead } from '../../protocol/contracts/enclave-contract.ts';
+import { usualThreads } from '../../protocol/options/run-options.ts';
+import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expected-work.ts';
+import { computingFor } from '../../runs/compute/model-computing.ts';
 import { initialParameters, openNamedModel } from '../../runs/run-model.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
@@ -61,7 +61,7 @@ async function measurePace({ cores, modelsFolder: storeRoot }: ChoiceSurrounding
   }
 }
 
-/** As runs/choose-recipe.ts will find of the texts themselves. */
+/** As runs/plan/choose-recipe.ts will find of the texts themselves. */
 function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: ModelConfig): RunShape {
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);

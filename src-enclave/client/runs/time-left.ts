@@ -1,8 +1,8 @@
 // How long a run still takes: the work that its plan leaves, at the pace of its last half minute. Times are the listener's.
 
-import type { RunEvent, RunPlan } from '../../protocol/run-events.ts';
-import type { RunEnd } from '../../protocol/run-record.ts';
-import { expectedWork, shapeOfPlan, stages, type Stage, type Work } from '../../runs/expected-work.ts';
+import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
+import type { RunEnd } from '../../protocol/results/run-record.ts';
+import { expectedWork, shapeOfPlan, stages, type Stage, type Work } from '../../runs/plan/expected-work.ts';
 import type { EventOf } from '../../report/run-history.ts';
 
 type Place = { readonly stage: Stage; readonly share: number };

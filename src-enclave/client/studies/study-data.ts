@@ -2,10 +2,10 @@
 // whether it may go on; both come here through main, which sees sealed bytes and a yes or no. Which rounds were combined is read
 // from the study's own journal.
 
-import type { StudyDataset } from '../../protocol/study-record.ts';
-import type { Learning } from '../../protocol/personal-privacy.ts';
+import type { StudyDataset } from '../../protocol/study/study-record.ts';
+import type { Learning } from '../../protocol/dp/dp-plan.ts';
 import type { OpenDataset, OpenDatasets, UseEnd } from '../../registry/dataset-access.ts';
-import type { TimedEvent } from '../../protocol/hospital-events.ts';
+import type { TimedEvent } from '../../protocol/study/hospital-events.ts';
 
 /** What a study learns from, and the terms that it was agreed to under. */
 type StudyUse = StudyDataset & {

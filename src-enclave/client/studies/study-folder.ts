@@ -11,15 +11,15 @@ import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 import { readIfThere } from '../../base/read-if-there.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
-import type { AskingJob, HospitalJob, LeavingJob, LocalData, StudyStart } from '../../protocol/hospital-job.ts';
-import { hidingEpsilonSchema, usualDelta } from '../../protocol/personal-privacy.ts';
+import type { AskingJob, HospitalJob, LeavingJob, LocalData, StudyStart } from '../../protocol/study/hospital-job.ts';
+import { hidingEpsilonSchema, usualDelta } from '../../protocol/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
   labelMapSchema,
   studyAcceleratorSchema,
   studyDatasetSchema,
-} from '../../protocol/study-record.ts';
-import type { Recipe } from '../../protocol/study.ts';
+} from '../../protocol/study/study-record.ts';
+import type { Recipe } from '../../protocol/study/study.ts';
 
 const files = { invitation: 'invitation.cloister-study', agreement: 'agreement.json', left: 'left.json' } as const;
 

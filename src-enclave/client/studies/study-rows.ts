@@ -1,7 +1,7 @@
 // The rows that a hospital brings to a study, read once before it agrees: what is wrong with them is said then.
 
 import { Failure } from '../../base/failure.ts';
-import type { StudyTerms } from '../../protocol/study.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { expectRegistered } from '../../registry/permission.ts';
 import { openChosenData } from '../../runs/run-data.ts';

@@ -1,7 +1,7 @@
 // A text as it is shown and learned from where nobody has decided otherwise: everything that is found in it is masked. And as a
 // model is asked with it: masked as the texts of its training were.
 
-import type { Masking } from '../../protocol/masking.ts';
+import type { Masking } from '../../protocol/datasets/masking.ts';
 import { findIdentifiers } from './find-identifiers.ts';
 import { defaultMaskPolicy, maskText } from './mask-text.ts';
 

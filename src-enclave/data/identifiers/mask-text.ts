@@ -1,7 +1,7 @@
 // Writes a text with its findings masked or generalised. A mask names the class, and tells nothing of the length of what it hides.
 // Masking what is masked changes nothing.
 
-import type { MaskAction, MaskStyle } from '../../protocol/masking.ts';
+import type { MaskAction, MaskStyle } from '../../protocol/datasets/masking.ts';
 import { identifierClasses, type Finding, type IdentifierClass } from './identifier-class.ts';
 
 type MaskPolicy = Readonly<Record<string, MaskAction>>;

@@ -3,9 +3,9 @@
 
 import { canonicalJson } from '../../base/digest.ts';
 import { createRandom } from '../../base/random.ts';
-import type { DatasetRow, DatasetStatistics } from '../../protocol/dataset.ts';
-import type { SplitFacts } from '../../protocol/import-facts.ts';
-import type { ImportAnswer } from '../../protocol/import-steps.ts';
+import type { DatasetRow, DatasetStatistics } from '../../protocol/datasets/dataset.ts';
+import type { SplitFacts } from '../../protocol/datasets/import-facts.ts';
+import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
 import type { ContentStore } from '../../storage/content-store.ts';
 import type { Sealed } from '../../storage/sealed-stream.ts';
 import { readSplit } from '../split.ts';

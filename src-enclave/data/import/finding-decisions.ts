@@ -2,10 +2,10 @@
 // a steward who looks at them one by one: the only place where words of a row are given out in clear.
 
 import { throwIfCancelled } from '../../base/failure.ts';
-import type { DatasetRow, SinglyDecided } from '../../protocol/dataset.ts';
-import type { ImportAnswer } from '../../protocol/import-steps.ts';
-import type { FindingsPage, FindingsRequest } from '../../protocol/import-view.ts';
-import type { MaskAction } from '../../protocol/masking.ts';
+import type { DatasetRow, SinglyDecided } from '../../protocol/datasets/dataset.ts';
+import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
+import type { FindingsPage, FindingsRequest } from '../../protocol/datasets/import-view.ts';
+import type { MaskAction } from '../../protocol/datasets/masking.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
 import { maskedParts, maskText } from '../identifiers/mask-text.ts';
 import { LeftWords } from './left-words.ts';

@@ -3,9 +3,9 @@
 
 import { createSecretKey } from 'node:crypto';
 import { franc } from 'franc-min';
-import { readersVersion, type ColumnUse } from '../../protocol/dataset.ts';
-import type { ReadingFacts } from '../../protocol/import-facts.ts';
-import type { ImportAnswer } from '../../protocol/import-steps.ts';
+import { readersVersion, type ColumnUse } from '../../protocol/datasets/dataset.ts';
+import type { ReadingFacts } from '../../protocol/datasets/import-facts.ts';
+import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
 import { countedAs, personHash } from '../../storage/person-key.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import {
@@ -16,7 +16,7 @@ import {
 } from '../identifiers/identifier-class.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
 import { compileSitePattern } from '../identifiers/site-patterns.ts';
-import { LabelSpelling, labelOf, numberSpelling } from '../../protocol/label-spelling.ts';
+import { LabelSpelling, labelOf, numberSpelling } from '../../protocol/datasets/label-spelling.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary } from '../readers/source-types.ts';
 import { Failure } from '../../base/failure.ts';

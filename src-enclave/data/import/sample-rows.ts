@@ -1,8 +1,8 @@
 // The first rows of a source as they would reach training, for a steward who asks to see them before anything is read: only the
 // columns that are used, identifiers masked. Never kept.
 
-import type { ColumnUse } from '../../protocol/dataset.ts';
-import type { FirstRows } from '../../protocol/import-view.ts';
+import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
+import type { FirstRows } from '../../protocol/datasets/import-view.ts';
 import { defaultMasked } from '../identifiers/default-masked.ts';
 import { readFirst } from '../readers/read-first.ts';
 import type { ReadOptions } from '../readers/source-types.ts';

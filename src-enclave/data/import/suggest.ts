@@ -3,10 +3,10 @@
 
 import { identifierClasses } from '../identifiers/identifier-class.ts';
 import { isLineColumn } from '../readers/column-names.ts';
-import type { ColumnUse } from '../../protocol/dataset.ts';
-import type { SourceFacts } from '../../protocol/import-facts.ts';
-import type { ImportAnswers } from '../../protocol/import-steps.ts';
-import type { Task } from '../../protocol/run-events.ts';
+import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
+import type { SourceFacts } from '../../protocol/datasets/import-facts.ts';
+import type { ImportAnswers } from '../../protocol/datasets/import-steps.ts';
+import type { Task } from '../../protocol/results/run-events.ts';
 
 type Column = SourceFacts['columns'][number];
 

@@ -1,6 +1,6 @@
 // Counts that may be told: none under ten, and none that can be reckoned from the others and their total.
 
-import { smallestCell } from '../../protocol/dataset.ts';
+import { smallestCell } from '../../protocol/datasets/dataset.ts';
 
 /** Null for a count that is not told. Where only one would be, the next smallest is not told either. */
 export function suppressSmall(counts: readonly number[]): readonly (number | null)[] {

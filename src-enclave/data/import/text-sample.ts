@@ -3,7 +3,7 @@
 
 import { createRandom } from '../../base/random.ts';
 import { throwIfCancelled } from '../../base/failure.ts';
-import type { SamplePage, SampleRequest } from '../../protocol/import-view.ts';
+import type { SamplePage, SampleRequest } from '../../protocol/datasets/import-view.ts';
 import type { FindingDecisions } from './finding-decisions.ts';
 import { readStaging, type Staged } from './staging.ts';
 

@@ -1,6 +1,6 @@
 // A note on so many rows or cells. What is said of several is not said of one: "1 rows end early".
 
-import { noteInWords } from '../../protocol/note-words.ts';
+import { noteInWords } from '../../protocol/words/note-words.ts';
 import type { SourceNote, SourceNoteCode } from './source-types.ts';
 
 /** Their sentences say where it is, and tell one from several themselves. */

@@ -4,7 +4,7 @@
 import { basename, extname, join } from 'node:path';
 
 import type { Failure } from '../../base/failure.ts';
-import { noteInWords } from '../../protocol/note-words.ts';
+import { noteInWords } from '../../protocol/words/note-words.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
 import { isCda } from './documents/cda-text.ts';
 import { textOfDocument } from './documents/document-text.ts';

@@ -2,7 +2,7 @@
 // what to do instead.
 
 import { Failure } from '../../base/failure.ts';
-import { encodingNames } from '../../protocol/source-kinds.ts';
+import { encodingNames } from '../../protocol/datasets/source-kinds.ts';
 import type { DelimitedForm } from './delimited.ts';
 import { decodeHead } from './encoding.ts';
 import { bundleRefused } from './fhir.ts';

@@ -1,9 +1,9 @@
 // What a hospital may choose as a source, what is found out about it before it is read, and what reading it gives.
 // Everything here but `fields` may be shown: names of files and columns, counts and line numbers, never a value.
 
-import type { Encoding, HiddenRows, SourceKind } from '../../protocol/source-kinds.ts';
+import type { Encoding, HiddenRows, SourceKind } from '../../protocol/datasets/source-kinds.ts';
 
-export type { Encoding, SourceKind } from '../../protocol/source-kinds.ts';
+export type { Encoding, SourceKind } from '../../protocol/datasets/source-kinds.ts';
 
 export type ReadOptions = {
   readonly kind?: SourceKind | undefined;

@@ -2,7 +2,7 @@
 // columns that were, else the first with a table; the others are told. Where a table goes on from sheet to sheet, a year in each, all
 // of them can be asked for.
 
-import { allSheets } from '../../protocol/source-kinds.ts';
+import { allSheets } from '../../protocol/datasets/source-kinds.ts';
 import { columnsKey } from './column-names.ts';
 import { extent, headerNaming } from './header.ts';
 import { openOds } from './ods.ts';

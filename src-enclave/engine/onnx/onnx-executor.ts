@@ -7,7 +7,7 @@ import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 import { elementCount } from '../../base/named-tensors.ts';
 import { ownModule } from '../../base/source-program.ts';
 import type { Graph } from '../../tensor/graph.ts';
-import type { Arithmetic } from '../../protocol/run-events.ts';
+import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import { EngineThread } from '../engine-thread.ts';
 import {
   expectInputs,

@@ -1,7 +1,7 @@
 // What one check of a check-up says: plain data, so that a terminal, a program and a help desk get the same words. It
 // never carries credentials: whoever makes a sentence from an address or a variable leaves them out.
 
-import type { CheckCause, CheckLine } from '../../protocol/app-records.ts';
+import type { CheckCause, CheckLine } from '../../protocol/contracts/app-records.ts';
 
 export type CheckState = 'ok' | 'caution' | 'failed' | 'not-checked';
 

@@ -10,7 +10,7 @@ import { describeUnreached } from './describe-unreached.ts';
 import type { Proxy } from './proxy-check.ts';
 import type { Visit } from './server-visit.ts';
 import { checkTls } from './tls-check.ts';
-import { clockToleranceMs } from '../../protocol/study.ts';
+import { clockToleranceMs } from '../../protocol/study/study.ts';
 
 const serverTexts = {
   id: 'server',

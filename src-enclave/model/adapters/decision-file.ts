@@ -5,7 +5,7 @@ import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, orFail } from '../../base/failure.ts';
-import { decisionSchema, type Decision } from '../../protocol/decision.ts';
+import { decisionSchema, type Decision } from '../../protocol/results/decision.ts';
 
 const fileName = 'decision.json';
 const largestBytes = 1_000_000;

@@ -3,8 +3,14 @@
 
 import type { Consent as FhirConsent, DocumentReference, FhirResource, ResearchStudy } from 'fhir/r5.js';
 import { assertNever } from '../../base/expect.ts';
-import { duoTerms } from '../../protocol/dataset.ts';
-import type { Approval, Consent, DataUseAgreement, GovernanceRecord, StudyEntry } from '../../protocol/records.ts';
+import { duoTerms } from '../../protocol/datasets/dataset.ts';
+import type {
+  Approval,
+  Consent,
+  DataUseAgreement,
+  GovernanceRecord,
+  StudyEntry,
+} from '../../protocol/datasets/records.ts';
 
 const own = 'urn:cloister:records';
 const duoSystem = 'http://purl.obolibrary.org/obo/duo.owl';

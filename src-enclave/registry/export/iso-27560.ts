@@ -1,8 +1,8 @@
 // A consent as a consent record after ISO/IEC TS 27560:2023: its sections and field names, as the W3C Data Privacy Vocabulary's
 // guide lists them. A structure for exchange; it claims no conformity.
 
-import { duoTerms, type DatasetCard } from '../../protocol/dataset.ts';
-import type { Approval, Consent, StudyEntry } from '../../protocol/records.ts';
+import { duoTerms, type DatasetCard } from '../../protocol/datasets/dataset.ts';
+import type { Approval, Consent, StudyEntry } from '../../protocol/datasets/records.ts';
 
 type ConsentContext = {
   readonly consent: Consent;

@@ -2,7 +2,7 @@
 // A table, not a drawing: every count can be read, copied and heard; the diagonal has a border as well as a shade.
 
 import { html, type Html } from '../html-escape.ts';
-import type { Confusion } from '../../protocol/run-events.ts';
+import type { Confusion } from '../../protocol/results/run-events.ts';
 import type { RunView } from '../run-view.ts';
 
 const shades = 7;

@@ -1,9 +1,9 @@
 // What the page for colleagues and the ethics board says, before it is said: facts of a run or of a study, each taken from what was
 // written down. Counts and names of settings only.
 
-import { isReadWhole } from '../../protocol/reading.ts';
-import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/run-events.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+import { isReadWhole } from '../../protocol/options/reading.ts';
+import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/results/run-events.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 
 /** People or datasets that were taken out and had been used: counts, never who. */
 export type TakenOut = {

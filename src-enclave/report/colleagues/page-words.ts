@@ -1,8 +1,8 @@
 // The sentences of the page for colleagues, in the languages of the app. Short, for people who know medicine and not this program.
 
-import { formatIn } from '../../protocol/number-format.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
-import { rightOfHundred } from '../../protocol/personal-privacy.ts';
+import { formatIn } from '../../protocol/words/number-format.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
+import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import { adapterName } from '../adapter-name.ts';
 import { de as german } from '../words/de.ts';
 import { en as english } from '../words/en.ts';

@@ -1,12 +1,12 @@
 // One page for colleagues and the ethics board: what was learned, on whose data, how good it is, what left, who was withdrawn, and
 // what is not proved; with the facts of a model card (Mitchell et al. 2019, arXiv 1810.03993).
 
-import { accuracyOf, findingOf } from '../../protocol/run-finding.ts';
-import { rareFinding } from '../../protocol/case-figures.ts';
-import { intervalOf } from '../../protocol/certainty.ts';
-import { findingLines } from '../../protocol/finding-words.ts';
-import { mixesOf, sayCalibration, sayMix } from '../../protocol/mistake-words.ts';
-import { resultNumbers } from '../../protocol/result-numbers.ts';
+import { accuracyOf, findingOf } from '../../protocol/results/run-finding.ts';
+import { rareFinding } from '../../protocol/results/case-figures.ts';
+import { intervalOf } from '../../protocol/results/certainty.ts';
+import { findingLines } from '../../protocol/words/finding-words.ts';
+import { mixesOf, sayCalibration, sayMix } from '../../protocol/words/mistake-words.ts';
+import { resultNumbers } from '../../protocol/words/result-numbers.ts';
 import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
 import { figuresTable } from '../sections/cases.ts';

@@ -1,8 +1,15 @@
 // How well the finding is found, where there are two labels: its figures beside those of counting words, and its two curves.
 
-import { caseWords, curvesOf, figureRows, sayCases, withFolds, type FindingCurve } from '../../protocol/case-words.ts';
-import type { Metrics } from '../../protocol/metrics.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+import {
+  caseWords,
+  curvesOf,
+  figureRows,
+  sayCases,
+  withFolds,
+  type FindingCurve,
+} from '../../protocol/words/case-words.ts';
+import type { Metrics } from '../../protocol/results/metrics.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import { lineChart } from '../charts/line.ts';
 import { seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, type Html } from '../html-escape.ts';

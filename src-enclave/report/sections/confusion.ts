@@ -2,7 +2,7 @@
 
 import { confusionTable } from '../charts/heatmap.ts';
 import { html, type Html } from '../html-escape.ts';
-import type { Confusion } from '../../protocol/run-events.ts';
+import type { Confusion } from '../../protocol/results/run-events.ts';
 import { mainTest, type RunView } from '../run-view.ts';
 import { card, dataTable, numberColumn, scrollable, tableUnder, textColumn } from '../tables.ts';
 

@@ -3,7 +3,7 @@
 
 import { stackedBars, type StackedRow } from '../charts/bars.ts';
 import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
-import { toldLoss } from '../../protocol/personal-privacy.ts';
+import { toldLoss } from '../../protocol/dp/dp-plan.ts';
 import { html, type Html } from '../html-escape.ts';
 import { bytesOf, sentIn, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';

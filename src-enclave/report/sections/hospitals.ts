@@ -5,10 +5,10 @@ import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/seri
 import { html, type Html } from '../html-escape.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn, type Cell } from '../tables.ts';
-import { caseWords } from '../../protocol/case-words.ts';
-import type { Measure } from '../../protocol/metrics.ts';
-import { compareWithAlone, type Comparison } from '../../protocol/run-finding.ts';
-import { resultNumbers } from '../../protocol/finding-words.ts';
+import { caseWords } from '../../protocol/words/case-words.ts';
+import type { Measure } from '../../protocol/results/metrics.ts';
+import { compareWithAlone, type Comparison } from '../../protocol/results/run-finding.ts';
+import { resultNumbers } from '../../protocol/words/finding-words.ts';
 import { aloneMetrics } from './learning.ts';
 
 type Score = { readonly alone: number | null; readonly together: number | null; readonly pooled: number | null };

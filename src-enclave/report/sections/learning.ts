@@ -2,10 +2,10 @@
 // Hospitals are drawn over rounds, because they take different numbers of steps and meet at the end of each round.
 
 import { groupBy } from '../../base/group-by.ts';
-import { scoreBy } from '../../protocol/case-figures.ts';
-import { caseWords } from '../../protocol/case-words.ts';
-import type { Metrics } from '../../protocol/run-events.ts';
-import { toldLoss } from '../../protocol/personal-privacy.ts';
+import { scoreBy } from '../../protocol/results/case-figures.ts';
+import { caseWords } from '../../protocol/words/case-words.ts';
+import type { Metrics } from '../../protocol/results/run-events.ts';
+import { toldLoss } from '../../protocol/dp/dp-plan.ts';
 import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
 import { lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, nothing, type Html } from '../html-escape.ts';

@@ -1,13 +1,13 @@
 // The top of the report: what was run, whether it was simulated, what federation gained, and the key figures.
 
 import { adapterName } from '../adapter-name.ts';
-import { largeFigures, sayScore } from '../../protocol/case-words.ts';
-import { intervalOf } from '../../protocol/certainty.ts';
-import { resultNumbers } from '../../protocol/finding-words.ts';
+import { largeFigures, sayScore } from '../../protocol/words/case-words.ts';
+import { intervalOf } from '../../protocol/results/certainty.ts';
+import { resultNumbers } from '../../protocol/words/finding-words.ts';
 import { findMain } from '../findings.ts';
 import { formatMoment } from '../format.ts';
 import { html, type Html } from '../html-escape.ts';
-import { macroF1OfOccurring } from '../../training/confusion.ts';
+import { macroF1OfOccurring } from '../../training/evaluation/confusion.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from '../run-view.ts';
 
 const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">

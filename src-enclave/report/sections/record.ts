@@ -1,8 +1,8 @@
 // What decided the numbers: the plan as approved, warnings, the machine and the versions. Enough to run it again.
 
-import { integerBits } from '../../protocol/run-events.ts';
-import { noteInWords } from '../../protocol/note-words.ts';
-import { isReadWhole } from '../../protocol/reading.ts';
+import { integerBits } from '../../protocol/results/run-events.ts';
+import { noteInWords } from '../../protocol/words/note-words.ts';
+import { isReadWhole } from '../../protocol/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';

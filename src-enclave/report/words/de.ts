@@ -1,8 +1,8 @@
 // Der Bericht auf Deutsch.
 
-import { formatIn } from '../../protocol/number-format.ts';
-import { rightOfHundred } from '../../protocol/personal-privacy.ts';
-import type { RunPlan } from '../../protocol/run-events.ts';
+import { formatIn } from '../../protocol/words/number-format.ts';
+import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
+import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { ReportWords } from './en.ts';
 
 const { bytes, count, epsilon, number } = formatIn('de');

@@ -1,9 +1,9 @@
 // The report in English. What the German one says is typed after it.
 
-import type { NoiseCost } from '../../protocol/noise-costs.ts';
-import { formatIn } from '../../protocol/number-format.ts';
-import { rightOfHundred, type PlannedPrivacy } from '../../protocol/personal-privacy.ts';
-import type { MaskMode, RunPlan, Split, Task } from '../../protocol/run-events.ts';
+import type { NoiseCost } from '../../protocol/dp/noise-costs.ts';
+import { formatIn } from '../../protocol/words/number-format.ts';
+import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import type { MaskMode, RunPlan, Split, Task } from '../../protocol/results/run-events.ts';
 
 const { bytes, count, epsilon, number } = formatIn('en');
 

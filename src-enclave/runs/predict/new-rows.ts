@@ -7,10 +7,10 @@ import { Failure } from '../../base/failure.ts';
 import { readRecords } from '../../data/readers/read-records.ts';
 import type { ReadControls } from '../../data/readers/source-types.ts';
 import { ColumnFinder } from '../../data/task-rows.ts';
-import { labelOf, LabelSpelling } from '../../protocol/label-spelling.ts';
-import type { DataNote } from '../../protocol/note-words.ts';
-import type { PredictionRequest } from '../../protocol/predictions.ts';
-import type { HiddenRows } from '../../protocol/source-kinds.ts';
+import { labelOf, LabelSpelling } from '../../protocol/datasets/label-spelling.ts';
+import type { DataNote } from '../../protocol/words/note-words.ts';
+import type { PredictionRequest } from '../../protocol/results/predictions.ts';
+import type { HiddenRows } from '../../protocol/datasets/source-kinds.ts';
 import type { Case } from './predict-texts.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {

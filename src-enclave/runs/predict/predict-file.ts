@@ -12,9 +12,9 @@ import {
   type PredictionProgress,
   type PredictionRequest,
   type PredictionSummary,
-} from '../../protocol/predictions.ts';
-import { readingOf } from '../../protocol/reading.ts';
-import { usualBatch } from '../../protocol/usual-numbers.ts';
+} from '../../protocol/results/predictions.ts';
+import { readingOf } from '../../protocol/options/reading.ts';
+import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
 import { predictTexts, type Prediction } from './predict-texts.ts';

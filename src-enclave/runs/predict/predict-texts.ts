@@ -3,12 +3,12 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
-import { usualBatch } from '../../protocol/usual-numbers.ts';
-import { writeAnswers } from '../../training/answers.ts';
-import { planEvaluation } from '../../training/batches.ts';
-import { decide } from '../../training/decision.ts';
-import { encodeExamples, type EncodedText } from '../../training/encode.ts';
-import { decidingPassage, type DecidingPassage } from '../../training/passage.ts';
+import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { writeAnswers } from '../../training/generation/answers.ts';
+import { planEvaluation } from '../../training/batching/batches.ts';
+import { decide } from '../../training/evaluation/decision.ts';
+import { encodeExamples, type EncodedText } from '../../training/batching/encode.ts';
+import { decidingPassage, type DecidingPassage } from '../../training/attribution/passage.ts';
 import type { Predictor } from './predictor.ts';
 
 export type Case = { readonly text: string; readonly pair: string | null };

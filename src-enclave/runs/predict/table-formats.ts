@@ -3,8 +3,8 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { TableFormat } from '../../protocol/predictions.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+import type { TableFormat } from '../../protocol/results/predictions.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 
 export type Cell = string | number;
 

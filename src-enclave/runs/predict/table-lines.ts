@@ -1,7 +1,7 @@
 // What stands in the table of predictions: its heads, and a line for each row of the file, also for one that has no answer.
 
-import type { PredictedColumns } from '../../protocol/predictions.ts';
-import type { ResultLanguage } from '../../protocol/result-numbers.ts';
+import type { PredictedColumns } from '../../protocol/results/predictions.ts';
+import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
 import type { Cell } from './table-formats.ts';

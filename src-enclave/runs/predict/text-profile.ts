@@ -7,9 +7,14 @@ import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { orFail } from '../../base/failure.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
-import { profileDimensions, textProfileSchema, type Shift, type TextProfile } from '../../protocol/predictions.ts';
-import type { EncodedText } from '../../training/encode.ts';
-import { evenlySpread } from '../../training/evaluation.ts';
+import {
+  profileDimensions,
+  textProfileSchema,
+  type Shift,
+  type TextProfile,
+} from '../../protocol/results/predictions.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { evenlySpread } from '../../training/evaluation/evaluation.ts';
 
 /** A mean of fewer would say too much of each. */
 const leastProfiled = 50;

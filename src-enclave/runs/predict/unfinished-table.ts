@@ -9,7 +9,7 @@ import { syncFolder, writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { takeFolder } from '../../base/folder-lock.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
-import { tallySchema } from '../../protocol/predictions.ts';
+import { tallySchema } from '../../protocol/results/predictions.ts';
 import type { TableWriter } from './table-formats.ts';
 
 export type TablePlace = {

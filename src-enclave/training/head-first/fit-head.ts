@@ -1,11 +1,11 @@
 // The head of a frozen model by logistic regression, with the logits that cross-validation gives each training row.
 
 import { poolWindows } from '../../model/heads/window-pooling.ts';
-import type { EncodedText } from '../encode.ts';
-import { outOfFold } from '../folds.ts';
+import type { EncodedText } from '../batching/encode.ts';
+import { outOfFold } from '../evaluation/folds.ts';
 import type { Patience } from '../linear/lbfgs.ts';
 import { fitLogistic, windowLogits } from '../linear/logistic-regression.ts';
-import { countLabels } from '../watch.ts';
+import { countLabels } from '../collapse-detection.ts';
 import { logPrior, priorOffsets, priorShare } from './blend.ts';
 import { shifted, type FrozenModel } from './frozen-model.ts';
 

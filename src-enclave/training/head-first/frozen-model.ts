@@ -4,7 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
-import type { EncodedText } from '../encode.ts';
+import type { EncodedText } from '../batching/encode.ts';
 import type { Patience } from '../linear/lbfgs.ts';
 import { addLossGradient, windowLogits, type Features } from '../linear/logistic-regression.ts';
 import type { ModelSession } from '../model-session.ts';

@@ -4,13 +4,13 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
-import { planEvaluation } from '../batches.ts';
-import { fitDecision, type Decision } from '../decision.ts';
-import type { EncodedText } from '../encode.ts';
-import { foldsOf } from '../folds.ts';
+import { planEvaluation } from '../batching/batches.ts';
+import { fitDecision, type Decision } from '../evaluation/decision.ts';
+import type { EncodedText } from '../batching/encode.ts';
+import { foldsOf } from '../evaluation/folds.ts';
 import type { Patience } from '../linear/lbfgs.ts';
-import { countLabels, lossOfMix } from '../watch.ts';
-import { fitWordModel, type WordModel } from '../word-model.ts';
+import { countLabels, lossOfMix } from '../collapse-detection.ts';
+import { fitWordModel, type WordModel } from '../linear/word-model.ts';
 import {
   costOfNumber,
   fitBlend,

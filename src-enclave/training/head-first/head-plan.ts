@@ -1,7 +1,7 @@
 // How hospitals that train together step by step fit the head first (federation/head-steps.ts).
 
 import { expectDefined } from '../../base/expect.ts';
-import type { HeadSteps } from '../../protocol/run-events.ts';
+import type { HeadSteps } from '../../protocol/results/run-events.ts';
 import type { ModelSession } from '../model-session.ts';
 
 const steps = 60;

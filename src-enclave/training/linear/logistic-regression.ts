@@ -2,7 +2,7 @@
 // makes of the windows of a text. A model is one array: its weights as its features lay them out, then a bias for each class.
 
 import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
-import { countLabels } from '../watch.ts';
+import { countLabels } from '../collapse-detection.ts';
 import { minimise, type Patience } from './lbfgs.ts';
 
 /** How a kind of row meets a model. */

@@ -2,9 +2,9 @@
 
 import { availableParallelism } from 'node:os';
 import { startAccelerators, type Accelerators } from '../../../src-enclave/host/accelerator-host.ts';
-import type { Client } from '../../../src-enclave/protocol/contract.ts';
-import type { EnclaveContract } from '../../../src-enclave/protocol/enclave-contract.ts';
-import type { StudyRecord } from '../../../src-enclave/protocol/study-record.ts';
+import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { StudyRecord } from '../../../src-enclave/protocol/study/study-record.ts';
 import type { Shell } from '../shell.ts';
 
 /** For `startHospital`; nothing where the study's process computes all layers itself. */

@@ -3,8 +3,8 @@
 
 import { Failure } from '../../../src-enclave/base/failure.ts';
 import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import type { ServerAnswer } from '../../../src-enclave/protocol/hospital-events.ts';
-import type { StudyAnswer } from '../../../src-enclave/protocol/study-record.ts';
+import type { ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
+import type { StudyAnswer } from '../../../src-enclave/protocol/study/study-record.ts';
 import { stateOf, withAnswer, type Errand, type Study } from './study-state.ts';
 
 /** For the model that a server keeps. */

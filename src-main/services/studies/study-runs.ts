@@ -4,15 +4,15 @@
 import { availableParallelism } from 'node:os';
 import { Failure } from '../../../src-enclave/base/failure.ts';
 import { HospitalKilled, startHospital, type HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import type { Client } from '../../../src-enclave/protocol/contract.ts';
-import type { EnclaveContract } from '../../../src-enclave/protocol/enclave-contract.ts';
-import type { HospitalEvent, SealedClass, ServerAnswer } from '../../../src-enclave/protocol/hospital-events.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/run-record.ts';
-import type { StudyAccelerator, StudyAnswer, StudyView } from '../../../src-enclave/protocol/study-record.ts';
+import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { HospitalEvent, SealedClass, ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
+import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
+import type { StudyAccelerator, StudyAnswer, StudyView } from '../../../src-enclave/protocol/study/study-record.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Shell } from '../shell.ts';
 import { acceleratorOf } from './study-accelerator.ts';
-import { unlinked, withEvent } from '../../../src-enclave/protocol/study-progress.ts';
+import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
 import { askModel, compareWithAlone, type Question } from './study-errands.ts';
 import { hasWork, newStudy, stateOf, viewOf, type Study } from './study-state.ts';
 

@@ -1,18 +1,18 @@
 // A study as main holds it: its record, what is known of it now, and its process. Pure, but for the type.
 
 import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import type { StudyEgress } from '../../../src-enclave/protocol/data-view.ts';
-import type { ServerAnswer } from '../../../src-enclave/protocol/hospital-events.ts';
-import type { StudyStart } from '../../../src-enclave/protocol/hospital-job.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/run-record.ts';
+import type { StudyEgress } from '../../../src-enclave/protocol/datasets/data-view.ts';
+import type { ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
+import type { StudyStart } from '../../../src-enclave/protocol/study/hospital-job.ts';
+import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
 import type {
   StudyAnswer,
   StudyProgress,
   StudyRecord,
   StudyState,
   StudyView,
-} from '../../../src-enclave/protocol/study-record.ts';
-import { noProgress } from '../../../src-enclave/protocol/study-progress.ts';
+} from '../../../src-enclave/protocol/study/study-record.ts';
+import { noProgress } from '../../../src-enclave/protocol/study/study-progress.ts';
 
 /** What the process of a finished study is started for once more: a question to the model that its server keeps, or a comparison. */
 export type Errand = Pick<StudyStart, 'asks' | 'compares'>;

@@ -5,7 +5,7 @@ import { Writable } from 'node:stream';
 import type { CliContext } from '../../../src-enclave/cli/cli-context.ts';
 import type { CommandTable } from '../../../src-enclave/cli/commands.ts';
 import type { ModelCommands } from '../../../src-enclave/model/store/model-catalogue.ts';
-import type { RunEvent } from '../../../src-enclave/protocol/run-events.ts';
+import type { RunEvent } from '../../../src-enclave/protocol/results/run-events.ts';
 
 export class CollectedStream extends Writable {
   text = '';

@@ -1,6 +1,6 @@
-// The events of a small simulation, valid by the schema of protocol/run-events.ts.
+// The events of a small simulation, valid by the schema of protocol/results/run-events.ts.
 
-import type { Metrics, RunEvent, RunPlan, RunResult } from '../../../src-enclave/protocol/run-events.ts';
+import type { Metrics, RunEvent, RunPlan, RunResult } from '../../../src-enclave/protocol/results/run-events.ts';
 import { planIn, simulateEvents } from '../../support/run-events.ts';
 
 type StepEvent = Extract<RunEvent, { kind: 'step' }>;

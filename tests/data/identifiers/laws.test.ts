@@ -7,7 +7,7 @@ import { findIdentifiers } from '../../../src-enclave/data/identifiers/find-iden
 import { identifierClasses, type Finding } from '../../../src-enclave/data/identifiers/identifier-class.ts';
 import { defaultMaskPolicy, maskedParts, maskText } from '../../../src-enclave/data/identifiers/mask-text.ts';
 import { settleOverlaps } from '../../../src-enclave/data/identifiers/settle-overlaps.ts';
-import { maskingOfReport } from '../../../src-enclave/protocol/masking.ts';
+import { maskingOfReport } from '../../../src-enclave/protocol/datasets/masking.ts';
 import { syntheticLetters } from '../../support/made-up-letters/letters.ts';
 import { ownMs } from '../../support/own-time.ts';
 

@@ -4,7 +4,7 @@ import { encode } from 'iconv-lite';
 import { describe, expect, it } from 'vitest';
 
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
-import type { Encoding } from '../../../src-enclave/protocol/source-kinds.ts';
+import type { Encoding } from '../../../src-enclave/protocol/datasets/source-kinds.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, readAll, write } from './reading.ts';
 

@@ -4,7 +4,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { pageOfRun, pageOfStudy } from '../../../src-enclave/client/models/colleagues-pages.ts';
 import { productVersion } from '../../../src-enclave/base/assets.ts';
-import type { HospitalEvent } from '../../../src-enclave/protocol/hospital-events.ts';
+import type { HospitalEvent } from '../../../src-enclave/protocol/study/hospital-events.ts';
 import { openScenario } from '../../support/app-pages.ts';
 import { pictureNowMs, type AppState } from '../../support/app-double.ts';
 import { scenarioRun, scenarios } from '../../support/app-scenarios.ts';

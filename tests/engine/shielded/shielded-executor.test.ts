@@ -6,7 +6,7 @@ import { ShieldedExecutor } from '../../../src-enclave/engine/shielded/shielded-
 import { withInt8Weights } from '../../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../../src-enclave/model/weights/weight-source.ts';
-import { batchInputs } from '../../../src-enclave/training/batch-inputs.ts';
+import { batchInputs } from '../../../src-enclave/training/batching/collate.ts';
 import { ModelSession } from '../../../src-enclave/training/model-session.ts';
 import { largestDifference, openGolden } from '../../support/golden-models.ts';
 import { PlainMultiplier, Recorder, withoutMasks } from '../../support/multipliers.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
 import { type Check, verdictOf } from '../../../src-enclave/host/checkup/check.ts';
 import type { NetworkCheckId } from '../../../src-enclave/host/checkup/network-checks.ts';
-import { checkCauses } from '../../../src-enclave/protocol/app-records.ts';
+import { checkCauses } from '../../../src-enclave/protocol/contracts/app-records.ts';
 
 export const tlsFile = (name: string): string => join(import.meta.dirname, '../../fixtures/tls', name);
 const pem = (name: string): Buffer => readFileSync(tlsFile(name));

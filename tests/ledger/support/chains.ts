@@ -8,7 +8,7 @@ import { makeDeposit } from '../../../src-enclave/ledger/deposit.ts';
 import type { Head } from '../../../src-enclave/ledger/head.ts';
 import { readEntries } from '../../../src-enclave/ledger/read-chain.ts';
 import { encodeRecord, type AuditRecord, decodeLine } from '../../../src-enclave/ledger/record.ts';
-import type { AuditEvent } from '../../../src-enclave/protocol/audit-event.ts';
+import type { AuditEvent } from '../../../src-enclave/protocol/datasets/audit-event.ts';
 
 export const startMs = Date.UTC(2026, 10, 27, 12);
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
-import { createClient, createListen, type Client } from '../../../src-enclave/protocol/contract.ts';
+import { createClient, createListen, type Client } from '../../../src-enclave/protocol/contracts/contract.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
 import { appContract, type AppContract, type EnclaveStatus } from '../../../src-main/contract/index.ts';
 import { openAppServices, type AppServices } from '../../../src-main/services/app-services.ts';

@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
-import { createClient } from '../../../src-enclave/protocol/contract.ts';
+import { createClient } from '../../../src-enclave/protocol/contracts/contract.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
 import { appContract } from '../../../src-main/contract/index.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';

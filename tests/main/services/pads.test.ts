@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createPadBook, inspectPadBook } from '../../../src-enclave/channel/pad-book.ts';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
-import { createClient } from '../../../src-enclave/protocol/contract.ts';
+import { createClient } from '../../../src-enclave/protocol/contracts/contract.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
 import { appContract } from '../../../src-main/contract/index.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';

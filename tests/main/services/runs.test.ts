@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { knownGraphics } from '../../../src-enclave/engine/graphics-answer.ts';
+import { knownGpu } from '../../../src-enclave/engine/graphics-answer.ts';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
-import { createClient, createListen } from '../../../src-enclave/protocol/contract.ts';
+import { createClient, createListen } from '../../../src-enclave/protocol/contracts/contract.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
 import { appContract, type RunState } from '../../../src-main/contract/index.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';
@@ -56,7 +56,7 @@ describe('a run', () => {
     await writeFile(trialModule, "process.send({ graphics: 'webgpu' });");
     const { api, home } = await open({ trialModule });
     await api.runs.startSample();
-    expect(await knownGraphics(join(home, 'models'))).toBe('webgpu');
+    expect(await knownGpu(join(home, 'models'))).toBe('webgpu');
   });
 
   it('that the person watches, or wants no word of, ends without a notification', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { EnclaveProcess, Fork } from '../../../src-enclave/host/enclave-process.ts';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
-import { createClient, createListen } from '../../../src-enclave/protocol/contract.ts';
+import { createClient, createListen } from '../../../src-enclave/protocol/contracts/contract.ts';
 import { browserShell, productFiles } from '../../../src-main/browser-shell/browser-shell.ts';
 import { appContract, simulationChoiceSchema } from '../../../src-main/contract/index.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';

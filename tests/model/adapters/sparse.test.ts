@@ -9,7 +9,7 @@ import { selectSparseRows, sparseName } from '../../../src-enclave/model/adapter
 import { isEncoder } from '../../../src-enclave/model/config.ts';
 import { ModelDefinition } from '../../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../../src-enclave/model/weights/weight-source.ts';
-import { batchInputs } from '../../../src-enclave/training/batch-inputs.ts';
+import { batchInputs } from '../../../src-enclave/training/batching/collate.ts';
 import { largestDifference, openGolden } from '../../support/golden-models.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { lora, meanHead, someParameters, tinyTexts } from '../../training/tiny-models.ts';

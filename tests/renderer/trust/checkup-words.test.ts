@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { checkCauses, checkLineSchema, type CheckLine } from '../../../src-main/contract/index.ts';
 import { sayWith } from '../../../src-renderer/i18n/use-texts.ts';
 import { checkWords, shapeOf, sortLines, summaryOf } from '../../../src-renderer/features/trust/checkup-words.ts';
-import { createFormat } from '../../../src-enclave/protocol/number-format.ts';
+import { createFormat } from '../../../src-enclave/protocol/words/number-format.ts';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
 import { changeLocale, initI18n } from '../../../src-renderer/i18n/init.ts';

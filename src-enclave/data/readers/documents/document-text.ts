@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 
-import { encodingNames } from '../../../protocol/source-kinds.ts';
+import { encodingNames } from '../../../protocol/datasets/source-kinds.ts';
 import { documentKind } from '../document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from '../document-reader.ts';
 import { decodeWhole } from '../encoding.ts';

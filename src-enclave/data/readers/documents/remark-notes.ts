@@ -1,6 +1,6 @@
 // Counts the texts that lack something of their document, by what it is.
 
-import { noteInWords } from '../../../protocol/note-words.ts';
+import { noteInWords } from '../../../protocol/words/note-words.ts';
 import type { RowLog } from '../row-log.ts';
 import type { Remark } from './page.ts';
 

@@ -1,0 +1,380 @@
+// The import of a dataset as data: its steps, what each asks, and the rules that say what is still wrong. The terminal and the
+// app's wizard are two renderings of this. Platform-free and pure; facts come from the enclave, and hold no value of a row.
+
+import { z } from 'zod';
+import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUseSchema } from './dataset.ts';
+import type { ImportFacts, RecordDates } from './import-facts.ts';
+import { lawfulBases, recordIdSchema } from './records.ts';
+import { taskSchema, type Task } from '../results/run-events.ts';
+import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
+import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
+
+const line = z.string().trim().min(1).max(300);
+const count = z.int().nonnegative();
+
+export const importPages = ['source', 'fields', 'identifiers', 'permission', 'split', 'sign-off'] as const;
+export type ImportPage = (typeof importPages)[number];
+
+const sourceAnswers = z.strictObject({
+  kind: z.enum(sourceKinds).nullable().default(null),
+  encoding: z.enum(encodings).nullable().default(null),
+  delimiter: z.string().length(1).nullable().default(null),
+  /** Of a workbook; null is the first that holds a table. */
+  sheet: z.string().min(1).max(300).nullable().default(null),
+  /** Of a workbook. Left out: a person is asked where there are such rows; without one they are left out, and counted. */
+  hiddenRows: z.enum(hiddenRowsChoices).optional(),
+  hasHeader: z.boolean().nullable().default(null),
+  onRowError: z.enum(['skip', 'stop']).default('skip'),
+});
+
+const taskAnswers = z.strictObject({
+  task: taskSchema,
+  dataset: datasetIdSchema,
+  title: line,
+  /** What a row is called. */
+  noun: z.string().trim().min(1).max(40).default('row'),
+  description: z.string().trim().max(2000).default(''),
+  licence: z.string().trim().max(300).default(''),
+});
+
+const fieldsAnswers = z.strictObject({
+  /** Use by column; what is not named is left out. */
+  columns: z.record(z.string().max(300), columnUseSchema),
+});
+
+const minimiseAnswers = z.strictObject({
+  mostRows: z.int().positive().nullable().default(null),
+  /** Only rows whose date lies in these years. */
+  years: z.strictObject({ from: z.int(), to: z.int() }).nullable().default(null),
+  longestText: z.int().positive().nullable().default(null),
+  /** Answers that differ in case only are one, spelt as in the first row. Left out: a person is asked. */
+  ignoreCase: z.boolean().optional(),
+});
+
+const sitePatternSchema = z.strictObject({
+  name: z.string().trim().min(1).max(60),
+  pattern: z.string().min(1).max(500),
+  class: z.string(),
+});
+
+const mostSingly = 5000;
+
+const identifiersAnswers = z.strictObject({
+  sitePatterns: z.array(sitePatternSchema).max(50).default([]),
+  /** By class. What is not decided, and was found, stops the import. */
+  decisions: z.record(z.string(), identifierDecisionSchema).default({}),
+  /** Of single findings, by the ids that `imports.findings` gives: each goes before the decision for its class. */
+  findings: z
+    .record(findingIdSchema, identifierDecisionSchema)
+    .refine((singly) => Object.keys(singly).length <= mostSingly, `must hold at most ${mostSingly}`)
+    .default({}),
+  sample: readSampleSchema.nullable().default(null),
+  /** A model of this computer that labels words (token classification): its findings are added to those of the rules. */
+  model: z.string().min(1).max(200).nullable().default(null),
+  /** For `keep`, of a class or of one finding: why, and the two people. */
+  override: z.strictObject({ reason: line, decidedBy: line, confirmedBy: line }).nullable().default(null),
+});
+
+const permissionAnswers = z.discriminatedUnion('when', [
+  /** The dataset is registered and cannot be used before a consent is recorded. */
+  z.strictObject({ when: z.literal('later') }),
+  z.strictObject({
+    when: z.literal('now'),
+    hospital: line,
+    study: recordIdSchema,
+    approval: recordIdSchema,
+    agreement: recordIdSchema.nullable().default(null),
+    lawfulBasis: z.enum(lawfulBases),
+    validUntil: z.iso.date(),
+    permittedUse: permittedUseSchema,
+  }),
+]);
+
+const splitAnswers = z.strictObject({
+  split: z
+    .discriminatedUnion('kind', [
+      z.strictObject({
+        kind: z.literal('ratio'),
+        train: z.number().positive(),
+        validation: z.number().nonnegative(),
+        test: z.number().positive(),
+        seed: count.default(1),
+      }),
+      z.strictObject({ kind: z.literal('file'), path: z.string().min(1).max(4096) }),
+    ])
+    .default({ kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1, seed: 1 }),
+  /** Rows that say nearly the same on both sides of the split: refuse, or put them on one side. */
+  duplicates: z.enum(['refuse', 'one-side']).default('refuse'),
+});
+
+const signOffAnswers = z.strictObject({
+  name: line,
+  statements: z.strictObject({ noOtherIdentifiers: z.boolean(), mayWithdraw: z.boolean() }),
+  secondName: line.nullable().default(null),
+});
+
+/** In the order of the steps. */
+export const importAnswerSchemas = {
+  source: sourceAnswers,
+  task: taskAnswers,
+  fields: fieldsAnswers,
+  minimise: minimiseAnswers,
+  identifiers: identifiersAnswers,
+  permission: permissionAnswers,
+  split: splitAnswers,
+  'sign-off': signOffAnswers,
+} as const;
+
+export const importAnswersSchema = z.strictObject(importAnswerSchemas).partial();
+export type ImportAnswers = z.infer<typeof importAnswersSchema>;
+export const importStepIdSchema = importAnswersSchema.keyof();
+export const importStepIds = importStepIdSchema.options;
+export type ImportStepId = z.infer<typeof importStepIdSchema>;
+export type ImportAnswer<Id extends ImportStepId> = NonNullable<ImportAnswers[Id]>;
+
+/** What a rule found. Words are written by whoever shows it; `args` are names and counts. */
+export const importProblemSchema = z.object({
+  step: importStepIdSchema,
+  code: z.enum([
+    'unanswered',
+    'no-text',
+    'two-texts',
+    'no-pair',
+    'no-answer',
+    'two-uses',
+    'unknown-column',
+    'pair-not-used',
+    'years-order',
+    'no-date-column',
+    'nothing-left',
+    'no-whole-row',
+    'answer-empty',
+    'answer-sparse',
+    'one-answer',
+    'too-many-answers',
+    'answers-alike',
+    'too-few-people',
+    'sample-unread',
+    'sample-left',
+    'language-not-covered',
+    'language-unknown',
+    'undecided',
+    'override-needed',
+    'override-same-person',
+    'outlives-approval',
+    'permission-over',
+    'approval-ends-before-study',
+    'permission-later',
+    'no-test-rows',
+    'duplicates-across',
+    'split-without-people',
+    'small-group',
+    'statements-unticked',
+    'second-signature',
+    'second-signature-same',
+  ]),
+  args: z.record(z.string(), z.union([z.string(), z.number()])),
+  /** False: told, and the import goes on. */
+  isBlocking: z.boolean(),
+});
+export type ImportProblem = z.infer<typeof importProblemSchema>;
+
+type ImportState = { readonly answers: ImportAnswers; readonly facts: ImportFacts };
+
+type ImportStep = {
+  readonly id: ImportStepId;
+  readonly page: ImportPage;
+  /** What is wrong with this step as far as it is known. */
+  readonly rules: (state: ImportState) => readonly ImportProblem[];
+};
+
+type Args = Readonly<Record<string, string | number>>;
+
+function problems(step: ImportStepId) {
+  const found: ImportProblem[] = [];
+  return {
+    found,
+    block: (code: ImportProblem['code'], args: Args = {}) => found.push({ step, code, args, isBlocking: true }),
+    tell: (code: ImportProblem['code'], args: Args = {}) => found.push({ step, code, args, isBlocking: false }),
+  };
+}
+
+const mostLabels = 1000;
+const fewestPeople = 10;
+
+/** As far as the source was read: its beginning, or all of it. */
+export function hasHiddenRows({ source, reading }: ImportFacts): boolean {
+  return [...(source?.notes ?? []), ...(reading?.notes ?? [])].some(({ code }) => code.startsWith('hidden-rows'));
+}
+
+export const hasPair = (task: Task): boolean => task === 'pair' || task === 'context';
+
+function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] {
+  const { found, block } = problems('fields');
+  const columns = Object.entries(answers.fields?.columns ?? {});
+  const known = new Set(facts.source?.columns.map(({ name }) => name));
+  for (const [name] of columns)
+    if (facts.source !== null && !known.has(name)) block('unknown-column', { column: name });
+  const namesOf = (use: string): string[] => columns.filter(([, value]) => value === use).map(([name]) => name);
+  const task = answers.task?.task ?? 'classification';
+  if (namesOf('text').length === 0) block('no-text');
+  if (namesOf('text').length > 1) block('two-texts');
+  if (hasPair(task) && namesOf('pair').length === 0) block('no-pair');
+  if (!hasPair(task) && namesOf('pair').length > 0) block('pair-not-used');
+  if (namesOf('answer').length === 0) block('no-answer');
+  for (const use of ['pair', 'answer', 'person', 'date', 'group'])
+    if (namesOf(use).length > 1) block('two-uses', { use });
+  return found;
+}
+
+function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[] {
+  const { found, block, tell } = problems('minimise');
+  const { years } = answers.minimise ?? { years: null };
+  if (years !== null && years.from > years.to) block('years-order');
+  if (years !== null && !Object.values(answers.fields?.columns ?? {}).includes('date')) block('no-date-column');
+  const { reading } = facts;
+  if (reading === null) return found;
+  const task = answers.task?.task ?? 'classification';
+  const read = reading.rows + reading.withoutText + reading.withoutLabel;
+  const { withoutText, withoutLabel } = reading;
+  if (reading.rows === 0 && reading.outsideWindow === 0 && withoutText > 0) {
+    block('no-whole-row', { withoutText, withoutAnswer: withoutLabel });
+    return found;
+  }
+  if (reading.withoutLabel > read / 2)
+    block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
+  if (reading.rows === 0) block('nothing-left');
+  else if (task !== 'generation') {
+    if (reading.labels === null) block('too-many-answers', { most: mostLabels });
+    else if (reading.labels.length < 2) block('one-answer');
+    else {
+      const alike = new Set(reading.labels.map(({ label }) => label.normalize('NFKC').toLowerCase()));
+      const others = reading.labels.length - alike.size;
+      if (others > 0) tell('answers-alike', { others, answers: reading.labels.length });
+    }
+  }
+  if (reading.people !== null && reading.people < fewestPeople && reading.rows > 0)
+    block('too-few-people', { people: reading.people, fewest: fewestPeople });
+  return found;
+}
+
+function identifiersRules({ answers, facts }: ImportState): readonly ImportProblem[] {
+  const { found, block, tell } = problems('identifiers');
+  const { reading } = facts;
+  if (reading === null) return found;
+  for (const { language, share } of reading.languages)
+    if (language !== null && !coveredLanguages.has(language) && share > 0.2)
+      block('language-not-covered', { language, percent: Math.round(100 * share) });
+  if (reading.languages.some(({ language, share }) => language === null && share > 0.5)) tell('language-unknown');
+  const sample = sampleState({ answers, facts });
+  if (reading.textsWithFindings > 0 && sample !== null) {
+    if (sample.read < sample.wanted) tell('sample-unread', { read: sample.read, wanted: sample.wanted });
+    if (sample.textsLeft > 0)
+      tell('sample-left', { texts: sample.textsLeft, read: sample.read, percent: Math.ceil(100 * sample.mostShare) });
+  }
+  const undecided = undecidedClasses({ answers, facts });
+  if (undecided.length > 0) block('undecided', { classes: undecided.join(', ') });
+  const isKept = needsSecondSignature({ answers, facts });
+  const override = answers.identifiers?.override ?? null;
+  if (isKept && override === null) block('override-needed');
+  if (isKept && override !== null && isSamePerson(override.decidedBy, override.confirmedBy))
+    block('override-same-person');
+  return found;
+}
+
+/** Kinds of identifiers that were found and are decided neither as a kind nor each by itself. */
+export function undecidedClasses({ answers, facts }: ImportState): readonly string[] {
+  const decisions = answers.identifiers?.decisions ?? {};
+  return (facts.reading?.identifiers ?? [])
+    .filter(({ class: name, findings }) => decisions[name] === undefined && findings > (facts.singly[name] ?? 0))
+    .map((entry) => entry.class);
+}
+
+/** ISO 639-3, of the languages whose formats, names and places the identifiers check knows. */
+const coveredLanguages: ReadonlySet<string> = new Set(['eng', 'fra', 'deu', 'spa', 'cmn']);
+
+export function isSamePerson(first: string, second: string): boolean {
+  const plain = (name: string): string => name.trim().normalize('NFKC').toLowerCase();
+  return plain(first) === plain(second);
+}
+
+/** As the record would be refused where it is kept (registry/records.ts): said before anybody signs. */
+export function dateProblems(validUntil: string, { approvalEnds, today }: RecordDates): readonly ImportProblem[] {
+  const { found, block } = problems('permission');
+  if (approvalEnds !== null && validUntil > approvalEnds) block('outlives-approval', { approval: approvalEnds });
+  if (today !== null && validUntil < today) block('permission-over', { until: validUntil });
+  return found;
+}
+
+function permissionRules({ answers, facts }: ImportState): readonly ImportProblem[] {
+  const { found, tell } = problems('permission');
+  const { permission } = answers;
+  if (permission?.when === 'later') tell('permission-later');
+  if (permission?.when !== 'now') return found;
+  if (facts.records === null) return found;
+  found.push(...dateProblems(permission.validUntil, facts.records));
+  const { approvalEnds, studyEnds } = facts.records;
+  if (approvalEnds !== null && studyEnds !== null && approvalEnds < studyEnds)
+    tell('approval-ends-before-study', { approval: approvalEnds, study: studyEnds });
+  return found;
+}
+
+function splitRules({ answers, facts }: ImportState): readonly ImportProblem[] {
+  const { found, block, tell } = problems('split');
+  const { split } = facts;
+  if (split === null) return found;
+  if (split.rows.train === 0) block('nothing-left');
+  if (split.rows.test === 0) block('no-test-rows');
+  if (split.exactPairsAcross + split.nearPairsAcross > 0)
+    block('duplicates-across', { exact: split.exactPairsAcross, near: split.nearPairsAcross });
+  if (!split.isByPerson && answers.split?.split.kind !== 'file') tell('split-without-people');
+  const small = facts.reading?.labels?.filter(({ rows }) => rows < 10) ?? [];
+  if (small.length > 0) tell('small-group', { labels: small.length });
+  return found;
+}
+
+function signOffRules(state: ImportState): readonly ImportProblem[] {
+  const { found, block } = problems('sign-off');
+  const signOff = state.answers['sign-off'];
+  if (signOff === undefined) return found;
+  if (!signOff.statements.noOtherIdentifiers || !signOff.statements.mayWithdraw) block('statements-unticked');
+  if (needsSecondSignature(state) && signOff.secondName === null) block('second-signature');
+  if (signOff.secondName !== null && isSamePerson(signOff.name, signOff.secondName)) block('second-signature-same');
+  return found;
+}
+
+/** Where identifiers are kept: a whole class, or single findings. */
+export function needsSecondSignature({ answers, facts }: ImportState): boolean {
+  const { decisions = {}, findings = {} } = answers.identifiers ?? {};
+  return (
+    Object.values(findings).includes('keep') ||
+    (facts.reading?.identifiers.some((entry) => entry.findings > 0 && decisions[entry.class] === 'keep') ?? false)
+  );
+}
+
+const none = (): readonly ImportProblem[] => [];
+
+export const importSteps: readonly ImportStep[] = [
+  { id: 'source', page: 'source', rules: none },
+  { id: 'task', page: 'source', rules: none },
+  { id: 'fields', page: 'fields', rules: fieldsRules },
+  { id: 'minimise', page: 'fields', rules: minimiseRules },
+  { id: 'identifiers', page: 'identifiers', rules: identifiersRules },
+  { id: 'permission', page: 'permission', rules: permissionRules },
+  { id: 'split', page: 'split', rules: splitRules },
+  { id: 'sign-off', page: 'sign-off', rules: signOffRules },
+];
+
+/** All that is wrong or worth telling, in the order of the steps; unanswered steps too. */
+export function importProblems(state: ImportState): readonly ImportProblem[] {
+  return importSteps.flatMap(({ id, rules }) =>
+    state.answers[id] === undefined
+      ? [{ step: id, code: 'unanswered' as const, args: {}, isBlocking: true }]
+      : rules(state),
+  );
+}
+
+/** The first step that is not answered, or answered and blocked; null when all are done. */
+export function currentStep(state: ImportState): ImportStepId | null {
+  return importProblems(state).find(({ isBlocking }) => isBlocking)?.step ?? null;
+}

@@ -1,0 +1,37 @@
+// Where the accelerators of a shielded run are, as a person gives it.
+
+import { z } from 'zod';
+import { parseHostPort } from '../../base/host-port.ts';
+import { complainTo, refuse } from './option-values.ts';
+import type { MaskMode } from '../results/run-events.ts';
+
+export const acceleratorsSchema = z.string().transform((text, context): readonly string[] => {
+  const addresses = text.split(',').map((address) => address.trim());
+  if (addresses.every((address) => parseHostPort(address) !== null)) return addresses;
+  return refuse(context, 'must be HOST:PORT, or two of them separated by a comma');
+});
+
+/** An accelerator elsewhere is for shielded runs, and as many are needed as see something. */
+export function checkAccelerators(
+  isShielded: boolean,
+  { accelerator, masks }: { readonly accelerator: readonly string[]; readonly masks: MaskMode },
+  context: z.RefinementCtx,
+): void {
+  const complain = complainTo(context);
+  const needed = masks === 'book' ? 1 : 2;
+  const message = !isShielded
+    ? 'is for shielded runs: train --shielded, simulate --method shielded'
+    : `must name ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
+  if (accelerator.length > 0 && (!isShielded || accelerator.length !== needed)) complain('accelerator', message);
+  // One sees the masks and one what they cover, on wires that are not sealed: who listens to both, or is both, knows everything.
+  if (accelerator.filter((address) => !isThisComputer(address)).length > 1)
+    complain(
+      'accelerator',
+      'may name one other computer, since what goes there is not sealed. Reach a second one by a tunnel that ends here, such as ssh -L',
+    );
+}
+
+function isThisComputer(address: string): boolean {
+  const host = parseHostPort(address)?.host ?? '';
+  return host === 'localhost' || host === '::1' || /^127(\.\d{1,3}){3}$/.test(host);
+}

@@ -1,0 +1,204 @@
+// What a hospital's process has told, as where the study stands: for its page in the app and for `cloister status`. Pure. Events of
+// earlier processes tell of rounds alone: that a server was verified an hour ago says nothing of a connection now.
+
+import { withConfusion } from '../results/case-figures.ts';
+import type { TimedEvent } from './hospital-events.ts';
+import type { StudyProgress, StudyRound } from './study-record.ts';
+
+const mostWarnings = 20;
+
+export function noProgress(nowMs: number): StudyProgress {
+  return {
+    link: { state: 'closed', sinceMs: nowMs, failure: null, retryAtMs: null },
+    proof: null,
+    refusal: null,
+    round: 0,
+    step: 0,
+    steps: 0,
+    states: null,
+    deadlineMs: null,
+    phase: 'idle',
+    phaseSinceMs: nowMs,
+    lastReportMs: nowMs,
+    rounds: [],
+    test: null,
+    confusion: null,
+    compared: null,
+    aloneStep: null,
+    leftToldAtMs: null,
+    warnings: [],
+  };
+}
+
+/** A process was started, or has ended: nothing is connected. */
+export function unlinked(progress: StudyProgress, nowMs: number, phase: 'idle' | 'preparing'): StudyProgress {
+  const isRefused = progress.link.state === 'refused' && phase === 'idle';
+  const isFinished = progress.phase === 'finished';
+  return {
+    ...progress,
+    link: isRefused ? progress.link : { state: 'closed', sinceMs: nowMs, failure: null, retryAtMs: null },
+    phase: isFinished ? 'finished' : phase,
+    phaseSinceMs: isFinished ? progress.phaseSinceMs : nowMs,
+    lastReportMs: nowMs,
+    deadlineMs: null,
+    step: 0,
+    steps: 0,
+    states: null,
+    aloneStep: null,
+  };
+}
+
+export function withEvent(progress: StudyProgress, timed: TimedEvent, isLive: boolean): StudyProgress {
+  const told = withHistory(progress, timed);
+  return isLive ? withPresent({ ...told, lastReportMs: timed.atMs }, timed) : told;
+}
+
+function withRound(progress: StudyProgress, round: number, change: Partial<StudyRound>): StudyProgress {
+  const known = progress.rounds.find((row) => row.round === round) ?? {
+    round,
+    examples: null,
+    ownLoss: null,
+    hospitals: null,
+    loss: null,
+    own: null,
+    shared: null,
+    startedAtMs: null,
+    publishedAtMs: null,
+  };
+  const rest = progress.rounds.filter((row) => row.round !== round);
+  const rounds = [...rest, { ...known, ...change }].toSorted((a, b) => a.round - b.round);
+  return { ...progress, rounds, round: Math.max(progress.round, round) };
+}
+
+function startOf(progress: StudyProgress, round: number): number | null {
+  return progress.rounds.find((row) => row.round === round)?.startedAtMs ?? null;
+}
+
+/** What stays true: rounds and results. */
+function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
+  const time = atMs === 0 ? null : atMs;
+  switch (event.kind) {
+    case 'announced':
+      return withRound(progress, event.round, { startedAtMs: startOf(progress, event.round) ?? time });
+    case 'contributed':
+      return withRound(progress, event.round, { examples: event.examples, ownLoss: event.loss });
+    case 'published':
+      return withRound(progress, event.round, {
+        hospitals: event.hospitals,
+        loss: event.loss,
+        publishedAtMs: time,
+      });
+    case 'evaluation': {
+      const { confusion } = event;
+      const metrics = withConfusion(event.metrics, confusion);
+      if (!event.isShared) return withRound(progress, event.round, { own: metrics });
+      return event.split === 'test'
+        ? { ...progress, test: metrics, confusion }
+        : withRound(progress, event.round, { shared: metrics });
+    }
+    case 'finished':
+      return { ...progress, round: event.rounds, phase: 'finished', phaseSinceMs: atMs };
+    case 'left':
+      return { ...progress, leftToldAtMs: atMs };
+    case 'compared': {
+      const { kind: _kind, ...compared } = event;
+      const together = withConfusion(compared.together, progress.confusion);
+      return { ...progress, compared: { ...compared, together }, aloneStep: null };
+    }
+    case 'warning':
+      return { ...progress, warnings: [...progress.warnings, { code: event.code, atMs }].slice(-mostWarnings) };
+    case 'connecting':
+    case 'verified':
+    case 'refused':
+    case 'offline':
+    case 'step':
+    case 'states':
+    case 'server-step':
+    case 'alone-step':
+    case 'status':
+      return progress;
+  }
+}
+
+/** What is true now. */
+function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): StudyProgress {
+  const enter = (phase: StudyProgress['phase']): StudyProgress =>
+    progress.phase === phase ? progress : { ...progress, phase, phaseSinceMs: atMs };
+  const link = (
+    change: Partial<StudyProgress['link']> & Pick<StudyProgress['link'], 'state'>,
+  ): StudyProgress['link'] => ({
+    sinceMs: progress.link.state === change.state ? progress.link.sinceMs : atMs,
+    failure: null,
+    retryAtMs: null,
+    ...change,
+  });
+  switch (event.kind) {
+    case 'connecting':
+      // While it is offline it tries again and again: that is one time offline.
+      return progress.link.state === 'offline' ? progress : { ...progress, link: link({ state: 'checking' }) };
+    case 'verified':
+      return {
+        ...progress,
+        link: link({ state: 'open' }),
+        proof: { ...event.proof, atMs },
+        refusal: null,
+        ...(progress.phase === 'idle' || progress.phase === 'preparing'
+          ? { phase: 'waiting-round' as const, phaseSinceMs: atMs }
+          : {}),
+      };
+    case 'refused':
+      return {
+        ...progress,
+        link: link({ state: 'refused' }),
+        refusal: { atMs, code: event.code, checks: event.checks },
+      };
+    case 'offline':
+      return {
+        ...progress,
+        link: {
+          state: 'offline',
+          sinceMs: event.sinceMs,
+          failure: { code: event.code, detail: event.message },
+          retryAtMs: atMs + event.retryInMs,
+        },
+      };
+    case 'announced':
+      return {
+        ...progress,
+        round: event.round,
+        step: 0,
+        steps: 0,
+        deadlineMs: event.deadline === null ? null : Date.parse(event.deadline),
+        phase: 'training',
+        phaseSinceMs: atMs,
+      };
+    case 'step':
+      return {
+        ...enter('training'),
+        round: event.round,
+        step: event.step,
+        steps: event.steps,
+      };
+    case 'server-step':
+      return { ...enter('server-training'), round: event.round, step: event.step, steps: event.steps };
+    case 'states': {
+      if (event.doing === 'send' && event.done === event.parts) return { ...enter('waiting-result'), states: null };
+      const phase = event.doing === 'compute' ? 'computing-states' : 'sending-states';
+      const { doneBytes, totalBytes } = event;
+      return { ...enter(phase), step: event.done, steps: event.parts, states: { doneBytes, totalBytes } };
+    }
+    case 'alone-step':
+      return { ...progress, aloneStep: { step: event.step, steps: event.steps } };
+    case 'contributed':
+      return enter('waiting-result');
+    case 'published':
+      return enter('waiting-round');
+    case 'warning':
+    case 'evaluation':
+    case 'status':
+    case 'finished':
+    case 'left':
+    case 'compared':
+      return progress;
+  }
+}

@@ -1,0 +1,196 @@
+// One message on the wire: u32 little-endian header length, JSON header (message, tensor names and shapes), then the
+// values, little-endian, in the order of the header: float32, or halves of that size under a power of two for each tensor.
+// A frame is exactly as long as its header says.
+// Frames come from other machines: every size is checked against the bytes that are there before anything is allocated.
+
+import { z } from 'zod';
+
+import { narrowFloat16, widenFloat16 } from '../../base/half-floats.ts';
+import { elementCount, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
+
+type FrameErrorCode =
+  | 'too-short'
+  | 'too-large'
+  | 'header-invalid'
+  | 'message-invalid'
+  | 'tensors-invalid'
+  | 'tensors-missing'
+  | 'tensors-unexpected'
+  | 'payload-length';
+
+/** Bytes that are no frame of this protocol. The message says which rule is broken and repeats nothing of the bytes. */
+export class FrameError extends Error {
+  override readonly name = 'FrameError';
+  readonly code: FrameErrorCode;
+
+  constructor(code: FrameErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+export const largestFrameBytes = 1 << 29;
+export const largestHeaderBytes = 1 << 22;
+const largestTensorCount = 1 << 16;
+const largestRank = 8;
+
+const tensorListSchema = z
+  .array(
+    z.strictObject({
+      name: z.string().min(1).max(512),
+      shape: z.array(z.int().nonnegative()).max(largestRank),
+      /** The values are float16, to be multiplied by 2 to this power. */
+      exponent: z.int().min(-200).max(200).optional(),
+    }),
+  )
+  .max(largestTensorCount)
+  .nullable();
+const headerSchema = z.strictObject({ message: z.unknown(), tensors: tensorListSchema });
+
+const lengthBytes = 4;
+const valueBytes = 4;
+const halfBytes = 2;
+/** The largest value of a tensor in halves lies just below 2 to this power: half precision ends at 65,504. */
+const largestHalfExponent = 15;
+
+/** What no frame with these tensors is longer than, whatever its message. */
+export function mostFrameBytes(tensors: NamedTensors): number {
+  return [...tensors.values()].reduce((sum, { values }) => sum + values.byteLength, lengthBytes + largestHeaderBytes);
+}
+
+/**
+ * `message` must be JSON-safe. The result shares no memory with the tensors; its length is what travels. With `inHalves`
+ * values keep 11 significant bits, down to a thirty-millionth of the largest of their tensor.
+ */
+export function encodeTensorFrame(message: unknown, tensors: NamedTensors | null, inHalves = false): Uint8Array {
+  if (inHalves && tensors !== null) return encodeHalves(message, tensors);
+  const described = tensors === null ? null : [...tensors].map(([name, { shape }]) => ({ name, shape: [...shape] }));
+  const payloads = [...(tensors ?? [])].map(([name, tensor]) => {
+    checkLength(name, tensor);
+    return tensor.values;
+  });
+  return frameOf(message, described, payloads);
+}
+
+function encodeHalves(message: unknown, tensors: NamedTensors): Uint8Array {
+  const described: NonNullable<Header['tensors']> = [];
+  const payloads: Uint16Array[] = [];
+  for (const [name, tensor] of tensors) {
+    checkLength(name, tensor);
+    const { shape, values } = tensor;
+    const exponent = exponentOf(values) - largestHalfExponent;
+    const scale = 2 ** -exponent;
+    described.push({ name, shape: [...shape], exponent });
+    const scaled = new Float32Array(values.length);
+    for (let i = 0; i < values.length; i++) scaled[i] = (values[i] ?? 0) * scale;
+    const halves = new Uint16Array(values.length);
+    narrowFloat16(new Uint32Array(scaled.buffer), halves);
+    payloads.push(halves);
+  }
+  return frameOf(message, described, payloads);
+}
+
+/** The largest absolute value lies just below 2 to this power; as 0 where there is none, or none that is finite. */
+function exponentOf(values: Float32Array): number {
+  let largest = 0;
+  for (const value of values) largest = Math.max(largest, Math.abs(value));
+  if (largest === 0 || !Number.isFinite(largest)) return 0;
+  let exponent = Math.ceil(Math.log2(largest));
+  // The logarithm may be off by a rounding.
+  while (2 ** exponent <= largest) exponent++;
+  return exponent;
+}
+
+function frameOf(
+  message: unknown,
+  described: Header['tensors'],
+  payloads: readonly (Float32Array | Uint16Array)[],
+): Uint8Array {
+  if (!tensorListSchema.safeParse(described).success)
+    throw new FrameError('tensors-invalid', 'a tensor has a name or a shape that the protocol does not allow');
+  const header = new TextEncoder().encode(JSON.stringify({ message, tensors: described }));
+  const payloadBytes = payloads.reduce((sum, { byteLength }) => sum + byteLength, 0);
+  const frameBytes = lengthBytes + header.length + payloadBytes;
+  if (header.length > largestHeaderBytes || frameBytes > largestFrameBytes)
+    throw new FrameError('too-large', `a frame of ${frameBytes} bytes is larger than the protocol allows`);
+  const frame = new Uint8Array(frameBytes);
+  new DataView(frame.buffer).setUint32(0, header.length, true);
+  frame.set(header, lengthBytes);
+  let offset = lengthBytes + header.length;
+  for (const values of payloads) {
+    // Every platform the engine runs on is little-endian, so the bytes in memory are the bytes on the wire.
+    frame.set(new Uint8Array(values.buffer, values.byteOffset, values.byteLength), offset);
+    offset += values.byteLength;
+  }
+  return frame;
+}
+
+/** The values are new arrays; they may hold NaN and infinities. Throws FrameError and nothing else. */
+export function decodeTensorFrame(bytes: Uint8Array): {
+  readonly message: unknown;
+  readonly tensors: NamedTensors | null;
+} {
+  if (bytes.length > largestFrameBytes)
+    throw new FrameError('too-large', `${bytes.length} bytes are more than a frame may have`);
+  if (bytes.length < lengthBytes) throw new FrameError('too-short', `${bytes.length} bytes are too few for a frame`);
+  const headerBytes = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0, true);
+  if (headerBytes > largestHeaderBytes) throw new FrameError('too-large', 'the header claims more bytes than it may');
+  const payloadStart = lengthBytes + headerBytes;
+  if (payloadStart > bytes.length) throw new FrameError('too-short', 'the header is longer than the frame');
+  const { message, tensors } = parseHeader(bytes.subarray(lengthBytes, payloadStart));
+  const payload = bytes.subarray(payloadStart);
+  if (tensors === null) {
+    if (payload.length > 0) throw new FrameError('payload-length', 'values follow a header that names no tensors');
+    return { message, tensors: null };
+  }
+  return { message, tensors: readTensors(tensors, payload) };
+}
+
+type Header = z.infer<typeof headerSchema>;
+
+function parseHeader(bytes: Uint8Array): Header {
+  let json: unknown;
+  try {
+    json = JSON.parse(new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes));
+  } catch (error) {
+    throw new FrameError('header-invalid', 'the header is not JSON in UTF-8', { cause: error });
+  }
+  const header = headerSchema.safeParse(json);
+  if (!header.success) throw new FrameError('header-invalid', 'the header lacks a message or a valid tensor list');
+  return header.data;
+}
+
+function readTensors(described: NonNullable<Header['tensors']>, payload: Uint8Array): NamedTensors {
+  const counts = described.map(({ shape }) => elementCount(shape));
+  const payloadBytes = described.reduce(
+    (sum, { exponent }, index) => sum + (counts[index] ?? 0) * (exponent === undefined ? valueBytes : halfBytes),
+    0,
+  );
+  // An overflow to infinity or a rounded product is no safe integer, or not the length that is there.
+  if (!counts.every(Number.isSafeInteger) || payloadBytes !== payload.length)
+    throw new FrameError('payload-length', `${payload.length} bytes of values do not fit the sizes in the header`);
+  const tensors = new Map<string, NamedTensor>();
+  let offset = 0;
+  for (const [index, { name, shape, exponent }] of described.entries()) {
+    if (tensors.has(name)) throw new FrameError('tensors-invalid', 'the header names a tensor twice');
+    const count = counts[index] ?? 0;
+    const stored = exponent === undefined ? new Float32Array(count) : new Uint16Array(count);
+    new Uint8Array(stored.buffer).set(payload.subarray(offset, offset + stored.byteLength));
+    offset += stored.byteLength;
+    tensors.set(name, { shape, values: stored instanceof Float32Array ? stored : widened(stored, exponent ?? 0) });
+  }
+  return tensors;
+}
+
+function widened(halves: Uint16Array, exponent: number): Float32Array {
+  const scale = 2 ** exponent;
+  const values = new Float32Array(halves.length);
+  widenFloat16(halves, new Uint32Array(values.buffer));
+  for (let i = 0; i < values.length; i++) values[i] = (values[i] ?? 0) * scale;
+  return values;
+}
+
+function checkLength(name: string, { shape, values }: NamedTensor): void {
+  if (elementCount(shape) !== values.length)
+    throw new RangeError(`${name} has ${values.length} values, not ${shape.join(' x ')}`);
+}

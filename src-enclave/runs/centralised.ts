@@ -1,0 +1,115 @@
+// Training where all rows are in one place: the run of `train`, a fold of its cross-validation, a virtual hospital by itself, or all
+// hospitals' rows together. They all go by the same recipe.
+
+import type { RunEvent } from '../protocol/results/run-events.ts';
+import { bytesOfStates } from '../training/activations/cut-parts.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
+import { judgeLogits } from '../training/evaluation/evaluation.ts';
+import { learnHeadFirst, type Learned, type Tune } from '../training/head-first/head-first.ts';
+import type { TrainingNumbers } from '../training/recipe.ts';
+import { linearSchedule } from '../training/optimizer/schedule.ts';
+import { Trainer, type TrainingStep } from '../training/trainer.ts';
+import { briefly } from '../protocol/results/case-figures.ts';
+import { expectDefined } from '../base/expect.ts';
+import type { RunContext } from './run-context.ts';
+import { centralTrainer } from './plan/trainer-options.ts';
+
+/** Windows that are read between two signs of progress. */
+const windowsInPiece = 128;
+
+/** Has the frozen model read what it has not yet; nothing where the run has none. */
+export async function* readOnce(
+  context: RunContext,
+  texts: readonly EncodedText[],
+): AsyncGenerator<RunEvent, void, void> {
+  const { frozen, definition, registered } = context.prepared;
+  if (frozen === null) return;
+  const bytesOf = (some: readonly EncodedText[]): number => bytesOfStates(some, definition.config.hiddenSize, 'fp32');
+  const missing = texts.filter((text) => !frozen.isRead(text));
+  const totalBytes = bytesOf(missing);
+  let [piece, windows, doneBytes]: [EncodedText[], number, number] = [[], 0, 0];
+  if (totalBytes > 0) yield { kind: 'states', hospital: null, doneBytes, totalBytes };
+  for (const [place, text] of missing.entries()) {
+    piece.push(text);
+    windows += text.windows?.length ?? 1;
+    if (windows < windowsInPiece && place + 1 < missing.length) continue;
+    registered?.expectPermitted();
+    await frozen.read(piece, context);
+    doneBytes += bytesOf(piece);
+    [piece, windows] = [[], 0];
+    yield { kind: 'states', hospital: null, doneBytes, totalBytes };
+    await context.pausePoint();
+  }
+}
+
+type Training = {
+  /** Its place in the journal. */
+  readonly name: string;
+  readonly stream: number;
+  readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers;
+  /** Null: the step is not shown. */
+  readonly toEvent: (step: TrainingStep, seconds: number) => RunEvent | null;
+};
+
+/** All its passes, with nobody watching. */
+export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
+  return async function* (texts, initial, labelOffsets) {
+    const { plan } = context.prepared;
+    const { batch: batchSize, ...own } = numbers(texts);
+    const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, batchSize);
+    const schedule = linearSchedule(steps, plan.training.warmupFraction);
+    const options = centralTrainer(
+      { ...plan, training: { ...plan.training, ...own, batchSize } },
+      own.epochs,
+      schedule,
+      stream,
+    );
+    const rules = labelOffsets && { roundRules: { labelOffsets } };
+    const trainer = yield* context.train(
+      { name, isRound: false },
+      texts,
+      { ...options, ...rules },
+      { initial },
+      toEvent,
+    );
+    return trainer.parameters;
+  };
+}
+
+type InOnePlace = {
+  readonly train: readonly EncodedText[];
+  readonly validation: readonly EncodedText[];
+  readonly tune: Tune<RunEvent>;
+  /** Somebody chose how long the adapter is trained. */
+  readonly isTuningAsked: boolean;
+  /** It is the run's own model: how the fitted head does on the validation rows is told. */
+  readonly isOwn?: boolean;
+};
+
+/** Of texts that the run's frozen model has read. */
+export async function* learnInOnePlace(
+  context: RunContext,
+  { tune, isOwn = false, ...toLearn }: InOnePlace,
+): AsyncGenerator<RunEvent, Learned, void> {
+  const { prepared, state, signal, onSign } = context;
+  const { plan, labels, frozen, definition } = prepared;
+  const { validation, isTuningAsked } = toLearn;
+  const isHeadAll = definition.parameters.length === definition.headParameterNames.size;
+  const onHead = async function* (logits: readonly Float64Array[]): AsyncGenerator<RunEvent, void, void> {
+    // A run that goes on has told it.
+    if (!isOwn || state.progress !== null) return;
+    const { metrics, confusion } = judgeLogits(logits, validation, labels, null);
+    const place = { setting: 'train', hospital: null, round: null, split: 'validation' } as const;
+    yield* context.emit({ kind: 'evaluation', ...place, metrics: briefly(metrics), confusion });
+  };
+  return yield* learnHeadFirst({
+    ...toLearn,
+    frozen: expectDefined(frozen ?? undefined, 'frozen model'),
+    labels,
+    countsWords: plan.training.headFirst?.words === true,
+    tune: isHeadAll && !isTuningAsked ? null : tune,
+    onHead,
+    signal,
+    onSign,
+  });
+}

@@ -1,0 +1,95 @@
+// What a model is computed with. Integers of 8 bits are not right for every model: in some, a few huge numbers of
+// a row leave the others hardly a step of the rounding (Dettmers et al. 2022, LLM.int8(), section 3). So each is tried before they are
+// taken: texts go through it both ways.
+
+import { bearsInt8, fasterIntegers } from '../../engine/choose-arithmetic.ts';
+import { resolveComputing, type Computing, type ComputingChoice } from '../../engine/choose-engine.ts';
+import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import { isEncoder } from '../../model/config.ts';
+import { ModelDefinition } from '../../model/model-definition.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import { integersSchema, type Arithmetic, type Integers } from '../../protocol/results/run-events.ts';
+import { encodeExamples } from '../../training/batching/encode.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { embeddedModels, initialParameters } from '../run-model.ts';
+
+const texts = [
+  'The patient was admitted with chest pain and shortness of breath.',
+  'Is this medicine safe during pregnancy?',
+  'Fever and a dry cough for three days, no known contacts.',
+  'Nach der Operation heilte die Wunde ohne Komplikationen ab.',
+  'Le traitement a été interrompu en raison de nausées.',
+  'El dolor de cabeza empeora por la mañana.',
+  'Blood sugar is well controlled; continue metformin 500 mg twice daily.',
+  'What causes kidney stones, and how can they be prevented?',
+];
+/** Random directions to look at what the model makes of a text from. */
+const directions = 64;
+
+/** How far rounding moves what the model makes of texts, in times of how far these are apart (docs/engines.md has examples). */
+export async function movedByRounding(checkpoint: Checkpoint, threads: number): Promise<number> {
+  const { config, weights } = checkpoint;
+  const pooling = isEncoder(config) ? 'mean' : 'last';
+  const head = { kind: 'classification', pooling, classes: directions, module: 'classifier', dropout: 0 } as const;
+  const definition = new ModelDefinition(config, { kind: 'head' }, head);
+  const parameters = initialParameters(definition, 0, checkpoint);
+  const examples = texts.map((first, row) => ({ row, first, second: null, label: 0, answer: null }));
+  const given = { task: 'classification', maxTokens: Math.min(32, config.maxPositions) } as const;
+  const encoded = encodeExamples(examples, checkpoint.tokenizer(), config, given).texts;
+  const seen: Float32Array[] = [];
+  for (const arithmetic of ['float32', 'int8'] as const) {
+    const executor = new OnnxExecutor(weightSource(weights), { threads, arithmetic, memory: 'low' });
+    try {
+      seen.push((await new ModelSession(definition, executor).predict(encoded, texts.length, parameters)).logits);
+    } finally {
+      await executor.dispose();
+    }
+  }
+  const [exact = new Float32Array(), rounded = new Float32Array()] = seen;
+  let [moved, apart] = [0, 0];
+  for (let direction = 0; direction < directions; direction++) {
+    const places = texts.map((_, text) => text * directions + direction);
+    const mean = places.reduce((sum, place) => sum + (exact[place] ?? 0), 0) / places.length;
+    for (const place of places) {
+      const value = exact[place] ?? 0;
+      moved += ((rounded[place] ?? Number.NaN) - value) ** 2;
+      apart += (value - mean) ** 2;
+    }
+  }
+  return Math.sqrt(moved / apart);
+}
+
+/** In 16 bits they leave a step more than half of the 4 GB that WebAssembly addresses. */
+const mostInt16Values = 800_000_000;
+
+/** A model that is held in 4 bits is so for the memory's sake. */
+function fitsInt16({ parameters, weights }: Checkpoint): boolean {
+  return parameters <= mostInt16Values && [...weights.tensors.values()].every(({ format }) => format !== 'INT4_GROUPS');
+}
+
+/** On the processor: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */
+export async function suitingArithmetic(
+  checkpoint: Checkpoint,
+  { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
+  among: readonly Integers[] = integersSchema.options,
+): Promise<Arithmetic> {
+  const suits = async (integers: Integers): Promise<boolean> => {
+    if (integers === 'int16') return fitsInt16(checkpoint);
+    if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
+    return await bearsInt8(storeRoot, checkpoint.sha256(), async () => await movedByRounding(checkpoint, threads));
+  };
+  for (const integers of await fasterIntegers(storeRoot))
+    if (among.includes(integers) && (await suits(integers))) return integers;
+  return 'float32';
+}
+
+/** What is asked for, or what suits this computer and this model. @throws Failure engine-failed, option-invalid. */
+export async function computingFor(
+  checkpoint: Checkpoint,
+  choice: ComputingChoice & { readonly threads: number },
+): Promise<Computing> {
+  // Whoever names ONNX Runtime gets it.
+  const among = choice.engine === 'onnx' ? (['int8'] as const) : integersSchema.options;
+  return await resolveComputing(choice, async () => await suitingArithmetic(checkpoint, choice, among));
+}

@@ -1,0 +1,79 @@
+// What training on some texts takes on this computer: a few real steps on them, timed. For an import, before there is a dataset.
+
+import { openCheckpoint, type Checkpoint } from '../../model/checkpoint.ts';
+import { isEncoder } from '../../model/config.ts';
+import { createModelStore } from '../../model/store/model-store.ts';
+import { Failure } from '../../base/failure.ts';
+import type { TrainingTrial } from '../../protocol/datasets/import-facts.ts';
+import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
+import type { TryTraining } from '../../registry/training-sample.ts';
+import { computingFor } from './model-computing.ts';
+import { encodeExamples } from '../../training/batching/encode.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { chooseReading } from '../plan/choose-reading.ts';
+import { timeSteps } from '../plan/round-budget.ts';
+import { openPlainEngine } from './run-engine.ts';
+import { defineModel, embeddedModels, initialParameters, openNamedModel } from '../run-model.ts';
+
+/** Each is done twice: the first time its program is built. */
+const steps = 3;
+
+/** With the options that `cloister train` has where nobody chooses others. */
+export function trainingTrial({
+  cores,
+  storeRoot,
+}: {
+  readonly cores: number;
+  readonly storeRoot: string;
+}): TryTraining {
+  return async ({ task, labels, examples }, signal): Promise<TrainingTrial> => {
+    const options = resolveRunOptions('train', trainSchema.parse({}), {
+      cores,
+      storeRoot,
+      given: [],
+      datasetTask: task,
+    });
+    const { adapter, batch } = options;
+    const checkpoint =
+      task === 'generation' ? await smallestWriter(storeRoot) : await openNamedModel(storeRoot, options.model);
+    try {
+      const { config, name } = checkpoint;
+      const definition = defineModel(checkpoint, options, { task, classes: labels.length });
+      const reading = chooseReading(options, definition);
+      const { maxTokens } = reading;
+      const { texts, truncated } = encodeExamples(examples, checkpoint.tokenizer(), config, { ...reading, task });
+      const engine = await openPlainEngine(checkpoint, {
+        ...options,
+        computing: await computingFor(checkpoint, options),
+      });
+      try {
+        const session = new ModelSession(definition, engine.executor);
+        const initial = initialParameters(definition, options.seed, checkpoint);
+        const secondsPerStep = await timeSteps({ session, texts, initial }, { batch, steps, seed: 1 }, signal);
+        const memoryBytes = process.memoryUsage.rss();
+        const adapterBytes = definition.layout.length * Float32Array.BYTES_PER_ELEMENT;
+        const cutShare = truncated / texts.length;
+        return { model: name, adapter, steps, batch, secondsPerStep, maxTokens, cutShare, memoryBytes, adapterBytes };
+      } finally {
+        await engine.dispose();
+      }
+    } finally {
+      checkpoint.close();
+    }
+  };
+}
+
+/** Answers in words need a model that writes; none comes with the program. @throws Failure model-missing. */
+async function smallestWriter(storeRoot: string): Promise<Checkpoint> {
+  const store = createModelStore(storeRoot, { embedded: embeddedModels() });
+  const known = (await store.list()).toSorted((a, b) => a.parameters - b.parameters);
+  for (const { name } of known) {
+    const checkpoint = openCheckpoint(await store.resolve(name));
+    if (!isEncoder(checkpoint.config)) return checkpoint;
+    checkpoint.close();
+  }
+  throw new Failure(
+    'model-missing',
+    'No model on this computer writes answers, so training cannot be tried. Add one, such as SmolLM2-135M-Instruct, then measure again.',
+  );
+}

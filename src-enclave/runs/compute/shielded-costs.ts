@@ -1,0 +1,141 @@
+// What shielding costs on this computer: the same training step plain and shielded, taken in turn so that whatever else the
+// computer does weighs on all of them. The texts are made up; the model and its shapes are real.
+
+import { expectDefined } from '../../base/expect.ts';
+import { createRandom } from '../../base/random.ts';
+import type { CompiledProgram } from '../../engine/executor.ts';
+import { Accelerator } from '../../engine/shielded/accelerator.ts';
+import { noCosts, type ShieldingCosts } from '../../engine/shielded/exchanger.ts';
+import type { Multiplier } from '../../engine/shielded/multiplier.ts';
+import { RingThread } from '../../engine/shielded/ring-thread.ts';
+import { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
+import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
+import { processorExecutor } from '../../engine/processor-executor.ts';
+import type { Accelerators } from '../../host/accelerator-host.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import { plainReading } from '../../protocol/options/reading.ts';
+import type { Arithmetic } from '../../protocol/results/run-events.ts';
+import type { TrainOptions } from '../../protocol/options/run-options.ts';
+import { batchInputs } from '../../training/batching/collate.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { expectRoom } from '../plan/choose-reading.ts';
+import { suitingArithmetic } from './model-computing.ts';
+import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
+
+/** `ready`: masks were prepared before the step, which is left out of its time and told apart. */
+export type CostKind = 'plain' | 'ready' | 'book' | 'two-accelerators';
+
+type StepCost = ShieldingCosts & {
+  readonly kind: CostKind;
+  /** Medians over the steps. */
+  readonly milliseconds: number;
+  /** Of the plain step's time. */
+  readonly ratio: number;
+};
+
+export type CostTable = {
+  readonly model: string;
+  readonly accelerator: string;
+  /** Of the plain step. */
+  readonly arithmetic: Arithmetic;
+  readonly batch: number;
+  readonly tokens: number;
+  readonly steps: number;
+  readonly threads: number;
+  readonly rows: readonly StepCost[];
+};
+
+const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+
+type CostRequest = {
+  readonly steps: number;
+  readonly kinds: readonly CostKind[];
+  /** Starts accelerators on this computer. @throws Failure accelerator-failed. */
+  readonly start: (count: number, threads: number) => Promise<Accelerators>;
+};
+
+type Subject = { readonly step: CompiledProgram & { prepare?(): Promise<void> }; readonly costs: ShieldingCosts };
+
+/** @param options As of a training run; `task` generation takes a language model's head. @throws Failure. */
+export async function measureShieldedCosts(
+  options: TrainOptions,
+  { steps, kinds, start }: CostRequest,
+): Promise<CostTable> {
+  const { model, batch, threads, storeRoot } = options;
+  const tokens = options.maxTokens ?? plainReading.maxTokens;
+  const checkpoint = await openNamedModel(storeRoot, model, 'int8');
+  const task = checkpoint.config.modelType === 'bert' ? 'pair' : 'generation';
+  const definition = defineModel(checkpoint, options, { task, classes: 2 });
+  expectRoom(definition, { maxTokens: tokens });
+  const weights = weightSource(checkpoint.weights);
+  const arithmetic = options.arithmetic === 'auto' ? await suitingArithmetic(checkpoint, options) : options.arithmetic;
+  const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
+  const [first = '', second] = host.addresses;
+  // Between two of its steps the others take theirs.
+  const plain = processorExecutor(arithmetic, weights, { threads, restsAfterMs: 60_000 });
+  const accelerator = new Accelerator(first);
+  const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
+    new ShieldedExecutor({
+      weights,
+      inner: new OnnxExecutor(weights, { threads, memory: 'low' }),
+      accelerator: at,
+      masks,
+    });
+  const book = shielded(accelerator, new RingThread(threads));
+  const two = second === undefined ? null : shielded(new Accelerator(first), new Accelerator(second));
+  try {
+    const random = createRandom(options.seed, 'costs');
+    const texts = Array.from({ length: batch }, (_, label) => ({
+      ids: Array.from({ length: tokens }, () => random.integer(checkpoint.config.vocabSize)),
+      typeIds: Array.from({ length: tokens }, () => 0),
+      label: label % 2,
+      answerStart: Math.floor(tokens / 2),
+    }));
+    const { bucket, inputs } = batchInputs(texts, new ModelSession(definition, plain).shape(batch), batch);
+    const program = definition.program(bucket, 'train');
+    const parameters = initialParameters(definition, options.seed, checkpoint);
+    const inBook: Subject = { step: await book.compile(program), costs: book.costs };
+    const subjects: Readonly<Record<CostKind, Subject | null>> = {
+      plain: { step: await plain.compile(program), costs: noCosts() },
+      ready: inBook,
+      book: inBook,
+      'two-accelerators': two && { step: await two.compile(program), costs: two.costs },
+    };
+    const measured = new Map<CostKind, { milliseconds: number; costs: ShieldingCosts }[]>();
+    for (let step = 0; step <= steps; step++)
+      for (const kind of kinds) {
+        const subject = expectDefined(subjects[kind], kind);
+        if (kind === 'ready') await subject.step.prepare?.();
+        const startedMs = performance.now();
+        await subject.step.run({ inputs, parameters, dropout: { seed: options.seed, step } });
+        const milliseconds = performance.now() - startedMs;
+        // The first step of each warms up.
+        if (step > 0)
+          measured.set(kind, [...(measured.get(kind) ?? []), { milliseconds, costs: { ...subject.costs } }]);
+        Object.assign(subject.costs, noCosts());
+      }
+    const plainMs = median((measured.get('plain') ?? []).map(({ milliseconds }) => milliseconds));
+    const rows = [...measured].map(([kind, taken]): StepCost => {
+      const middle = (of: (one: (typeof taken)[number]) => number): number => median(taken.map(of));
+      const milliseconds = middle((one) => one.milliseconds);
+      return {
+        kind,
+        milliseconds,
+        ratio: milliseconds / plainMs,
+        exchanges: middle(({ costs }) => costs.exchanges),
+        bytesOut: middle(({ costs }) => costs.bytesOut),
+        bytesIn: middle(({ costs }) => costs.bytesIn),
+        multiplyAdds: middle(({ costs }) => costs.multiplyAdds),
+        maskingMs: middle(({ costs }) => costs.maskingMs),
+        preparingMs: middle(({ costs }) => costs.preparingMs),
+        waitingMs: middle(({ costs }) => costs.waitingMs),
+      };
+    });
+    return { model: checkpoint.name, accelerator: accelerator.name, arithmetic, batch, tokens, steps, threads, rows };
+  } finally {
+    await Promise.all([plain.dispose(), book.dispose(), two?.dispose()]);
+    await host.stop();
+    checkpoint.close();
+  }
+}

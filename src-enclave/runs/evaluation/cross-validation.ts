@@ -1,0 +1,99 @@
+// `train --folds`: every row is judged by a model that did not see it, trained as the run's own is, and so is counting words. That tests
+// on all cases of a rare finding, where a tenth of the rows would hold a handful.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
+import type { TrainOptions } from '../../protocol/options/run-options.ts';
+import { besideWords } from '../../training/evaluation/baseline.ts';
+import { decide, fitDecision, type Decision } from '../../training/evaluation/decision.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { judgeLogits, type Evaluation } from '../../training/evaluation/evaluation.ts';
+import { foldsOf } from '../../training/evaluation/folds.ts';
+import { rowsIn } from '../../training/batching/window-steps.ts';
+import { fitWordModel } from '../../training/linear/word-model.ts';
+import { learnInOnePlace, plainTuning } from '../centralised.ts';
+import type { PreparedRun } from '../prepare-run.ts';
+import type { RunContext } from '../run-context.ts';
+import { fewCasesWarnings } from '../plan/run-warnings.ts';
+
+const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
+
+/** Calibrated, and moved so that the label with the largest is the one that the decision gives: those of all folds can then be pooled. */
+function comparable(logits: ArrayLike<number>, decision: Decision | null): number[] {
+  const { finding = null } = decision ?? {};
+  return Array.from(
+    decide(logits, decision).probabilities,
+    (share, label) => Math.log(Math.max(share, 1e-300)) - (label === finding?.label ? logOdds(finding.threshold) : 0),
+  );
+}
+
+function dealt({ texts, plan }: PreparedRun) {
+  const all = [...texts.train, ...texts.validation, ...texts.test];
+  const folds = foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed);
+  return [...new Set(folds)]
+    .toSorted((a, b) => a - b)
+    .map((fold) => ({
+      train: all.filter((_, place) => folds[place] !== fold),
+      test: all.filter((_, place) => folds[place] === fold),
+    }));
+}
+
+/** `foldsIfFew`: taken without `folds`, where the test rows hold too few cases. */
+export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
+
+/** The run with folds where its test rows hold too few cases, if that is wanted and a head is fitted first. */
+export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
+  const { plan } = prepared;
+  if (folds === undefined || plan.training.headFirst === undefined || fewCasesWarnings(prepared).length === 0)
+    return prepared;
+  return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };
+}
+
+/** The folds that are left; each is journalled. For a run whose frozen model has read all texts. */
+export async function* crossValidate(
+  context: RunContext,
+  options: TrainOptions,
+  isTuningAsked: boolean,
+): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, state, signal, onSign } = context;
+  const { labels } = prepared;
+  const folds = dealt(prepared);
+  for (const [fold, { train, test }] of folds.entries()) {
+    if (fold < state.folds.length) continue;
+    yield {
+      kind: 'status',
+      message: `Cross-validation: fold ${fold + 1} of ${folds.length}.`,
+      fold: { done: fold, of: folds.length },
+    };
+    const toEvent = (): null => (onSign?.(), null);
+    const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
+    const learned = yield* learnInOnePlace(context, { train, validation: [], tune, isTuningAsked });
+    const words = await fitWordModel(train, labels.length, { signal, onSign });
+    const truth = train.map(({ label }) => label);
+    const ofWords = fitDecision(await words.outOfFold(), truth, labels);
+    state.folds.push({
+      model: Float32Array.from((await learned.logits(test)).flatMap((logits) => comparable(logits, learned.decision))),
+      words: Float32Array.from(test.flatMap((text) => comparable(words.logits(text), ofWords))),
+    });
+    state.progress = null;
+    await context.journal();
+    await context.pausePoint();
+  }
+}
+
+/** Of all folds together, at the threshold of the run's own model: the figures move with that. */
+export function crossValidated({ prepared, state }: RunContext): Evaluation {
+  const [{ labels }, { decision }] = [prepared, state];
+  const folds = dealt(prepared);
+  const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
+  const { finding = null } = decision ?? {};
+  const rowsOf = (whose: 'model' | 'words'): readonly Float32Array[] =>
+    state.folds.flatMap((fold) => rowsIn(fold[whose], labels.length));
+  const logits = rowsOf('model').map((row) =>
+    row.map((logit, label) => logit + (label === finding?.label ? logOdds(finding.threshold) : 0)),
+  );
+  const asPooled = decision && { ...decision, scale: 1, finding: finding && { ...finding, shift: 0 } };
+  const judgement = judgeLogits(logits, test, labels, asPooled);
+  const metrics = besideWords(judgement, judgeLogits(rowsOf('words'), test, labels, null), { test, labels });
+  return { metrics: { ...metrics, folds: folds.length }, confusion: judgement.confusion };
+}

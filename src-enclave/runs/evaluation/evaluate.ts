@@ -1,0 +1,138 @@
+// `cloister evaluate`: a saved adapter on rows of a file.
+
+import { basename, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../../base/failure.ts';
+import { createExecutor } from '../../engine/choose-engine.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
+import type { EvaluateOptions } from '../../protocol/options/run-options.ts';
+import { samples } from '../../protocol/datasets/samples.ts';
+import { scoreWriting } from '../../training/generation/answers.ts';
+import { evenlySpread, judgeModel } from '../../training/evaluation/evaluation.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { environment } from '../folder/environment.ts';
+import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { chooseReading, readingToAsk } from '../plan/choose-reading.ts';
+import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
+import { MemoryWatch } from '../compute/memory-watch.ts';
+import { computingFor } from '../compute/model-computing.ts';
+import { openAnswerer } from '../open-adapter.ts';
+import { encodeRows } from '../encode-rows.ts';
+import { openChosenData, type DataControls } from '../run-data.ts';
+import { cutTexts } from '../plan/run-warnings.ts';
+
+type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
+
+/** Where no rows are named, an adapter with the task and labels of the sample letters is measured on those. */
+function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Trained | null): EvaluateOptions['task'] {
+  const { letters } = samples;
+  const isOpen = data === null && dataset === null && !given.includes('task') && !given.includes('sample');
+  return isOpen && trained?.task === letters.task && isDeepStrictEqual(trained.labels, letters.labels)
+    ? letters.task
+    : task;
+}
+
+/** Ends with the `result` event, whose `test` holds the metrics of the chosen rows. */
+export async function* evaluate(
+  named: EvaluateOptions,
+  signal: AbortSignal,
+  datasets: OpenDatasets | null = null,
+  onReading?: DataControls['onReading'],
+): AsyncGenerator<RunEvent, void, void> {
+  const startedMs = performance.now();
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(named);
+  const options = { ...named, task: taskOf(named, sidecar) };
+  if (sidecar && sidecar.task !== options.task) {
+    throw new Failure(
+      'adapter-mismatch',
+      `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Name that task, and the columns it needs.`,
+    );
+  }
+  const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
+  const controls = { signal, onReading };
+  const { dataset: chosen, registered } = await openChosenData(
+    { ...options, maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style },
+    'evaluate',
+    datasets,
+    { labels, isForEvaluation: true },
+    controls,
+  );
+  const dataset = published === null ? chosen : inPublishedOrder(chosen, published, options.labels !== null);
+  const classes = definition.head.kind === 'classification' ? definition.head.classes : 0;
+  if (classes !== dataset.labels.length) {
+    throw new Failure(
+      'adapter-mismatch',
+      `The adapter tells ${classes} classes apart, the data has ${dataset.labels.length}. Name the task, columns and --labels it was trained with.`,
+    );
+  }
+  const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
+  if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
+  const isOpen = dataset.task === 'generation' && (sidecar === null || options.maxTokens !== null);
+  const reading = isOpen
+    ? chooseReading({ ...options, readsWhole: true }, definition)
+    : readingToAsk({ sidecar, published, definition }, options.maxTokens);
+  const { maxTokens } = reading;
+  const { train, validation, test } = dataset.examples;
+  const examples =
+    options.part === 'all' ? [...train, ...validation, ...test] : options.part === 'test' ? test : validation;
+  const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
+  const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
+  const { texts, truncated } = encoded.test;
+  if (truncated > 0) {
+    yield { kind: 'warning', code: 'text-truncated', message: cutTexts(truncated, texts.length, maxTokens) };
+  }
+  const executor = createExecutor(
+    await computingFor(checkpoint, options),
+    weightSource(checkpoint.weights),
+    options.threads,
+  );
+  const memory = new MemoryWatch();
+  let hasResult = false;
+  try {
+    const answerer = options.adapter ?? checkpoint.path;
+    const evaluated = basename(resolve(answerer)).replaceAll(/[^A-Za-z0-9._-]+/g, '-');
+    await registered?.begin({
+      run: `evaluation-of-${evaluated.slice(0, 100)}`,
+      folder: resolve(answerer),
+      isResumed: false,
+    });
+    const flat = flatParameters(definition.layout, parameters);
+    const session = new ModelSession(definition, executor);
+    const evaluation = await judgeModel(
+      session,
+      texts,
+      dataset.labels,
+      flat,
+      options.batch,
+      signal,
+      undefined,
+      decision,
+    );
+    if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
+    const { confusion } = evaluation;
+    const asked = dataset.task === 'generation' ? evenlySpread(examples, options.answers) : [];
+    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
+    const written = asked.length === 0 ? {} : await scoreWriting(writer, asked, options.batch, signal);
+    const metrics = { ...evaluation.metrics, ...written };
+    const split = options.part === 'validation' ? 'validation' : 'test';
+    hasResult = true;
+    yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, metrics, confusion };
+    yield {
+      kind: 'result',
+      command: 'evaluate',
+      task: dataset.task,
+      test: metrics,
+      seconds: (performance.now() - startedMs) / 1000,
+      out: null,
+      peakMemoryBytes: memory.peakBytes(),
+      environment: environment(executor.name, options.threads),
+    };
+  } finally {
+    memory.end();
+    await executor.dispose();
+    checkpoint.close();
+    await registered?.end(hasResult ? 'done' : signal.aborted ? 'cancelled' : 'failed');
+  }
+}

@@ -1,0 +1,62 @@
+// Which row of a classifier stands for which label. PEFT's adapters do not say: an order is assumed, shown, and taken back where
+// another one fits the answers better, so that no accuracy is told that only the order made.
+
+import type { TaskDataset } from '../../data/task-data.ts';
+import { Failure } from '../../base/failure.ts';
+import { inOrderOfClassifier, type PublishedClassifier } from '../../model/heads/published-classifier.ts';
+import type { Confusion } from '../../protocol/results/run-events.ts';
+import { formatPercent } from '../../report/format.ts';
+import { withLabels } from '../run-data.ts';
+
+/** Of so many labels all orders are compared. */
+const mostCompared = 7;
+
+/**
+ * The rows with their labels in the order of a published classifier.
+ * @param isNamed A person gave the labels in this order.
+ * @throws Failure label-unknown where they are none of its own.
+ */
+export function inPublishedOrder(dataset: TaskDataset, published: PublishedClassifier, isNamed: boolean): TaskDataset {
+  const labels = inOrderOfClassifier(dataset.labels, published);
+  if (labels !== null) return withLabels(dataset, labels);
+  if (isNamed && dataset.labels.length === published.labels.length) return dataset;
+  throw new Failure(
+    'label-unknown',
+    `The model answers ${published.labels.slice(0, 20).join(', ')}; the rows have ${dataset.labels.slice(0, 20).join(', ')}. ` +
+      "Name the rows' labels with --labels in the order of the model's.",
+  );
+}
+
+export function assumedOrder({ labels, examples }: TaskDataset): string {
+  const rows = [...examples.train, ...examples.validation, ...examples.test];
+  const order = labels.map((label, number) => {
+    const example = rows.find((row) => row.label === number);
+    return `${number + 1} ${label}${example === undefined ? '' : ` (as row ${example.row + 1})`}`;
+  });
+  return `The adapter does not name its labels. Its answers are taken for: ${order.join(', ')}. Where that is not their order, name them in it with --labels.`;
+}
+
+/** @throws Failure label-unknown where the answers agree with more rows in another order. */
+export function expectLikeliestOrder({ labels, counts }: Confusion): void {
+  if (labels.length > mostCompared) return;
+  const rows = counts.flat().reduce((sum, count) => sum + count, 0);
+  // order[answer] is the label that the answer is taken for.
+  const agreeing = (order: readonly number[]): number =>
+    order.reduce((sum, label, answer) => sum + (counts[label]?.[answer] ?? 0), 0);
+  const assumed = labels.map((_, label) => label);
+  let best: readonly number[] = assumed;
+  for (const order of ordersOf(assumed)) if (agreeing(order) > agreeing(best)) best = order;
+  if (best === assumed) return;
+  const named = best.map((label) => labels[label] ?? '');
+  const share = (order: readonly number[]): string => formatPercent(agreeing(order) / rows);
+  throw new Failure(
+    'label-unknown',
+    `The adapter does not name its labels, and in the order ${labels.join(', ')} its answers agree with ${share(assumed)} of the rows, in the order ${named.join(', ')} with ${share(best)}. Name them with --labels in the order that it was trained with.`,
+  );
+}
+
+function* ordersOf(values: readonly number[]): Generator<readonly number[]> {
+  if (values.length <= 1) yield values;
+  for (const [index, first] of values.entries())
+    if (values.length > 1) for (const rest of ordersOf(values.toSpliced(index, 1))) yield [first, ...rest];
+}

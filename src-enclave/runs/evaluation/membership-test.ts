@@ -1,0 +1,129 @@
+// Tries on a person's own model what somebody else might: to tell from the model which texts it learned from. Two attacks, each on rows
+// of the training and on held-out ones. `loss`: what was learned by heart is answered more surely. `ratio`: how much more surely than by
+// a model that never saw it, so that easy texts are not taken for learned ones (Watson et al. 2022, arXiv 2111.08440).
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expectDefined } from '../../base/expect.ts';
+import { Failure } from '../../base/failure.ts';
+import { createRandom } from '../../base/random.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
+import { loadAdapter } from '../../model/adapters/adapter-files.ts';
+import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { planSchema, type RunPlan } from '../../protocol/results/run-events.ts';
+import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { judgeAttack, type AttackResult } from '../../training/dp/membership.ts';
+import { labelledCount } from '../../training/batching/collate.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { linearSchedule } from '../../training/optimizer/schedule.ts';
+import { Trainer } from '../../training/trainer.ts';
+import { chosenOptions } from '../plan/chosen-options.ts';
+import { evaluationBatch } from './evaluated-rows.ts';
+import { centralTrainer } from '../plan/trainer-options.ts';
+import { prepareRun, type PreparedRun } from '../prepare-run.ts';
+
+export type MembershipTest = {
+  readonly attacks: Readonly<Record<'loss' | 'ratio', AttackResult>>;
+  /** Texts of each kind. */
+  readonly learned: number;
+  readonly others: number;
+  /** The best guess that the run's noise allows; null for a run without. */
+  readonly allowed: number | null;
+};
+
+/** As the run was approved, with its noise. */
+async function savedPlan(folder: string): Promise<Pick<RunPlan, 'privacy'>> {
+  return planSchema.pick({ privacy: true }).parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
+}
+
+/** Of each kind. More tell little more. */
+const mostTexts = 400;
+const fewestTexts = 20;
+/** Of the model that never saw them. */
+const mostSteps = 60;
+
+async function lossesOf(
+  { session, definition }: PreparedRun,
+  texts: readonly EncodedText[],
+  parameters: Float32Array,
+  signal: AbortSignal,
+): Promise<readonly number[]> {
+  const losses: number[] = [];
+  for (let start = 0; start < texts.length; start += evaluationBatch) {
+    const batch = texts.slice(start, start + evaluationBatch);
+    const { rowLosses } = await session.predict(batch, evaluationBatch, parameters, signal);
+    let row = 0;
+    for (const text of batch) {
+      const count = labelledCount([text], definition.head);
+      losses.push(rowLosses.subarray(row, row + count).reduce((sum, loss) => sum + loss, 0) / Math.max(1, count));
+      row += count;
+    }
+  }
+  return losses;
+}
+
+/** A model like the one in question that learned from other texts; where text is written, the model before any training. */
+async function reference(
+  { plan, session, initial }: PreparedRun,
+  texts: readonly EncodedText[],
+  signal: AbortSignal,
+): Promise<Float32Array> {
+  if (plan.data.task === 'generation') return initial;
+  const perPass = Trainer.stepsPerEpoch(texts.length, 16);
+  const epochs = Math.max(1, Math.min(3, Math.floor(mostSteps / perPass)));
+  const options = {
+    ...centralTrainer(plan, epochs, linearSchedule(epochs * perPass, 0.06)),
+    batchSize: 16,
+    microBatchSize: 16,
+  };
+  const trainer = new Trainer(session, texts, options, { initial });
+  for await (const _ of trainer.run(signal));
+  return trainer.parameters;
+}
+
+/**
+ * @param folder Of a run that has ended. @param given Options that would go on with it.
+ * @throws Failure run-missing, run-invalid, data-empty for too few rows, and those of reading model and data.
+ */
+export async function testMembership(
+  folder: string,
+  given: SimulateOptions | TrainOptions,
+  signal: AbortSignal,
+  datasets: OpenDatasets | null,
+): Promise<MembershipTest> {
+  const prepared = await prepareRun((await chosenOptions(given)).options, datasets);
+  try {
+    const { definition, texts } = prepared;
+    const { parameters: named, definition: saved } = loadAdapter(join(folder, 'adapter'), definition.config);
+    // Word counts tell, too.
+    const session = new ModelSession(definition.withWords(saved.words), prepared.executor, prepared.session.states);
+    const parameters = flatParameters(definition.layout, named);
+    // Rows may alternate in what they are.
+    const { shuffle } = createRandom(1, 'membership');
+    const learned = shuffle([...texts.train]).slice(0, mostTexts);
+    const held = shuffle([...texts.validation, ...texts.test]).slice(0, 2 * mostTexts);
+    const others = held.filter((_, index) => index % 2 === 0);
+    if (learned.length < fewestTexts || others.length < fewestTexts)
+      throw new Failure(
+        'data-empty',
+        `This needs at least ${fewestTexts} rows that were learned and ${2 * fewestTexts} that were held out. Give a run with a larger split.`,
+      );
+    const unseen = held.filter((_, index) => index % 2 === 1);
+    const comparison = await reference(prepared, unseen, signal);
+    const scores = async (some: readonly EncodedText[]) => {
+      const own = await lossesOf({ ...prepared, session }, some, parameters, signal);
+      const plain = await lossesOf(prepared, some, comparison, signal);
+      return { loss: own.map((loss) => -loss), ratio: own.map((loss, i) => expectDefined(plain[i], 'loss') - loss) };
+    };
+    const [of, without] = [await scores(learned), await scores(others)];
+    return {
+      attacks: { loss: judgeAttack(of.loss, without.loss), ratio: judgeAttack(of.ratio, without.ratio) },
+      learned: learned.length,
+      others: others.length,
+      allowed: (await savedPlan(folder)).privacy?.rightGuesses ?? null,
+    };
+  } finally {
+    await prepared.dispose();
+  }
+}

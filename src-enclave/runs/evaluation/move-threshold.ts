@@ -1,0 +1,118 @@
+// Moves the threshold of a saved model, by what was kept of its held-out rows: no text is read. Where the model lies in the folder of its
+// run or study, the result at the new threshold is appended to the events there, of which the last counts: every page says the same.
+
+import { existsSync } from 'node:fs';
+import { appendFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { Failure, whileDoing } from '../../base/failure.ts';
+import { takeFolder } from '../../base/folder-lock.ts';
+import { readDecision, writeDecision } from '../../model/adapters/decision-file.ts';
+import { casesIn, withConfusion } from '../../protocol/results/case-figures.ts';
+import { pointToFind, type Decision } from '../../protocol/results/decision.ts';
+import type { Confusion, Metrics, RunEvent } from '../../protocol/results/run-events.ts';
+import { accuracy, macroF1OfOccurring, matthewsCorrelation } from '../../training/evaluation/confusion.ts';
+import { eventsOfFolder, studyEventsFile } from '../folder/study-events.ts';
+import { RunFolder } from '../folder/run-folder.ts';
+
+type Tested = { readonly metrics: Metrics; readonly confusion: Confusion | null };
+type Fitted = Decision & { readonly finding: NonNullable<Decision['finding']> };
+
+/** `test` is null for an adapter that was taken out of its run. */
+export type Moved = { readonly decision: Fitted; readonly test: Metrics | null };
+
+/** @throws Failure adapter-invalid; option-invalid for a model without a threshold. */
+export function thresholdOf(adapter: string): Fitted {
+  if (!existsSync(join(adapter, 'adapter_model.safetensors')))
+    throw new Failure(
+      'adapter-invalid',
+      `There is no adapter at ${adapter}. Give the folder of a run or of an adapter.`,
+    );
+  const decision = readDecision(adapter);
+  if (decision === null || decision.finding === null)
+    throw new Failure(
+      'option-invalid',
+      'This model has no threshold to move. One is fitted where a training without noise has two labels, and at least two held-out rows of each.',
+    );
+  return { ...decision, finding: decision.finding };
+}
+
+function movedTo(decision: Fitted, find: number | null): Fitted {
+  const { movedToFind: _before, ...finding } = decision.finding;
+  if (find === null) return { ...decision, finding: { ...finding, threshold: finding.fitted } };
+  const threshold = pointToFind(finding.points, finding.cases, find)?.threshold ?? 0;
+  return { ...decision, finding: { ...finding, threshold, movedToFind: find } };
+}
+
+/** @param tested At the threshold that training chose. */
+function atThreshold(tested: Tested, { finding: { label, threshold, movedToFind } }: Fitted): Tested {
+  const { mostGiven: _before, finding, ...metrics } = tested.metrics;
+  const point = finding?.choices?.points.find((one) => one.threshold === threshold);
+  if (movedToFind === undefined || finding === undefined || point === undefined || tested.confusion === null)
+    return tested;
+  const { found, falseAlarms } = point;
+  const inOrder = <T>(ofOthers: T, ofFinding: T): T[] => (label === 1 ? [ofOthers, ofFinding] : [ofFinding, ofOthers]);
+  const counts = inOrder(inOrder(finding.others - falseAlarms, falseAlarms), inOrder(finding.cases - found, found));
+  const confusion = { ...tested.confusion, counts };
+  const moved = {
+    ...metrics,
+    accuracy: accuracy(counts),
+    macroF1: macroF1OfOccurring(counts),
+    matthews: matthewsCorrelation(counts),
+    finding: { ...finding, ...casesIn(confusion, label), threshold, movedToFind },
+  };
+  return { metrics: withConfusion(moved, confusion), confusion };
+}
+
+const isAsTrained = ({ split, metrics }: Tested & { readonly split: string }): boolean =>
+  split === 'test' && metrics.finding?.choices !== undefined && metrics.finding.movedToFind === undefined;
+
+function resultAt(events: readonly RunEvent[], decision: Fitted): readonly RunEvent[] {
+  const before = events.filter((event) => event.kind === 'evaluation').findLast(isAsTrained);
+  const result = events.findLast((event) => event.kind === 'result');
+  if (before === undefined || result === undefined) return [];
+  const { metrics, confusion } = atThreshold(before, decision);
+  const main = result.federated === undefined ? { test: metrics } : { federated: metrics };
+  return [
+    { ...before, metrics, confusion },
+    { ...result, ...main },
+  ];
+}
+
+async function moveInStudy(folder: string, adapter: string, decision: Fitted): Promise<Metrics | null> {
+  const lock = await takeFolder(folder, 'Another program takes part in this study from this folder. Close it first.');
+  try {
+    const events = (await eventsOfFolder(folder)).map(({ event }) => event);
+    const before = events.filter((event) => event.kind === 'evaluation').findLast(isAsTrained);
+    await writeDecision(adapter, decision);
+    if (before === undefined) return null;
+    const tested = atThreshold(before, decision);
+    await appendFile(join(folder, studyEventsFile), `${JSON.stringify({ atMs: Date.now(), ...before, ...tested })}\n`);
+    return tested.metrics;
+  } finally {
+    lock.release();
+  }
+}
+
+async function save(adapter: string, decision: Fitted): Promise<Metrics | null> {
+  const folder = dirname(resolve(adapter));
+  const isOwn = /^(?:SIMULATED-)?adapter$/.test(basename(resolve(adapter)));
+  if (isOwn && existsSync(join(folder, studyEventsFile))) return await moveInStudy(folder, adapter, decision);
+  if (!isOwn || !existsSync(join(folder, 'metrics.jsonl'))) {
+    await writeDecision(adapter, decision);
+    return null;
+  }
+  const [tested] = await RunFolder.amend(folder, async (events) => {
+    await writeDecision(adapter, decision);
+    return resultAt(events, decision);
+  });
+  return tested?.kind === 'evaluation' ? tested.metrics : null;
+}
+
+/**
+ * @param find So many of 100 held-out cases are to be found; null: the threshold that training chose.
+ * @throws Failure as thresholdOf; data-folder-in-use, disk-full, no-permission.
+ */
+export async function moveThreshold(adapter: string, find: number | null): Promise<Moved> {
+  const decision = movedTo(thresholdOf(adapter), find);
+  return { decision, test: await whileDoing('saving the threshold', save(adapter, decision), 'try again') };
+}

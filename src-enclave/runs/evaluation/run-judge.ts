@@ -1,0 +1,84 @@
+// How the models of a run are measured: on validation rows as they are, on test rows with what was fitted on held-out rows.
+
+import { isDeepStrictEqual } from 'node:util';
+import { briefly } from '../../protocol/results/case-figures.ts';
+import { withBaseline } from '../../training/evaluation/baseline.ts';
+import { fitDecision, type Decision } from '../../training/evaluation/decision.ts';
+import {
+  evenlySpread,
+  judgeLogits,
+  judgeModel,
+  type Evaluation,
+  type Judgement,
+} from '../../training/evaluation/evaluation.ts';
+import type { Learned } from '../../training/head-first/head-first.ts';
+import { evaluationBatch } from './evaluated-rows.ts';
+import type { PreparedRun } from '../prepare-run.ts';
+
+export type Split = 'validation' | 'test';
+
+/** With the label that each row was given. */
+export type Judged = { readonly evaluation: Evaluation; readonly said: readonly number[] };
+
+/** What a training ends with. Only a head that was fitted first brings more than parameters. */
+export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
+
+export class RunJudge {
+  readonly #prepared: PreparedRun;
+  readonly #signal: AbortSignal;
+  readonly #onSign: (() => void) | undefined;
+  /** The last model that all validation rows were put to: it is mostly the one that is kept. */
+  #last: { readonly parameters: Float32Array; readonly logits: Judgement['logits'] } | null = null;
+
+  constructor(prepared: PreparedRun, signal: AbortSignal, onSign: (() => void) | undefined) {
+    this.#prepared = prepared;
+    this.#signal = signal;
+    this.#onSign = onSign;
+  }
+
+  async #judgement(
+    { parameters, logits }: Trained,
+    split: Split,
+    limit: number,
+    decision: Decision | null,
+  ): Promise<Judgement> {
+    const { session, texts, labels } = this.#prepared;
+    const chosen = evenlySpread(texts[split], limit);
+    if (logits !== undefined) return judgeLogits(await logits(chosen), chosen, labels, decision);
+    const judging = [evaluationBatch, this.#signal, this.#onSign, decision] as const;
+    const judgement = await judgeModel(session, chosen, labels, parameters, ...judging);
+    if (chosen === texts.validation && labels.length > 0)
+      this.#last = { parameters: parameters.slice(), logits: judgement.logits };
+    return judgement;
+  }
+
+  /** On a split, or on at most `limit` of its rows, evenly spread. */
+  async judge(trained: Trained, split: Split, limit: number, decision: Decision | null): Promise<Judged> {
+    const { metrics, confusion, said } = await this.#judgement(trained, split, limit, decision);
+    return { evaluation: { metrics: briefly(metrics), confusion }, said };
+  }
+
+  /** On all test rows, with curves and the baseline. */
+  async test(trained: Trained, decision: Decision | null): Promise<Judged> {
+    const { texts, labels } = this.#prepared;
+    const judgement = await this.#judgement(trained, 'test', Infinity, decision);
+    const { confusion, said } = judgement;
+    const patience = { signal: this.#signal, onSign: this.#onSign };
+    const metrics = await withBaseline(judgement, { ...texts, labels }, patience);
+    return { evaluation: { metrics, confusion }, said };
+  }
+
+  /** Its own, else fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */
+  async decisionOf({ parameters, decision }: Trained, limit = Infinity): Promise<Decision | null> {
+    if (decision !== undefined) return decision;
+    const { texts, labels } = this.#prepared;
+    if (labels.length === 0 || texts.validation.length === 0) return null;
+    const last = limit >= texts.validation.length ? this.#last : null;
+    const { logits } =
+      last !== null && isDeepStrictEqual(last.parameters, parameters)
+        ? last
+        : await this.#judgement({ parameters }, 'validation', limit, null);
+    const truth = evenlySpread(texts.validation, limit).map(({ label }) => label);
+    return fitDecision(logits, truth, labels);
+  }
+}

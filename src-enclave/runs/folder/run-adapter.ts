@@ -1,0 +1,67 @@
+// The adapter of a run as a folder in PEFT's layout: of a finished run, and of the last combined round of one that is not.
+
+import { splitParameters } from '../../engine/parameter-layout.ts';
+import { saveAdapter } from '../../model/adapters/adapter-files.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
+import type { Masking } from '../../protocol/datasets/masking.ts';
+import { readingOf, type Reading } from '../../protocol/options/reading.ts';
+import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
+import type { ModelSession } from '../../training/model-session.ts';
+
+type TrainedModel = {
+  readonly definition: ModelDefinition;
+  readonly session: ModelSession;
+  readonly baseModel: string;
+};
+
+export type AdapterOrigin = TrainedModel & { readonly plan: RunPlan };
+
+type AdapterFacts = Reading & {
+  readonly task: Task;
+  readonly labels: readonly string[];
+  readonly modelSha256: string;
+  readonly isSimulated: boolean;
+  readonly masking?: Masking | undefined;
+};
+
+/** @throws Failure disk-full, no-permission. */
+export async function saveRunAdapter(
+  folder: string,
+  { plan, ...model }: AdapterOrigin,
+  parameters: Float32Array,
+  decision: Decision | null = null,
+): Promise<void> {
+  const facts = { ...plan.data, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
+  await saveTrainedAdapter(folder, model, facts, parameters, decision);
+}
+
+/** @throws Failure disk-full, no-permission. */
+export async function saveTrainedAdapter(
+  folder: string,
+  { definition, session, baseModel }: TrainedModel,
+  { task, labels, modelSha256, isSimulated, masking, ...reading }: AdapterFacts,
+  parameters: Float32Array,
+  decision: Decision | null = null,
+): Promise<void> {
+  const { head, layout } = definition;
+  await saveAdapter(folder, {
+    definition,
+    parameters: splitParameters(layout, parameters),
+    prefixTable: await session.prefixTable(parameters),
+    baseModel,
+    decision,
+    sidecar: {
+      schema: 1,
+      task,
+      adapter: definition.adapterConfig.kind,
+      pooling: head.kind === 'classification' ? head.pooling : null,
+      labels: [...labels],
+      ...readingOf(reading),
+      ...(definition.words && { words: true }),
+      baseModelSha256: modelSha256,
+      masking: masking ?? null,
+      ...(isSimulated ? { simulated: true } : {}),
+    },
+  });
+}

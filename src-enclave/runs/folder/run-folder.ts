@@ -1,0 +1,280 @@
+// What a run leaves on disk: plan.json, options.json, metrics.jsonl, the journal, the adapter and report.html. Events are
+// appended as they happen; on a restart the file is cut back to what the journalled state knows of.
+
+import { existsSync } from 'node:fs';
+import { mkdir, open, readdir, readFile, stat, truncate, type FileHandle } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { writeFileAtomically } from '../../base/atomic-file.ts';
+import { canonicalJson } from '../../base/digest.ts';
+import { expectDefined } from '../../base/expect.ts';
+import { asFailure, Failure, hasCode } from '../../base/failure.ts';
+import { isLockFile, takeFolder, type FolderLock } from '../../base/folder-lock.ts';
+import { openJournal, type Journal } from '../../base/journal.ts';
+import { planSchema, type RunEvent, type RunPlan } from '../../protocol/results/run-events.ts';
+import { samples } from '../../protocol/datasets/samples.ts';
+import { renderReport } from '../../report/render-report.ts';
+import { readEvents } from '../../report/read-events.ts';
+import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
+
+const writing = (path: string): string => `writing the run folder ${path}`;
+
+async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T> {
+  try {
+    return await work;
+  } catch (error) {
+    if (hasCode(error, 'EEXIST', 'ENOTDIR'))
+      throw new Failure(
+        'option-invalid',
+        `${path} cannot be the run folder: there is a file of that name, or a file where a folder should be. Choose another with --out.`,
+        { cause: error },
+      );
+    throw asFailure(error, writing(path));
+  }
+}
+
+/** Beside a run that the app started. */
+export const appFiles = { run: 'app-run.json', source: 'source' } as const;
+const ofApp: ReadonlySet<string> = new Set(Object.values(appFiles));
+
+async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>): Promise<T> {
+  const lock = await asRunFailure(
+    path,
+    takeFolder(path, `Another program is at the run in ${path}. Wait until it ends, or stop it, and try again.`),
+  );
+  try {
+    return await work(lock);
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+/** `isRemasked`: a newer identifiers check has masked other words of the same file. */
+type ResumedRun = { readonly folder: RunFolder; readonly state: RunState; readonly isRemasked: boolean };
+
+export class RunFolder {
+  readonly path: string;
+  readonly #lock: FolderLock;
+  readonly #metrics: FileHandle;
+  readonly #journal: Journal;
+  #eventsBytes: number;
+
+  private constructor(path: string, lock: FolderLock, metrics: FileHandle, journal: Journal, eventsBytes: number) {
+    this.path = path;
+    this.#lock = lock;
+    this.#metrics = metrics;
+    this.#journal = journal;
+    this.#eventsBytes = eventsBytes;
+  }
+
+  /**
+   * A new run folder; makes it and its parents, and keeps other programs out of it until it is closed.
+   * @throws Failure run-exists when there is something in it already; data-folder-in-use; no-permission; disk-full.
+   */
+  static async create(path: string, plan: RunPlan, options: unknown): Promise<RunFolder> {
+    const make = async (lock: FolderLock): Promise<RunFolder> => {
+      const names = (await readdir(path)).filter((name) => !ofApp.has(name) && !isLockFile(name));
+      if (names.length > 0) {
+        const other = names.includes('options.json') ? `, or continue the run in it with --resume ${path}` : '';
+        throw new Failure('run-exists', `The folder ${path} is not empty. Choose another with --out${other}.`);
+      }
+      await writeFileAtomically(join(path, 'options.json'), `${JSON.stringify(options, null, 2)}\n`);
+      await writeFileAtomically(join(path, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`);
+      return await RunFolder.#open(path, lock, 0);
+    };
+    // It holds adapters, which can carry traces of the texts.
+    await asRunFailure(path, mkdir(path, { recursive: true, mode: 0o700 }));
+    return await takeRun(path, async (lock) => await asRunFailure(path, make(lock)));
+  }
+
+  static async #open(path: string, lock: FolderLock, eventsBytes: number): Promise<RunFolder> {
+    const metrics = await open(join(path, 'metrics.jsonl'), 'a');
+    return new RunFolder(path, lock, metrics, await openJournal(path, 'state'), eventsBytes);
+  }
+
+  /**
+   * Opens the folder of an earlier run at its last journalled state; `inputsSha256` is as in PreparedRun.
+   * @throws Failure run-invalid, data-folder-in-use, no-permission, disk-full.
+   */
+  static async resume(path: string, plan: RunPlan, inputsSha256: string): Promise<ResumedRun> {
+    return await takeRun(path, async (lock) => await RunFolder.#resume(path, lock, plan, inputsSha256));
+  }
+
+  static async #resume(path: string, lock: FolderLock, plan: RunPlan, inputsSha256: string): Promise<ResumedRun> {
+    const saved = await expectSamePlan(path, plan);
+    const entry = await (await openJournal(path, 'state')).read();
+    const state = entry ? decodeRunState(entry.bytes) : initialRunState(inputsSha256);
+    const isRemasked = state.inputsSha256 !== inputsSha256;
+    if (isRemasked && !hasOtherCheck(saved, plan)) throw changed(path, 'the split or the tokenizer');
+    const file = join(path, 'metrics.jsonl');
+    const size = existsSync(file) ? (await stat(file)).size : 0;
+    if (size < state.eventsBytes)
+      throw new Failure(
+        'run-invalid',
+        `metrics.jsonl in ${path} is shorter than the run's journal says. Start a new run with another --out.`,
+      );
+    if (size > 0) await asRunFailure(path, truncate(file, state.eventsBytes));
+    return { folder: await RunFolder.#open(path, lock, state.eventsBytes), state, isRemasked };
+  }
+
+  /**
+   * Appends events to a run that has ended, and writes its report anew. Returns them.
+   * @throws Failure run-invalid for one that has not; data-folder-in-use, no-permission, disk-full.
+   */
+  static async amend(
+    path: string,
+    more: (events: readonly RunEvent[]) => Promise<readonly RunEvent[]>,
+  ): Promise<readonly RunEvent[]> {
+    const { folder, state } = await takeRun(path, async (lock) => {
+      const entry = await (await openJournal(path, 'state')).read();
+      const ended = entry && decodeRunState(entry.bytes);
+      if (ended?.isFinished !== true)
+        throw new Failure('run-invalid', `The run in ${path} has not ended. Continue it with --resume first.`);
+      await asRunFailure(path, truncate(join(path, 'metrics.jsonl'), ended.eventsBytes));
+      return { folder: await RunFolder.#open(path, lock, ended.eventsBytes), state: ended };
+    });
+    try {
+      const events = await more(await folder.events());
+      for (const event of events) await folder.append(event);
+      await folder.journal(state);
+      await folder.writeReport();
+      return events;
+    } finally {
+      await folder.close();
+    }
+  }
+
+  async append(event: RunEvent): Promise<void> {
+    const line = Buffer.from(`${JSON.stringify(event)}\n`);
+    await asRunFailure(this.path, this.#metrics.appendFile(line));
+    this.#eventsBytes += line.length;
+  }
+
+  async journal(state: RunState): Promise<void> {
+    state.eventsBytes = this.#eventsBytes;
+    await asRunFailure(
+      this.path,
+      this.#metrics.sync().then(async () => await this.#journal.write([encodeRunState(state)])),
+    );
+  }
+
+  async events(): Promise<readonly RunEvent[]> {
+    return await readEvents(join(this.path, 'metrics.jsonl'));
+  }
+
+  async writeReport(): Promise<void> {
+    await asRunFailure(
+      this.path,
+      writeFileAtomically(join(this.path, 'report.html'), renderReport(await this.events())),
+    );
+  }
+
+  async close(): Promise<void> {
+    await this.#metrics.close();
+    this.#lock.release();
+  }
+}
+
+function changed(path: string, what: string): Failure {
+  return new Failure(
+    'run-invalid',
+    `The run in ${path} cannot end with the same numbers: ${what} changed since it began. Put that back as it was, or start a new run with another --out.`,
+  );
+}
+
+/** A file is masked anew at every start, by the identifiers check of that day. */
+const hasOtherCheck = (saved: RunPlan, { data }: RunPlan): boolean =>
+  data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
+
+/** Runs that do not say how their classifier began had a new one. */
+function comparable({ adapter: { classifier, ...adapter }, ...plan }: RunPlan): string {
+  const { masking: _masking, ...data } = plan.data;
+  return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
+}
+
+/** Compares with plan.json, or writes it where the run was stopped before it could. */
+async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
+  const file = join(path, 'plan.json');
+  if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
+  let saved: RunPlan;
+  try {
+    saved = planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+  } catch (error) {
+    throw new Failure('run-invalid', `plan.json in ${path} is damaged. Start a new run with another --out.`, {
+      cause: asFailure(error, `reading ${file}`),
+    });
+  }
+  if (saved.model.sha256 !== plan.model.sha256) throw changed(path, 'the model');
+  if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
+    throw changed(path, `the data file ${saved.data.name}`);
+  const { truncated } = (hasOtherCheck(saved, plan) ? saved : plan).data;
+  if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
+    throw changed(path, 'the split, the tokenizer or the program');
+  return saved;
+}
+
+const optionsSchema = z.record(z.string(), z.unknown());
+
+/**
+ * The options an earlier run of `command` was started with.
+ * @throws Failure run-missing, run-invalid, or option-invalid when another command made it.
+ */
+export async function readRunOptions(
+  path: string,
+  command: RunPlan['command'],
+): Promise<Readonly<Record<string, unknown>>> {
+  const file = join(path, 'options.json');
+  if (!existsSync(file))
+    throw new Failure(
+      'run-missing',
+      `There is no run to continue in ${path}. Give the folder of a run, or leave out --resume to start one.`,
+    );
+  let options: z.infer<typeof optionsSchema>;
+  try {
+    options = optionsSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+  } catch (error) {
+    throw new Failure('run-invalid', `options.json in ${path} is damaged. Start a new run with another --out.`, {
+      cause: asFailure(error, `reading ${file}`),
+    });
+  }
+  // Only a simulation has hospitals.
+  const made = 'hospitals' in options ? 'simulate' : 'train';
+  if (made !== command)
+    throw new Failure(
+      'option-invalid',
+      `The run in ${path} was made by cloister ${made}. Continue it with cloister ${made} --resume ${path}.`,
+    );
+  // Runs that do not say were computed in float32, and trained to their end as they began, with a new classifier; simulations in
+  // rounds, whose mean was taken as it is. Rows were drawn one by one.
+  const unsaid = {
+    restarts: null,
+    readsMean: false,
+    readsWhole: false,
+    headFirst: false,
+    keepsPeople: false,
+    maskStyle: 'padded',
+    arithmetic: 'float32',
+    ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
+  };
+  return { ...unsaid, ...options, ...ofFormerSample(options) };
+}
+
+/** A run that names no rows at all is on the former sample, and goes on as one on that file. */
+function ofFormerSample(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  if ('sample' in options || (options['data'] ?? options['dataset'] ?? null) !== null) return {};
+  // Simulations on it were never lengthened.
+  const numbers = options['open'];
+  const fixed =
+    'hospitals' in options && Array.isArray(numbers) ? { open: numbers.filter((one) => one !== 'epochs') } : {};
+  return { isOfFormerSample: true, ...samples.pairs.columns, ...fixed };
+}
+
+/** The newest run under a folder of runs. @throws Failure run-missing. */
+export async function newestRun(runs: string): Promise<string> {
+  const names = existsSync(runs) ? await readdir(runs) : [];
+  const candidates = names.filter((name) => existsSync(join(runs, name, 'options.json'))).sort();
+  if (candidates.length === 0)
+    throw new Failure('run-missing', `There is no run to continue under ${runs}. Start one without --resume.`);
+  return join(runs, expectDefined(candidates.at(-1), 'run'));
+}

@@ -1,0 +1,119 @@
+// The model of a run that nobody is at, as its journal has it: with the adapter of the last combined round, or
+// the one that training in one place ended with. It reads no training data and changes nothing in the run's folder.
+
+import { computingFor } from '../compute/model-computing.ts';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Failure } from '../../base/failure.ts';
+import { openJournal } from '../../base/journal.ts';
+import { createExecutor } from '../../engine/choose-engine.ts';
+import type { Executor } from '../../engine/executor.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
+import { loadAdapter } from '../../model/adapters/adapter-files.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import { readDecision } from '../../model/adapters/decision-file.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
+import { maskingOfEarlierRun } from '../../protocol/datasets/masking.ts';
+import { planSchema, type RunPlan } from '../../protocol/results/run-events.ts';
+import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { chosenOptions } from '../plan/chosen-options.ts';
+import type { AdapterOrigin } from './run-adapter.ts';
+import { defineModel, initialParameters, openNamedModel, sparseOf, startPrefix } from '../run-model.ts';
+import { decodeRunState } from './run-state.ts';
+
+export type StoredRun = AdapterOrigin & {
+  readonly checkpoint: Checkpoint;
+  readonly options: SimulateOptions | TrainOptions;
+  /** Before any training: what round 1 began with. */
+  readonly initial: Float32Array;
+  readonly parameters: Float32Array;
+  /** As it is saved with the run's adapter; null until the run has ended. */
+  readonly decision: Decision | null;
+  /** Rounds that were combined; 0 without hospitals. */
+  readonly round: number;
+  dispose(): Promise<void>;
+};
+
+async function readPlan(folder: string): Promise<RunPlan> {
+  try {
+    return planSchema.parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
+  } catch (error) {
+    throw new Failure('run-invalid', 'The plan of this run is missing or damaged. Start the run again.', {
+      cause: error,
+    });
+  }
+}
+
+function nothing(given: SimulateOptions | TrainOptions): Failure {
+  return new Failure(
+    'run-nothing-to-export',
+    'hospitals' in given
+      ? 'No round of this run has been combined yet, so it has no adapter. Let it finish at least one round.'
+      : 'This run has not finished, so it has no adapter yet. Let it finish.',
+  );
+}
+
+/**
+ * @param given Options that continue the run in a folder.
+ * @throws Failure run-nothing-to-export before the first combined round; run-invalid, model-missing, adapter-mismatch.
+ */
+export async function openStoredRun(folder: string, given: SimulateOptions | TrainOptions): Promise<StoredRun> {
+  if (given.resume.kind !== 'folder') throw nothing(given);
+  const entry = await (await openJournal(folder, 'state')).read();
+  const state = entry === null ? null : decodeRunState(entry.bytes);
+  const round = state?.shared?.round ?? 0;
+  if (state === null || (round === 0 && !state.isFinished)) throw nothing(given);
+  const saved = await readPlan(folder);
+  const { options } = await chosenOptions(given);
+  const masking = saved.data.masking ?? maskingOfEarlierRun(options);
+  const plan = masking === null ? saved : { ...saved, data: { ...saved.data, masking } };
+  const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
+  let executor: Executor | null = null;
+  const dispose = async (): Promise<void> => {
+    await executor?.dispose();
+    checkpoint.close();
+  };
+  try {
+    if (checkpoint.sha256() !== plan.model.sha256)
+      throw new Failure(
+        'adapter-mismatch',
+        `The model ${plan.model.name} is not the one that this run was trained on. Put that one back.`,
+      );
+    const { task, labels } = plan.data;
+    const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };
+    const { definition, parameters: adapter } =
+      state.shared === null
+        ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
+        : {
+            definition: defineModel(checkpoint, options, { task, classes: labels.length, ...base }),
+            parameters: state.shared.adapter,
+          };
+    executor = createExecutor(
+      await computingFor(checkpoint, options),
+      weightSource(checkpoint.weights),
+      options.threads,
+    );
+    const session = new ModelSession(definition, executor);
+    const initial = initialParameters(definition, plan.seed, checkpoint);
+    await startPrefix(session, checkpoint.tokenizer(), initial);
+    const parameters = flatParameters(definition.layout, adapter);
+    return {
+      plan,
+      definition,
+      session,
+      baseModel: options.model,
+      checkpoint,
+      options,
+      initial,
+      parameters,
+      decision: readDecision(join(folder, 'adapter'), labels.length),
+      round,
+      dispose,
+    };
+  } catch (error) {
+    await dispose();
+    throw error;
+  }
+}

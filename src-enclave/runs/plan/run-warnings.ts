@@ -1,0 +1,131 @@
+// What a person should know before a run has begun, or early in it: it goes on all the same.
+
+import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
+import { findingOf, type Finding } from '../../protocol/results/run-finding.ts';
+import { noteInWords, type ToldNote } from '../../protocol/words/note-words.ts';
+import { fewCases } from '../../protocol/results/case-figures.ts';
+import { sayCases } from '../../protocol/words/case-words.ts';
+import { findingLabel, rareBelow } from '../../protocol/results/decision.ts';
+import { learningAdvice } from '../../protocol/words/finding-words.ts';
+import { formatCount, formatPercent, formatPerplexity, plural } from '../../report/format.ts';
+import { Trainer } from '../../training/trainer.ts';
+import { countLabels } from '../../training/collapse-detection.ts';
+import { stepsOf, trainingHospitals } from './fitting-batch.ts';
+import type { PreparedRun } from '../prepare-run.ts';
+
+export type RunWarning = { readonly code: string; readonly message: string; readonly note?: ToldNote };
+
+/** Below this a hospital's adapter has hardly left its start: measured in docs/accuracy.md. */
+const fewSteps = 30;
+
+/** @param all How many texts there are. */
+export function cutTexts(truncated: number, all: number, maxTokens: number): string {
+  const [are, were] = truncated === 1 ? ['is', 'was'] : ['are', 'were'];
+  return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} cut.`;
+}
+
+/** Of one text that is asked about. */
+export function cutQuestion(maxTokens: number): string {
+  return `Only the first ${formatCount(maxTokens)} tokens of the text were read, as in this model's training. The answer knows nothing of the rest.`;
+}
+
+function stepsOfEach(plan: RunPlan): string {
+  const { training, federation } = plan;
+  const steps = (trainingHospitals(plan) ?? []).map(({ examples }) =>
+    Math.round((federation?.rounds ?? 1) * training.epochs * Trainer.stepsPerEpoch(examples, training.batchSize)),
+  );
+  const [least, most] = [Math.min(...steps), Math.max(...steps)];
+  return least === most
+    ? `Each hospital takes ${plural(most, 'step', 'steps')}`
+    : `Hospitals take ${formatCount(least)} to ${plural(most, 'step', 'steps')} each`;
+}
+
+/** Where the test rows have too few cases of a rare finding for any verdict: how many, and how many all rows have. */
+export function fewCasesIn(
+  { train, validation, test }: PreparedRun['texts'],
+  labels: readonly string[],
+): { readonly count: number; readonly all: number; readonly label: string } | null {
+  if (labels.length !== 2) return null;
+  const rows = [...train, ...validation, ...test];
+  const counts = countLabels(rows, 2);
+  const place = findingLabel(labels, counts);
+  const [all = 0, count = 0, label = ''] = [counts[place], countLabels(test, 2)[place], labels[place]];
+  return count >= fewCases || all >= rareBelow * rows.length ? null : { count, all, label };
+}
+
+export function fewCasesWarnings({
+  texts,
+  labels,
+  plan,
+}: Pick<PreparedRun, 'texts' | 'labels' | 'plan'>): readonly RunWarning[] {
+  const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
+  if (args === null) return [];
+  const note = { code: 'cases-few', args };
+  const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
+  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} ${how}`, note }];
+}
+
+export function warningsOf({
+  plan,
+  registered,
+  dataNotes,
+}: Pick<PreparedRun, 'plan' | 'registered' | 'dataNotes'>): readonly RunWarning[] {
+  const { truncated, train, validation, test, maxTokens } = plan.data;
+  const warnings: RunWarning[] = dataNotes.map(({ message, code, args }) => ({
+    code: 'data-note',
+    message,
+    note: { code, args },
+  }));
+  if (truncated > 0)
+    warnings.push({
+      code: 'text-truncated',
+      message: `${cutTexts(truncated, train + validation + test, maxTokens)} Raise --max-tokens to keep more of their words.`,
+    });
+  // With noise, more or smaller steps cost privacy.
+  if (plan.privacy === undefined && trainingHospitals(plan) !== null && Math.round(stepsOf(plan)) < fewSteps)
+    warnings.push({
+      code: 'steps-few',
+      message: `${stepsOfEach(plan)} in all rounds together, few to learn from. More rounds or smaller batches help. Use --rounds or --batch.`,
+    });
+  if (plan.privacy !== undefined && plan.data.labels.length > 0)
+    warnings.push({
+      code: 'not-calibrated',
+      message:
+        'With --epsilon the model gives its likeliest label, and its probabilities are not calibrated: a threshold that is fitted on held-out rows would tell of them without noise.',
+    });
+  if (registered?.permission.endsSoon === true) {
+    const day = new Date(registered.permission.untilMs - 1).toLocaleDateString('en-GB', { dateStyle: 'medium' });
+    warnings.push({
+      code: 'permission-ends',
+      message: `The permission to use ${registered.name} ends on ${day}. Runs stop then.`,
+    });
+  }
+  return warnings;
+}
+
+/** What the first measurement after training began says, where that is no more than guessing; null where it is more. */
+export function earlyWarning(heldOut: Metrics): RunWarning | null {
+  const found = findingOf({ test: heldOut });
+  const measured = whatItShows(found);
+  if (measured === null) return null;
+  return {
+    code: 'learns-nothing-yet',
+    message: `There is no clear sign yet that it learns: ${measured}. It may still come. ${learningAdvice('en', found)}`,
+  };
+}
+
+/** Null where that is more than nothing, or too little to tell so early. */
+function whatItShows(found: Finding): string | null {
+  if (found.kind === 'unlearned')
+    return `its perplexity on held-out rows is ${formatPerplexity(found.perplexity)}, and was ${formatPerplexity(found.untrained)} before training`;
+  if (found.kind !== 'guessing' || found.ranked !== null) return null;
+  const { measured, commonest, cases } = found;
+  if (cases !== undefined) return `on held-out rows ${sayCases(cases, 'en')}`;
+  return `right on ${formatPercent(measured.share)} of ${formatCount(measured.examples)} held-out rows, where always giving the commonest answer is right on ${formatPercent(commonest)}`;
+}
+
+export const remaskedWarning: RunWarning = {
+  code: 'masked-anew',
+  message:
+    'The identifiers check is newer than this run, and masks some other words. The run goes on with the same rows and the same style of masks; its numbers may differ slightly.',
+};

@@ -1,0 +1,67 @@
+// Test rows that training has seen already: in the same words, or by other rows of the same people. On them a model looks better than
+// it is.
+
+import { groupBy } from '../../base/group-by.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import type { RunWarning } from './run-warnings.ts';
+
+type Texts = { readonly train: readonly EncodedText[]; readonly test: readonly EncodedText[] };
+
+/** Fewer of the test rows change no result that anybody would notice. */
+const noticedShare = 0.02;
+
+/** The same for the same words; seldom for others. */
+function mixOf({ ids }: EncodedText): number {
+  let mix = ids.length;
+  for (const id of ids) mix = (Math.imul(mix, 31) + id) | 0;
+  return mix;
+}
+
+function saysTheSame({ ids: one }: EncodedText, { ids: other }: EncodedText): boolean {
+  return one.length === other.length && Array.from(one).every((id, place) => id === other[place]);
+}
+
+/** How many test rows say, as the model reads them, what a row to train on says. */
+export function countRepeated({ train, test }: Texts): number {
+  const waiting = new Map(groupBy(test, mixOf));
+  let repeated = 0;
+  for (const text of train) {
+    const mix = mixOf(text);
+    const alike = waiting.get(mix);
+    if (alike === undefined) continue;
+    const others = alike.filter((one) => !saysTheSame(one, text));
+    repeated += alike.length - others.length;
+    waiting.set(mix, others);
+  }
+  return repeated;
+}
+
+/** How many test rows are of people who have rows to train on too. */
+export function countOfKnownPeople({ train, test }: Texts): number {
+  const people = new Set(train.flatMap(({ person }) => person ?? []));
+  return test.filter(({ person }) => person !== undefined && people.has(person)).length;
+}
+
+export function seenWarnings(texts: Texts): readonly RunWarning[] {
+  const all = texts.test.length;
+  const [repeated, known] = [countRepeated(texts), countOfKnownPeople(texts)];
+  const isNoticed = (rows: number): boolean => rows > noticedShare * all;
+  return [
+    ...(isNoticed(repeated)
+      ? [
+          {
+            code: 'test-rows-repeated',
+            message: `${repeated} of ${all} test rows ${repeated === 1 ? 'says' : 'say'} the same as rows to train on, so the result may look better than on new ones. Leave repeated rows out of the data.`,
+          },
+        ]
+      : []),
+    ...(isNoticed(known)
+      ? [
+          {
+            code: 'test-people-known',
+            message: `${known} of ${all} test rows ${known === 1 ? 'is' : 'are'} of people who have rows to train on too, so the result may look better than for new people. Use a split with each person on one side, as cloister import makes it.`,
+          },
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,38 @@
+// Which classifier a training begins with: the one that the model was published with where its labels are those of the rows, else a
+// new one.
+
+import type { TaskDataset } from '../../data/task-data.ts';
+import type { DataNote } from '../../protocol/words/note-words.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { ClassificationHead } from '../../model/heads/classification-head.ts';
+import { hasPublishedHead, inOrderOfClassifier, publishedClassifier } from '../../model/heads/published-classifier.ts';
+import { withLabels } from '../run-data.ts';
+
+type StartingClassifier = {
+  /** Its labels in the classifier's order. */
+  readonly dataset: TaskDataset;
+  /** Null for a new one. */
+  readonly published: ClassificationHead | null;
+  /** Why the model's own is left out; null where it has none, or goes on. */
+  readonly note: DataNote | null;
+};
+
+export function startingClassifier(checkpoint: Checkpoint, dataset: TaskDataset, isNew: boolean): StartingClassifier {
+  if (isNew || dataset.task === 'generation') return { dataset, published: null, note: null };
+  const own = publishedClassifier(checkpoint);
+  if (own === null) {
+    const message =
+      'The model came with a last layer that does not sort texts into classes. It is left out, and a new one begins.';
+    const note = { code: 'last-layer-left-out', message, args: {} };
+    return { dataset, published: null, note: hasPublishedHead(checkpoint) ? note : null };
+  }
+  const labels = inOrderOfClassifier(dataset.labels, own);
+  if (labels !== null) return { dataset: withLabels(dataset, labels), published: own.head, note: null };
+  const shown = own.labels.slice(0, 8).join(', ') + (own.labels.length > 8 ? ', …' : '');
+  const note = {
+    code: 'classifier-left-out',
+    message: `The model came with a classifier for other labels (${shown}). It is left out, and a new one begins.`,
+    args: { answers: shown },
+  };
+  return { dataset, published: null, note };
+}

@@ -1,0 +1,46 @@
+// How many tokens texts take for a model, measured on some of them before a run is chosen.
+
+import type { Example } from '../../data/task-data.ts';
+import { isEncoder } from '../../model/config.ts';
+import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
+import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
+import type { Task } from '../../protocol/results/run-events.ts';
+import { openNamedModel } from '../run-model.ts';
+
+/** Of a longer text the rest is reckoned from these: a person waits for the answer. */
+const mostCharacters = 10_000;
+
+export type MeasureLengths = (
+  texts: { readonly task: Task; readonly examples: readonly Example[] },
+  model: string,
+) => Promise<TextLengths>;
+
+function tokensOf({ first, second, answer }: Example, tokenizer: TextTokenizer): number {
+  const text = [first, second, answer].filter((part) => part !== null).join('\n');
+  const { ids } = tokenizer.encode(text.slice(0, mostCharacters), { addSpecialTokens: true });
+  return Math.round(ids.length * Math.max(1, text.length / mostCharacters));
+}
+
+function rarerShareOf(examples: readonly Example[]): number | null {
+  const labels = [...new Set(examples.map(({ label }) => label))];
+  const counts = labels.map((one) => examples.filter(({ label }) => label === one).length);
+  return counts.length === 2 ? Math.min(...counts) / examples.length : null;
+}
+
+/** @throws Failure model-missing, model-invalid. */
+export function lengthMeter(storeRoot: string): MeasureLengths {
+  return async ({ task, examples }, model) => {
+    const checkpoint = await openNamedModel(storeRoot, model);
+    try {
+      const tokenizer = checkpoint.tokenizer();
+      return {
+        model: checkpoint.name,
+        tokens: examples.map((example) => tokensOf(example, tokenizer)),
+        canFitHead: task !== 'generation' && isEncoder(checkpoint.config),
+        rarerShare: rarerShareOf(examples),
+      };
+    } finally {
+      checkpoint.close();
+    }
+  };
+}

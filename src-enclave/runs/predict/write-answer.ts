@@ -1,0 +1,83 @@
+// `cloister generate`: what a saved adapter answers to one text: written piece by piece, or its classes, the one it gives first.
+
+import { Failure } from '../../base/failure.ts';
+import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import { formatPercent } from '../../report/format.ts';
+import type { GenerateOptions } from '../../protocol/options/run-options.ts';
+import { streamAnswer } from '../../training/generation/answers.ts';
+import { decide } from '../../training/evaluation/decision.ts';
+import { encodeExamples } from '../../training/batching/encode.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { readingToAsk } from '../plan/choose-reading.ts';
+import { openAnswerer, type Answerer } from '../open-adapter.ts';
+import { cutQuestion } from '../plan/run-warnings.ts';
+
+/** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
+export async function* writeAnswer(
+  question: string,
+  options: GenerateOptions,
+  signal: AbortSignal,
+  warn: (message: string) => void,
+): AsyncGenerator<string, void, void> {
+  const answerer = await openAnswerer(options);
+  const { checkpoint, definition, parameters } = answerer;
+  try {
+    const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: options.threads });
+    try {
+      const session = new ModelSession(definition, executor);
+      const flat = flatParameters(definition.layout, parameters);
+      if (definition.head.kind === 'classification') {
+        yield* classesOf(question, answerer, { session, parameters: flat, warn }, signal);
+        return;
+      }
+      const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
+      const { maxNewTokens, temperature, topP, seed } = options;
+      yield* streamAnswer(writer, question, { maxNewTokens, sampling: { temperature, topP }, seed }, signal);
+    } finally {
+      await executor.dispose();
+    }
+  } finally {
+    checkpoint.close();
+  }
+}
+
+type Classifying = {
+  readonly session: ModelSession;
+  readonly parameters: Float32Array;
+  readonly warn: (message: string) => void;
+};
+
+async function* classesOf(
+  text: string,
+  { checkpoint, sidecar, decision, published }: Answerer,
+  { session, parameters, warn }: Classifying,
+  signal: AbortSignal,
+): AsyncGenerator<string, void, void> {
+  const task = sidecar?.task ?? 'classification';
+  if (task !== 'classification')
+    throw new Failure(
+      'option-invalid',
+      'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',
+    );
+  const example = { row: 0, first: text, second: null, label: 0, answer: null };
+  const reading = readingToAsk({ sidecar, published, definition: session.definition });
+  const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, {
+    ...reading,
+    task,
+  });
+  if (truncated > 0) warn(cutQuestion(reading.maxTokens));
+  const { logits } = await session.predict(texts, 1, parameters, signal);
+  const labels = sidecar?.labels ?? published?.labels;
+  const { probabilities, label: said } = decide(logits, decision);
+  const classes = [...probabilities].map((share, row) => ({
+    share,
+    isSaid: row === said,
+    label: labels?.[row] ?? `label ${row + 1} of the adapter`,
+  }));
+  const lines = classes
+    .toSorted((a, b) => Number(b.isSaid) - Number(a.isSaid) || b.share - a.share)
+    .map(({ share, label }) => `${formatPercent(share)}  ${label}`);
+  yield lines.join('\n');
+}

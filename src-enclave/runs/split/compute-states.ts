@@ -1,0 +1,52 @@
+// What the frozen layers in front of a cut make of all texts, computed once for every epoch. It lies sealed in the run's folder,
+// under keys that are in memory alone: after a restart it is done again.
+
+import { randomBytes } from 'node:crypto';
+import type { RunEvent } from '../../protocol/results/run-events.ts';
+import type { HiddenStates, CutExamples, Offer } from '../../server/hidden-states.ts';
+import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
+import { bytesOfStates, computePart, planParts, type CutOptions } from '../../training/activations/cut-parts.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import type { RunContext } from '../run-context.ts';
+
+/** In the run's folder, until all is trained. */
+export const statesFolder = 'hidden-states';
+
+type Sent = { readonly offer: Offer; readonly bytes: number; readonly examples: number };
+
+/** @param hospitals Whose texts they are, by name. */
+export async function* computeStates(
+  { prepared, signal }: Pick<RunContext, 'prepared' | 'signal'>,
+  cache: HiddenStates,
+  split: Omit<CutOptions, 'batchSize'>,
+  batchSize: number,
+  hospitals: ReadonlyMap<string, readonly EncodedText[]>,
+): AsyncGenerator<RunEvent, CutExamples & { readonly sent: ReadonlyMap<string, Sent> }, void> {
+  const { session, initial, registered } = prepared;
+  const width = session.definition.config.hiddenSize;
+  const bytesOf = (texts: readonly EncodedText[]): number => bytesOfStates(texts, width, split.format);
+  const totalBytes = bytesOf([...hospitals.values()].flat());
+  const sent = new Map<string, Sent>();
+  let doneBytes = 0;
+  registered?.expectPermitted();
+  for (const [hospital, texts] of hospitals) {
+    yield { kind: 'states', hospital: hospital, doneBytes, totalBytes };
+    const key = randomBytes(32);
+    const parts: string[] = [];
+    let bytes = 0;
+    await cache.missing(hospital, { key, parts });
+    for (const [from, to] of planParts(texts, width, split.format)) {
+      const part = texts.slice(from, to);
+      const { about, records } = await computePart(session, part, initial, { ...split, batchSize }, signal);
+      const sealed = sealRecords(key, about, records);
+      parts.push(nameOfSealed(key, sealed));
+      await cache.keep(hospital, { key, parts }, sealed);
+      bytes += sealed.length;
+      doneBytes += bytesOf(part);
+      yield { kind: 'states', hospital: hospital, doneBytes, totalBytes };
+    }
+    sent.set(hospital, { offer: { key, parts }, bytes, examples: texts.length });
+  }
+  const offers = new Map([...sent].map(([hospital, { offer }]) => [hospital, offer]));
+  return { sent, ...(await cache.examples(offers, split.cut)) };
+}

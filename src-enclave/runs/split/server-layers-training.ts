@@ -1,0 +1,133 @@
+// Trains the later layers of a split model in the server: one optimiser over all rounds, as if all examples lay in one place. Its
+// state is journalled, so that a server that was stopped ends with the same bits.
+
+import { Failure } from '../../base/failure.ts';
+import { openJournal } from '../../base/journal.ts';
+import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
+import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+import type { CutExamples } from '../../server/hidden-states.ts';
+import type { OpenServerLayers } from '../../server/serve-study.ts';
+import { cutLimits } from '../../training/activations/cut-parts.ts';
+import { evaluateModel } from '../../training/evaluation/evaluation.ts';
+import { textsSha256 } from '../../training/batching/encode.ts';
+import { batchInStudy } from '../../training/batching/fitting-batch.ts';
+import { startFromHead } from '../../training/head-first/fit-head.ts';
+import { FrozenModel } from '../../training/head-first/frozen-model.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { BackModel } from '../../training/activations/split-answers.ts';
+import { linearSchedule } from '../../training/optimizer/schedule.ts';
+import { Trainer, type TrainerSnapshot } from '../../training/trainer.ts';
+import { readTrainingPosition, writeTrainingPosition } from '../../training/training-position.ts';
+import { roundTrainer } from '../plan/trainer-options.ts';
+import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
+import { defineModel, openNamedModel } from '../run-model.ts';
+
+const journalEvery = 20;
+
+type BackSurroundings = { readonly storeRoot: string; readonly threads: number; readonly folder: string };
+
+/** @throws Failure model-missing, model-corrupt when the server does not have the model that the terms name. */
+export async function openServerLayers(
+  terms: StudyTerms,
+  { storeRoot, threads, folder }: BackSurroundings,
+): Promise<OpenServerLayers> {
+  const { recipe, rounds, model } = terms;
+  const checkpoint = await openNamedModel(storeRoot, model.name);
+  if (checkpoint.sha256() !== model.sha256) {
+    checkpoint.close();
+    throw new Failure(
+      'model-corrupt',
+      `The model ${model.name} on this server is not the one that the study names. Add that one with cloister model add.`,
+    );
+  }
+  const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
+  const { layout } = definition;
+  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
+  const journal = await openJournal(folder, 'back-half');
+  const { epochs, seed, learningRate, headLearningRate, labels, split } = recipe;
+  let open: {
+    readonly examples: CutExamples;
+    readonly trainer: Trainer;
+    readonly inputs: string;
+    readonly session: ModelSession;
+  } | null = null;
+
+  const trainerFor = async (
+    examples: CutExamples,
+    before: number,
+    initial: Float32Array,
+    steps: number,
+    signal?: AbortSignal,
+  ) => {
+    const { texts, states } = examples;
+    const inputs = await textsSha256(texts);
+    const batchSize = batchInStudy(terms, texts.length);
+    const training = { epochs, batchSize, learningRate, headLearningRate, weightDecay: 0, maxGradientNorm: 1 };
+    const session = new ModelSession(definition, executor, states);
+    const fitted = recipe.headFirst && startFromHead(new FrozenModel(session, initial), texts, { signal });
+    const options = {
+      ...roundTrainer({ seed, training }, 0, 1, linearSchedule(rounds * steps, 0)),
+      epochs: rounds * epochs,
+      ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
+    };
+    const entry = await journal.read();
+    const found = entry === null ? null : readTrainingPosition(entry.bytes);
+    const isOfRound = (step: number): boolean => step >= before && step <= before + steps;
+    const none = new Float32Array(layout.length);
+    // Where hospitals came or went, the optimiser keeps what it knows of the gradients.
+    const known = before === 0 ? undefined : found?.snapshot;
+    const { firstMoment, secondMoment } = known ?? { firstMoment: none, secondMoment: none };
+    const fresh = async (): Promise<TrainerSnapshot> => {
+      const parameters = fitted && before === 0 ? await fitted.parameters() : initial;
+      return { step: before, lossSum: 0, parameters, firstMoment, secondMoment };
+    };
+    const snapshot = found?.inputs === inputs && isOfRound(found.snapshot.step) ? found.snapshot : await fresh();
+    await open?.session.dispose();
+    return { examples, inputs, session, trainer: new Trainer(session, texts, options, { snapshot }) };
+  };
+
+  const limits = cutLimits(definition, recipe);
+  return {
+    limits,
+    train: async function* (examples, round, adapter, signal) {
+      const rows = examples.texts.length;
+      const steps = epochs * Trainer.stepsPerEpoch(rows, batchInStudy(terms, rows));
+      const before = (round - 1) * steps;
+      if (open?.examples !== examples)
+        open = await trainerFor(examples, before, flatParameters(layout, adapter), steps, signal);
+      const { trainer, inputs, session } = open;
+      const position = { round, base: terms.initialAdapter, inputs };
+      let losses = 0;
+      let trained = 0;
+      let last = performance.now();
+      if (trainer.snapshot().step < before + steps)
+        for await (const { step, steps: _, loss, ...numbers } of trainer.run(signal)) {
+          const now = performance.now();
+          losses += loss;
+          trained++;
+          yield { step: step - before, steps, loss, ...numbers, seconds: (now - last) / 1000 };
+          last = now;
+          const isLast = step === before + steps;
+          if (isLast || step % journalEvery === 0)
+            await journal.write([writeTrainingPosition(position, trainer.snapshot())]);
+          if (isLast) break;
+        }
+      return {
+        adapter: splitParameters(layout, trainer.parameters),
+        examples: examples.texts.length,
+        loss: trained === 0 ? trainer.meanLoss : losses / trained,
+        evaluation:
+          examples.heldOut.length === 0
+            ? null
+            : await evaluateModel(session, examples.heldOut, labels, trainer.parameters, evaluationBatch, signal),
+      };
+    },
+    model: (adapter) => new BackModel(definition, executor, split?.cut ?? 0, flatParameters(layout, adapter), limits),
+    close: async () => {
+      await executor.dispose();
+      checkpoint.close();
+    },
+  };
+}

@@ -1,0 +1,78 @@
+// Which tokens of an encoded text are which of its words, as they were written.
+
+import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
+
+type TextWord = {
+  readonly text: string;
+  /** Positions in the encoded text, [from, to). */
+  readonly from: number;
+  readonly to: number;
+};
+
+/** Scripts that write words without spaces between them. */
+const unspaced = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\p{Script=Khmer}\p{Script=Lao}]/u;
+
+/** Each word with the space in front of it, which many tokenizers write into its first token. */
+function splitWords(text: string): readonly string[] {
+  return (text.match(/\s*\S+/g) ?? []).flatMap((part) =>
+    unspaced.test(part)
+      ? Array.from(new Intl.Segmenter(undefined, { granularity: 'word' }).segment(part), ({ segment }) => segment)
+      : [part],
+  );
+}
+
+function plainRuns(ids: readonly number[], special: ReadonlySet<number>): readonly (readonly [number, number])[] {
+  const runs: [number, number][] = [];
+  for (const [position, id] of ids.entries()) {
+    if (special.has(id)) continue;
+    const last = runs.at(-1);
+    if (last !== undefined && last[1] === position) last[1] = position + 1;
+    else runs.push([position, position + 1]);
+  }
+  return runs;
+}
+
+function wordsOfRun(
+  text: string,
+  ids: readonly number[],
+  [start, end]: readonly [number, number],
+  tokenizer: TextTokenizer,
+): readonly TextWord[] {
+  const words: TextWord[] = [];
+  let from = start;
+  for (const word of splitWords(text)) {
+    if (from === end) return words;
+    const found = [word, word.slice(1), word.trimStart()]
+      .map((piece) => tokenizer.encode(piece, { addSpecialTokens: false }).ids)
+      .find((own) => own.length > 0 && own.every((id, index) => from + index >= end || ids[from + index] === id));
+    if (found === undefined) return pieces(ids, [start, end], tokenizer);
+    const to = Math.min(end, from + found.length);
+    words.push({ text: word.trim(), from, to });
+    from = to;
+  }
+  return from === end ? words : pieces(ids, [start, end], tokenizer);
+}
+
+/** Where words cannot be told apart, the tokens stand for themselves. */
+function pieces(
+  ids: readonly number[],
+  [start, end]: readonly [number, number],
+  tokenizer: TextTokenizer,
+): readonly TextWord[] {
+  return ids
+    .slice(start, end)
+    .map((id, index) => ({ text: tokenizer.decode([id]).trim(), from: start + index, to: start + index + 1 }));
+}
+
+/** The words of each text that stands in `ids`, in their order; of one that was cut, those that are there. */
+export function wordsIn(
+  texts: readonly string[],
+  ids: readonly number[],
+  tokenizer: TextTokenizer,
+): readonly (readonly TextWord[])[] {
+  const runs = plainRuns(ids, new Set(tokenizer.specialIds));
+  // Two texts in one run are read as one.
+  const written = runs.length === texts.length ? texts : [texts.join('\n')];
+  if (runs.length !== written.length) return runs.map((run) => pieces(ids, run, tokenizer));
+  return runs.map((run, index) => wordsOfRun(written[index] ?? '', ids, run, tokenizer));
+}

@@ -1,0 +1,91 @@
+// Texts in windows through a model that knows sequences only. Forward: all windows, whose logits are pooled for each text. Backward: a
+// second pass over those windows that the loss depends on, with its derivative by their logits (gradient caching: Gao et al. 2021,
+// arXiv 2101.06983). So memory is that of one batch of windows however long a text is, and time goes in line with its length.
+
+import { expectDefined } from '../../base/expect.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
+import { gridLength } from './collate.ts';
+import type { EncodedText } from './encode.ts';
+import { windowsOf } from './windows.ts';
+
+export const windowsAtOnce = 32;
+
+/** Of all slopes together: windows that have no more than this between them are not gone back through. */
+const negligible = 0.05;
+
+/** Those of one grid length together, where each row is by itself: what a window gives does not depend on which others are asked for. */
+export function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
+  return [...groupBy(windows, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) =>
+    Array.from({ length: Math.ceil(alike.length / windowsAtOnce) }, (_, batch) =>
+      alike.slice(batch * windowsAtOnce, (batch + 1) * windowsAtOnce),
+    ),
+  );
+}
+
+/** For each text, what `compute` gives for its windows, one after the other. */
+export async function overWindows(
+  texts: readonly EncodedText[],
+  compute: (batch: readonly EncodedText[]) => Promise<readonly Float32Array[]>,
+): Promise<readonly Float32Array[]> {
+  const known = new Map<EncodedText, Float32Array>();
+  for (const batch of windowBatches(texts.flatMap(windowsOf)))
+    for (const [row, values] of (await compute(batch)).entries()) known.set(expectDefined(batch[row], 'row'), values);
+  return texts.map((text) => joined(windowsOf(text).map((window) => expectDefined(known.get(window), 'window'))));
+}
+
+/** The first rows of a matrix, each by itself. */
+export function rowsIn(matrix: Float32Array, width: number, rows = matrix.length / width): readonly Float32Array[] {
+  return Array.from({ length: rows }, (_, row) => matrix.slice(row * width, (row + 1) * width));
+}
+
+export function joined(parts: readonly Float32Array[]): Float32Array {
+  const all = new Float32Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
+  return all;
+}
+
+/** A model at given parameters. */
+export type WindowModel = {
+  readonly classes: number;
+  /** [windows, classes] of each text. */
+  readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float32Array[]>;
+  /** Of the sum of a batch's logits times `slopes` [windows, classes]. */
+  readonly gradients: (batch: readonly EncodedText[], slopes: Float32Array) => Promise<Float32Array>;
+};
+
+export function addScaled(sum: Float32Array, values: Float32Array, factor = 1): void {
+  for (let at = 0; at < sum.length; at++) sum[at] = (sum[at] ?? 0) + factor * (values[at] ?? 0);
+}
+
+/** Adds the gradient of these texts' losses, each times `weight`, to `sum`; returns that loss. */
+export async function addWindowGradients(
+  model: WindowModel,
+  texts: readonly EncodedText[],
+  { weight, offsets = null }: { readonly weight: number; readonly offsets?: Float32Array | null },
+  sum: Float32Array,
+): Promise<number> {
+  const { classes } = model;
+  const logits = await model.logits(texts);
+  const losses = texts.map(({ label }, place) =>
+    pooledCrossEntropy(expectDefined(logits[place], 'logits'), { classes, label, weight }, offsets),
+  );
+  const sloped = texts.flatMap((text, place) =>
+    windowsOf(text).map((window, row) => {
+      const slopes = expectDefined(losses[place], 'loss').slopes.subarray(row * classes, (row + 1) * classes);
+      return { window, slopes, size: slopes.reduce((all, slope) => all + Math.abs(slope), 0) };
+    }),
+  );
+  let spare = negligible * sloped.reduce((all, { size }) => all + size, 0);
+  const counted = sloped.toSorted((a, b) => a.size - b.size).filter(({ size }) => !((spare -= size) >= 0));
+  const slopesOf = new Map(counted.map(({ window, slopes }) => [window, Float32Array.from(slopes)]));
+  for (const batch of windowBatches([...slopesOf.keys()])) {
+    const slopes = joined(batch.map((window) => expectDefined(slopesOf.get(window), 'slopes')));
+    addScaled(sum, await model.gradients(batch, slopes));
+  }
+  return losses.reduce((all, { loss }) => all + loss, 0);
+}

@@ -1,0 +1,167 @@
+// From logits to probabilities and a label, and how that is fitted on held-out rows: temperature scaling (Guo et al., arXiv 1706.04599),
+// for a rare finding Platt scaling (Platt 1999, with his softened targets) and the threshold of the best F1. Pure, and the same bits
+// for the same rows. Never fit it on rows that the model was trained on, nor on the test rows.
+
+import { expectDefined } from '../../base/expect.ts';
+import {
+  fewestToFind,
+  findingLabel,
+  rareBelow,
+  type Decision,
+  type OperatingPoint,
+} from '../../protocol/results/decision.ts';
+import { binaryAuroc, predictedClass } from './metrics.ts';
+
+export type { Decision };
+
+export type Decided = { readonly probabilities: Float64Array; readonly label: number };
+
+/** A held-out row: how much the finding's logit exceeds the other, and whether it is a case. */
+type Scored = { readonly score: number; readonly isCase: boolean };
+
+/** Fewer rows, or fewer cases of a finding, say nothing about its probabilities. */
+const fewestRows = 10;
+const fewestCases = 2;
+const largestScale = 100;
+/** Of a normal prior on the logarithm of the scale: few rows move it little. */
+const priorPrecision = 0.5;
+const thresholdsTried = 400;
+
+const at = (values: ArrayLike<number>, index: number): number => expectDefined(values[index], 'logit');
+const sigmoid = (x: number): number => 1 / (1 + Math.exp(-x));
+const sumOf = <T>(all: readonly T[], of: (one: T, index: number) => number): number =>
+  all.reduce((sum, one, index) => sum + of(one, index), 0);
+
+export function softmax(logits: ArrayLike<number>): Float64Array {
+  const values = Float64Array.from(logits);
+  const largest = values.reduce((m, x) => Math.max(m, x), -Infinity);
+  const exponentials = values.map((x) => Math.exp(x - largest));
+  const total = exponentials.reduce((sum, x) => sum + x, 0);
+  return exponentials.map((x) => x / total);
+}
+
+/** What a model says to one text. Without a decision: the softmax, and the likeliest label. */
+export function decide(logits: ArrayLike<number>, decision: Decision | null): Decided {
+  const { scale = 1, finding = null } = decision ?? {};
+  const probabilities = softmax(
+    Float64Array.from(logits, (logit, label) => scale * logit + (label === finding?.label ? finding.shift : 0)),
+  );
+  if (finding === null) return { probabilities, label: predictedClass(probabilities) };
+  const isFound = at(probabilities, finding.label) >= finding.threshold;
+  return { probabilities, label: isFound ? finding.label : 1 - finding.label };
+}
+
+/** Where a rising function passes zero, or the end of the range that is nearest to that. */
+function rootOf(rising: (x: number) => number, from: number, to: number): number {
+  let [low, high] = [from, to];
+  for (let step = 0; step < 24; step++) {
+    const middle = (low + high) / 2;
+    if (rising(middle) < 0) low = middle;
+    else high = middle;
+  }
+  return (low + high) / 2;
+}
+
+/** @param slope Of the summed cross-entropy, by the scale. */
+function bestScale(slope: (scale: number) => number): number {
+  const bound = Math.log(largestScale);
+  return Math.exp(rootOf((log) => Math.exp(log) * slope(Math.exp(log)) + priorPrecision * log, -bound, bound));
+}
+
+/** The true label is wanted at (n + 1) / (n + 2), not at 1: rows that are all right do not make a model certain. */
+function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly number[]): number {
+  const doubt = 1 / (truth.length + 2);
+  return bestScale((scale) =>
+    sumOf(logits, (row, index) => {
+      const wanted = (label: number): number => (label === truth[index] ? 1 - doubt : doubt / (row.length - 1));
+      const probabilities = softmax(Float64Array.from(row, (logit) => scale * logit));
+      return probabilities.reduce((sum, share, label) => sum + (share - wanted(label)) * at(row, label), 0);
+    }),
+  );
+}
+
+function plattScaling(rows: readonly Scored[], cases: number): { readonly scale: number; readonly shift: number } {
+  const [ofCase, ofOther] = [(cases + 1) / (cases + 2), 1 / (rows.length - cases + 2)];
+  const reach = rows.reduce((most, { score }) => Math.max(most, Math.abs(score)), 0);
+  const centre = sumOf(rows, ({ score }) => score) / rows.length;
+  const error = ({ score, isCase }: Scored, scale: number, shift: number): number =>
+    sigmoid(scale * score + shift) - (isCase ? ofCase : ofOther);
+  const shiftFor = (scale: number): number =>
+    rootOf((shift) => sumOf(rows, (row) => error(row, scale, shift)), -scale * reach - 20, scale * reach + 20);
+  const scale = bestScale((tried) => {
+    const shift = shiftFor(tried);
+    return sumOf(rows, (row) => error(row, tried, shift) * (row.score - centre));
+  });
+  return { scale, shift: shiftFor(scale) };
+}
+
+/**
+ * The log-odds at which F1 is best, with each row blurred, the more the fewer cases there are: one row does not decide it, and between
+ * cases and others that lie apart it is the middle of the gap.
+ * @param rows With calibrated log-odds.
+ */
+function bestCut(rows: readonly Scored[], cases: number): number {
+  const width = 1 / Math.sqrt(cases);
+  const low = rows.reduce((least, { score }) => Math.min(least, score), Infinity);
+  const high = rows.reduce((most, { score }) => Math.max(most, score), -Infinity);
+  let best = { cut: 0, errors: Infinity };
+  for (let step = 0; step <= thresholdsTried; step++) {
+    const cut = low + ((high - low) * step) / thresholdsTried;
+    const wrong = sumOf(rows, ({ score, isCase }) => sigmoid((isCase ? cut - score : score - cut) / width));
+    // Errors for each case found: least where F1 is best, and not rounded away where that is nearly 1.
+    const errors = wrong / sumOf(rows, ({ score, isCase }) => (isCase ? sigmoid((score - cut) / width) : 0));
+    if (errors < best.errors) best = { cut, errors };
+  }
+  return best.cut;
+}
+
+/** For each share of the cases, in hundredths, the threshold that finds them: halfway to the next row below. */
+function operatingPoints(rows: readonly Scored[], cases: number): OperatingPoint[] {
+  const sorted = rows.toSorted((a, b) => b.score - a.score);
+  const points: OperatingPoint[] = [];
+  let [found, reached] = [0, 0];
+  for (const [index, { score, isCase }] of sorted.entries()) {
+    if (isCase) found++;
+    const next = sorted[index + 1]?.score ?? score - 1;
+    const hundredths = Math.floor((100 * found) / cases);
+    if (next === score || hundredths === reached || hundredths < fewestToFind) continue;
+    reached = hundredths;
+    points.push({ threshold: sigmoid((score + next) / 2), found, falseAlarms: index + 1 - found });
+  }
+  return points;
+}
+
+/**
+ * @param logits Of rows that the model did not learn from: validation rows, or out-of-fold logits.
+ * @returns Null where the rows are too few to fit anything on, and for a model that writes.
+ */
+export function fitDecision(
+  logits: readonly ArrayLike<number>[],
+  truth: readonly number[],
+  labels: readonly string[],
+): Decision | null {
+  if (logits.length !== truth.length) throw new RangeError('there must be logits for each row');
+  if (labels.length < 2 || truth.length < fewestRows) return null;
+  if (logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
+  const common = { schema: 1, rows: truth.length } as const;
+  if (labels.length > 2) return { ...common, scale: temperatureScale(logits, truth), finding: null };
+  const counts = labels.map((_, label) => truth.filter((own) => own === label).length);
+  const label = findingLabel(labels, counts);
+  const cases = at(counts, label);
+  if (Math.min(...counts) < fewestCases) return null;
+  const rows = logits.map((row, index): Scored => ({
+    score: at(row, label) - at(row, 1 - label),
+    isCase: truth[index] === label,
+  }));
+  const isRare = cases < rareBelow * truth.length;
+  const { scale, shift } = isRare ? plattScaling(rows, cases) : { scale: temperatureScale(logits, truth), shift: 0 };
+  const calibrated = rows.map(({ score, isCase }) => ({ score: scale * score + shift, isCase }));
+  const area = binaryAuroc(
+    rows.map(({ score }) => score),
+    rows.map(({ isCase }) => isCase),
+  );
+  // Of a model that ranks no better than chance, the best F1 is that of raising the alarm for all.
+  const threshold = isRare && (area ?? 0) > 0.5 ? sigmoid(bestCut(calibrated, cases)) : 0.5;
+  const points = operatingPoints(calibrated, cases);
+  return { ...common, scale, finding: { label, shift, threshold, fitted: threshold, cases, points } };
+}

@@ -1,0 +1,41 @@
+// Cross-validation: rows in folds that have each label alike, with all rows of a person in one.
+
+import { expectDefined } from '../../base/expect.ts';
+import { createRandom } from '../../base/random.ts';
+import type { EncodedText } from '../batching/encode.ts';
+import { textsByPerson } from '../dp/dp-sgd.ts';
+import { countLabels } from '../collapse-detection.ts';
+
+type Dealt = Pick<EncodedText, 'label' | 'person'>;
+
+/** The fold of each text, from 0. */
+export function foldsOf(texts: readonly Dealt[], folds: number, seed = 0): readonly number[] {
+  const counts = countLabels(texts, texts.reduce((most, { label }) => Math.max(most, label), 0) + 1);
+  const rarest = (places: readonly number[]): number =>
+    places
+      .map((place) => expectDefined(texts[place], 'text').label)
+      .reduce((rare, label) => ((counts[label] ?? 0) < (counts[rare] ?? 0) ? label : rare));
+  const people = createRandom(seed, 'folds')
+    .shuffle([...textsByPerson(texts)])
+    .map((places) => ({ places, label: rarest(places) }))
+    .toSorted((a, b) => a.label - b.label);
+  const dealt = texts.map(() => 0);
+  for (const [turn, { places }] of people.entries()) for (const place of places) dealt[place] = turn % folds;
+  return dealt;
+}
+
+const innerFolds = 5;
+
+/** For each text, the logits of a model that was fitted without its fold. */
+export async function outOfFold<Text extends Dealt>(
+  texts: readonly Text[],
+  fit: (rest: readonly Text[]) => Promise<(text: Text) => Float64Array>,
+): Promise<readonly Float64Array[]> {
+  const folds = foldsOf(texts, innerFolds);
+  const logits: Float64Array[] = texts.map(() => new Float64Array());
+  for (const fold of new Set(folds)) {
+    const logitsOf = await fit(texts.filter((_, place) => folds[place] !== fold));
+    for (const [place, text] of texts.entries()) if (folds[place] === fold) logits[place] = logitsOf(text);
+  }
+  return logits;
+}

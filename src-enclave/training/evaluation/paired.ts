@@ -1,0 +1,80 @@
+// Two models on the same rows, by the figure that the first is judged by. Accuracies differ by Newcombe's interval for pairs, F1 by a
+// paired percentile bootstrap over rows (Koehn, EMNLP 2004), whose draws are seeded: the same answers give the same interval.
+
+import { createRandom } from '../../base/random.ts';
+import { measureOf } from '../../protocol/results/case-figures.ts';
+import { pairedDifference } from '../../protocol/results/certainty.ts';
+import type { Metrics, Paired } from '../../protocol/results/metrics.ts';
+
+/** What the model that a result is about said to some rows. */
+export type Answers = {
+  readonly labels: readonly string[];
+  readonly truth: readonly number[];
+  readonly said: readonly number[];
+  /** Of that model: they decide the figure. */
+  readonly metrics: Metrics;
+};
+
+const resamples = 1000;
+/** With fewer rows that are answered differently no sign test reaches 5%, whatever a bootstrap finds. */
+const fewestDiffering = 6;
+
+/** F1 of one label, or with null the mean over those that occur; `weights` say how often each row counts. */
+function f1Of({ labels, truth }: Answers, said: readonly number[], only: number | null, weights: Int32Array): number {
+  const [right, both] = [new Float64Array(labels.length), new Float64Array(labels.length)];
+  for (let row = 0; row < truth.length; row++) {
+    const [own, given, weight] = [truth[row] ?? 0, said[row] ?? 0, weights[row] ?? 0];
+    both[own] = (both[own] ?? 0) + weight;
+    both[given] = (both[given] ?? 0) + weight;
+    if (own === given) right[own] = (right[own] ?? 0) + weight;
+  }
+  const scores = [...both].flatMap((all, label) =>
+    all > 0 && (only ?? label) === label ? [(2 * (right[label] ?? 0)) / all] : [],
+  );
+  return scores.reduce((sum, score) => sum + score, 0) / Math.max(1, scores.length);
+}
+
+/** Rows on which only one of the two was right. */
+function onlyOne({ truth, said }: Answers, other: readonly number[]): { onlyFirst: number; onlySecond: number } {
+  const where = (right: readonly number[], wrong: readonly number[]): number =>
+    truth.filter((label, row) => right[row] === label && wrong[row] !== label).length;
+  return { onlyFirst: where(said, other), onlySecond: where(other, said) };
+}
+
+/** @param other The labels that the other model gave to the same rows. */
+export function pairedWith(first: Answers, other: readonly number[]): Paired {
+  const { labels, truth, said, metrics } = first;
+  const examples = truth.length;
+  const measure = measureOf(metrics);
+  if (measure === 'accuracy') {
+    const score = truth.filter((label, row) => other[row] === label).length / examples;
+    return { measure, score, ...pairedDifference({ ...onlyOne(first, other), examples }, score) };
+  }
+  const only = measure === 'f1' ? labels.indexOf(metrics.finding?.label ?? '') : null;
+  const weights = new Int32Array(examples).fill(1);
+  const score = f1Of(first, other, only, weights);
+  const differenceNow = (): number => f1Of(first, said, only, weights) - f1Of(first, other, only, weights);
+  const difference = differenceNow();
+  const random = createRandom(0, 'paired bootstrap');
+  const drawn = Float64Array.from({ length: resamples }, () => {
+    weights.fill(0);
+    for (let draw = 0; draw < examples; draw++) {
+      const row = random.integer(examples);
+      weights[row] = (weights[row] ?? 0) + 1;
+    }
+    return differenceNow();
+  }).toSorted();
+  const tail = Math.floor(0.025 * resamples);
+  const isFew = said.filter((label, row) => label !== other[row]).length < fewestDiffering;
+  const inside = isFew ? [difference, 0] : [difference];
+  const [low, high] = [Math.min(drawn[tail] ?? -1, ...inside), Math.max(drawn.at(-1 - tail) ?? 1, ...inside)];
+  return { measure, score, difference, low, high };
+}
+
+/** How a model that was trained alone differs from the shared one on the same rows; nothing where text is generated. */
+export function besideShared(own: readonly number[], shared: Answers): Pick<Metrics, 'besideShared'> {
+  if (own.length === 0 || own.length !== shared.said.length) return {};
+  const { onlyFirst, onlySecond } = onlyOne(shared, own);
+  const paired = measureOf(shared.metrics) === 'accuracy' ? {} : { paired: pairedWith(shared, own) };
+  return { besideShared: { onlyThis: onlySecond, onlyShared: onlyFirst, ...paired } };
+}

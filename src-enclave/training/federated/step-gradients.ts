@@ -1,0 +1,108 @@
+// One hospital's part of a step that all take together: the mean gradient of one of its batches at given values. It remembers
+// nothing: the same question has the same answer, to the bit, whenever it is asked.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { NamedTensors } from '../../base/named-tensors.ts';
+import { createRandom } from '../../base/random.ts';
+import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
+import { planEpoch } from '../batching/batches.ts';
+import { gradientNorm } from '../optimizer/clip.ts';
+import { labelledCount } from '../batching/collate.ts';
+import type { EncodedText } from '../batching/encode.ts';
+import { priorOffsets } from '../head-first/blend.ts';
+import type { FrozenModel } from '../head-first/frozen-model.ts';
+import type { ModelSession } from '../model-session.ts';
+
+type Source = {
+  readonly texts: readonly EncodedText[];
+  readonly seed: number;
+  readonly stream: number;
+  /** Where the head is fitted first: the model as it was before any step. Without it, no label weighs more than another. */
+  readonly frozen?: (() => Promise<FrozenModel>) | undefined;
+};
+
+type Question = {
+  readonly part: number;
+  readonly batch: number;
+  readonly labelWeights?: readonly number[] | undefined;
+  readonly isHeadOnly?: true | undefined;
+};
+
+type StepGradient = {
+  /** In the order of the model's layout; valid until the next call. */
+  readonly gradients: Float32Array;
+  readonly loss: number;
+  /** What loss and gradient are means over: rows, or the tokens of their answers. */
+  readonly examples: number;
+  readonly tokens: number;
+};
+
+/** All batches of one pass have the same size; the rows that are left over are others in each pass. */
+function planPass({ texts, seed, stream }: Source, batch: number, pass: number): readonly (readonly number[])[] {
+  const random = createRandom(seed, 'steps', stream, pass);
+  const whole = Math.max(1, Math.floor(texts.length / batch)) * Math.min(batch, texts.length);
+  const taken = random.shuffle(texts.map((_, index) => index)).slice(0, whole);
+  const lengths = taken.map((index) => expectDefined(texts[index], 'text').ids.length);
+  return planEpoch(lengths, batch, random).map((part) => part.map((index) => expectDefined(taken[index], 'row')));
+}
+
+export class StepGradients {
+  readonly #source: Source;
+  #planned: { readonly key: string; readonly batches: readonly (readonly number[])[] } | null = null;
+
+  constructor(source: Source) {
+    this.#source = source;
+  }
+
+  /** Of batch number `part`, counted from 0 over all passes. @throws Failure engine-failed, cancelled. */
+  async of(
+    session: ModelSession,
+    { part, batch, labelWeights, isHeadOnly }: Question,
+    parameters: Float32Array,
+    signal?: AbortSignal,
+  ): Promise<StepGradient> {
+    const { texts, seed, stream, frozen } = this.#source;
+    const perPass = Math.max(1, Math.floor(texts.length / batch));
+    const batches = this.#batches(batch, Math.floor(part / perPass));
+    const rows = expectDefined(batches[part % perPass], 'batch').map((index) => expectDefined(texts[index], 'text'));
+    const { head } = session.definition;
+    const isWeighed = frozen && head.kind === 'classification' && labelWeights?.length === head.classes;
+    const prior = isWeighed ? labelWeights.map((weight) => -Math.log(weight)) : null;
+    if (isWeighed && prior && isHeadOnly) {
+      const model = await frozen();
+      await model.read(rows, { signal });
+      const step = model.headStep(rows, labelWeights, priorOffsets(prior, 'balanced'), parameters);
+      return { ...step, examples: rows.length, tokens: rows.reduce((sum, { ids }) => sum + ids.length, 0) };
+    }
+    const offsets = prior && priorOffsets(prior, 'plain');
+    const examples = Math.max(1, labelledCount(rows, head));
+    const dropout = { seed: seed * 65_536 + stream, step: part * 1024 };
+    const { loss, gradients, tokens } = await session.step(
+      rows,
+      rows.length,
+      examples,
+      parameters,
+      dropout,
+      signal,
+      offsets,
+    );
+    return { gradients, loss, examples, tokens };
+  }
+
+  /** As a hospital answers the server's question, and what it tells of the step. Bears being asked again, as `of` does. */
+  async answer(session: ModelSession, question: Question & { readonly values: NamedTensors }, signal?: AbortSignal) {
+    const { layout } = session.definition;
+    const values = flatParameters(layout, question.values);
+    const { gradients, loss, examples, tokens } = await this.of(session, question, values, signal);
+    return {
+      answer: { gradient: splitParameters(layout, gradients), examples, loss },
+      told: { loss, gradientNorm: gradientNorm(gradients), tokens },
+    };
+  }
+
+  #batches(batch: number, pass: number): readonly (readonly number[])[] {
+    const key = `${batch} ${pass}`;
+    if (this.#planned?.key !== key) this.#planned = { key, batches: planPass(this.#source, batch, pass) };
+    return this.#planned.batches;
+  }
+}

@@ -1,0 +1,49 @@
+// How long hospitals train together step by step, and how much of their rows is in a step: the recipe of whoever trains with one
+// optimiser, for the rows of all of them.
+
+import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
+import { trainingRecipe, warmupFraction } from '../recipe.ts';
+
+/** A gradient of one or two rows would give them away (docs/security.md). */
+export const leastRows = 4;
+/** Two hospitals take part at least. */
+const smallestBatch = 2 * leastRows;
+
+type ToTrain = {
+  readonly task: Task;
+  /** Parts of the whole at whose ends the shared adapter is looked at. */
+  readonly rounds: number;
+  /** Over all rounds. */
+  readonly passes: number;
+  readonly batch: number;
+  readonly open: readonly TrainingNumber[];
+  /** As in a recipe; a server does not know. */
+  readonly isLong?: boolean;
+};
+
+type StepLength = {
+  readonly batch: number;
+  /** Over the rows of every hospital, in all rounds together. */
+  readonly passes: number;
+  /** Of one round. */
+  readonly steps: number;
+  /** Of the learning rates that were given. */
+  readonly rateShare: number;
+};
+
+export function steppingPlan({ task, rounds, passes, batch: given, open, isLong = false }: ToTrain) {
+  return {
+    leastRows,
+    warmupFraction,
+    lengthFor: (rows: number): StepLength => {
+      const rates = { learningRate: 1, headLearningRate: 1 };
+      const recipe = trainingRecipe(
+        { batch: given, epochs: passes, ...rates },
+        { rows, task, open, isLong, leastBatch: smallestBatch },
+      );
+      const { batch } = recipe;
+      const steps = Math.ceil((recipe.epochs * Math.ceil(rows / batch)) / rounds);
+      return { batch, passes: recipe.epochs, steps, rateShare: recipe.learningRate };
+    },
+  };
+}

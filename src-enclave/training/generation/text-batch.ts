@@ -1,0 +1,134 @@
+// A batch of texts that a decoder reads: prompts at once, then one token each at a time. Keys and values of what was read stay
+// in a cache of fixed size, so that each step costs one token and one compiled program serves a whole answer. The layers may be
+// those on one side of a cut alone; the other side has a batch like it.
+
+import { expectDefined } from '../../base/expect.ts';
+import { roundUp } from '../../base/round-up.ts';
+import type { CompiledProgram, Program, RunOutputs } from '../../engine/executor.ts';
+import { promptProgram, stepProgram, type LayerRange } from '../../model/generation-programs.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
+import { KeyValueCache } from './key-value-cache.ts';
+
+/** What sizes a batch: both sides of a cut must come to the same. */
+export type TextSizes = {
+  readonly maxNewTokens: number;
+  /** Least sizes of the programs, so that several batches share them. */
+  readonly batch?: number | undefined;
+  readonly promptTokens?: number | undefined;
+};
+
+/** Layers of a model with the values of its trained parameters. */
+type ReadingModel = {
+  readonly definition: ModelDefinition;
+  readonly layers: LayerRange;
+  readonly parameters: Float32Array;
+  readonly compiled: (key: string, make: () => Program) => Promise<CompiledProgram>;
+};
+
+const promptStep = 16;
+const cacheStep = 64;
+
+export class TextBatch {
+  /** The most tokens that each text can go on by. */
+  readonly limit: number;
+  /** [batch, tokens] of the program that reads the prompts, padding included. */
+  readonly shape: readonly [batch: number, tokens: number];
+  readonly #model: ReadingModel;
+  readonly #prompts: readonly (readonly number[])[];
+  readonly #lengths: number[];
+  readonly #cache: KeyValueCache;
+  /** Virtual tokens of a prompt are kept like words; a prefix's keys and values come with the adapter. */
+  readonly #before: number;
+
+  /** @param prompts Token ids; behind a cut only their lengths count. */
+  constructor(model: ReadingModel, prompts: readonly (readonly number[])[], sizes: TextSizes) {
+    const { config, virtualTokens, adapterConfig, keyValue } = model.definition;
+    const batch = Math.max(prompts.length, sizes.batch ?? 1);
+    const longest = Math.max(sizes.promptTokens ?? 1, ...prompts.map(({ length }) => length));
+    this.limit = Math.min(sizes.maxNewTokens, config.maxPositions - virtualTokens - longest);
+    this.shape = [batch, roundUp(longest, promptStep)];
+    this.#model = model;
+    this.#prompts = prompts;
+    this.#lengths = Array.from({ length: batch }, (_, row) => prompts[row]?.length ?? 1);
+    this.#before = adapterConfig.kind === 'prompt' ? virtualTokens : 0;
+    const capacity = roundUp(this.#before + longest + this.limit, cacheStep);
+    this.#cache = new KeyValueCache(keyValue, model.layers, batch, capacity);
+  }
+
+  /**
+   * Reads the prompts. Gives the logits [batch, vocabulary] of the next tokens; in front of a cut the hidden rows
+   * [batch·tokens, hidden], which the other side takes.
+   */
+  async read(hidden: Float32Array | null, signal?: AbortSignal): Promise<Float32Array> {
+    const { definition, layers } = this.#model;
+    const { virtualTokens, config } = definition;
+    const [batch, tokens] = this.shape;
+    const ids = new Int32Array(batch * tokens);
+    const mask = new Int32Array(batch * tokens);
+    const lastRows = new Int32Array(batch);
+    for (let row = 0; row < batch; row++) {
+      const prompt = this.#prompts[row] ?? [0];
+      ids.set(prompt, row * tokens);
+      mask.fill(1, row * tokens, row * tokens + prompt.length);
+      lastRows[row] = row * tokens + prompt.length - 1;
+    }
+    const positions = ids.map((_, i) => Math.min(virtualTokens + (i % tokens), config.maxPositions - 1));
+    const program = await this.#model.compiled(`prompt ${batch} ${tokens}`, () =>
+      promptProgram(definition, layers, batch, tokens),
+    );
+    const outputs = await this.#run(
+      program,
+      new Map(Object.entries({ ids, mask, positions, lastRows })),
+      hidden,
+      signal,
+    );
+    this.#cache.store(outputs, () => 0);
+    return result(outputs);
+  }
+
+  /** Goes on by one token a text; null for one that has ended. Gives what `read` gives, with one row a text. */
+  async goOn(
+    next: readonly (number | null)[],
+    hidden: Float32Array | null,
+    signal?: AbortSignal,
+  ): Promise<Float32Array> {
+    const { definition, layers } = this.#model;
+    const [batch] = this.shape;
+    const lengths = this.#lengths;
+    const before = this.#before;
+    const { capacity } = this.#cache;
+    const ids = Int32Array.from(lengths, (_, row) => next[row] ?? 0);
+    const positions = Int32Array.from(lengths, (length) => definition.virtualTokens + length);
+    const mask = new Int32Array(batch * (capacity + 1));
+    for (const [row, length] of lengths.entries()) {
+      mask.fill(1, row * (capacity + 1), row * (capacity + 1) + before + length);
+      mask[(row + 1) * (capacity + 1) - 1] = 1;
+    }
+    const inputs = new Map<string, Float32Array | Int32Array>(this.#cache.inputs)
+      .set('ids', ids)
+      .set('positions', positions)
+      .set('mask', mask);
+    const program = await this.#model.compiled(`step ${batch} ${capacity}`, () =>
+      stepProgram(definition, layers, batch, capacity),
+    );
+    const outputs = await this.#run(program, inputs, hidden, signal);
+    this.#cache.store(outputs, (row) => before + (lengths[row] ?? 0));
+    for (const [row, id] of next.entries()) if (id !== null) lengths[row] = (lengths[row] ?? 0) + 1;
+    return result(outputs);
+  }
+
+  async #run(
+    program: CompiledProgram,
+    inputs: Map<string, Float32Array | Int32Array>,
+    hidden: Float32Array | null,
+    signal: AbortSignal | undefined,
+  ): Promise<RunOutputs['outputs']> {
+    if (hidden !== null) inputs.set('hidden', hidden);
+    const { parameters } = this.#model;
+    return (await program.run({ inputs, parameters, dropout: { seed: 0, step: 0 } }, signal)).outputs;
+  }
+}
+
+function result(outputs: RunOutputs['outputs']): Float32Array {
+  return expectDefined(outputs.get('logits') ?? outputs.get('hidden'), 'what the layers gave');
+}
