@@ -12,7 +12,7 @@ const floors: readonly (readonly string[])[] = [
   ['model', 'registry'],
   ['aggregation', 'secagg'],
   ['training'],
-  ['federation'],
+  ['federation', 'tasks'],
   ['server', 'flower'],
   ['host', 'report'],
   ['runs'],
@@ -35,28 +35,31 @@ const refuse = (files: string, patterns: readonly Pattern[]): OxlintOverride => 
 });
 
 const floorRules = floors.flatMap((floor, height) =>
-  floor.map((folder) => {
+  floor.flatMap((folder) => {
     const mayImport = new Set([folder, ...floors.slice(0, height).flat(), ...(folder === 'protocol' ? ['base'] : [])]);
     const above = folders.filter((other) => !mayImport.has(other));
-    return refuse(`src-enclave/${folder}/**`, [
-      {
-        regex: `^(\\.\\./)+(${above.join('|')})(/|$)`,
-        message: `${folder} stands on floor ${height} and imports only from its own folder or lower floors (docs/architecture.md). Move what is shared down, or take it as an argument.`,
-      },
-      {
-        regex: String.raw`^(\.\./)+src-(main|renderer)(/|$)`,
-        message: 'src-enclave knows no window and no main process: share types through src-enclave/protocol.',
-      },
-      ...(platformFree.has(folder)
-        ? [
-            {
-              regex: platform,
-              message:
-                'This folder runs on any platform: take time, randomness, files and sockets as arguments, and let an adapter on a higher floor pass them in.',
-            },
-          ]
-        : []),
-    ]);
+    // By depth, for a subfolder may have the name of a floor: protocol/tasks.
+    return [0, 1, 2, 3].map((depth) =>
+      refuse(`src-enclave/${folder}/${'*/'.repeat(depth)}**`, [
+        {
+          regex: `^(\\.\\./){${depth + 1},}(${above.join('|')})(/|$)`,
+          message: `${folder} stands on floor ${height} and imports only from its own folder or lower floors (docs/architecture.md). Move what is shared down, or take it as an argument.`,
+        },
+        {
+          regex: String.raw`^(\.\./)+src-(main|renderer)(/|$)`,
+          message: 'src-enclave knows no window and no main process: share types through src-enclave/protocol.',
+        },
+        ...(platformFree.has(folder)
+          ? [
+              {
+                regex: platform,
+                message:
+                  'This folder runs on any platform: take time, randomness, files and sockets as arguments, and let an adapter on a higher floor pass them in.',
+              },
+            ]
+          : []),
+      ]),
+    );
   }),
 );
 
@@ -92,6 +95,7 @@ const processRules = [
 
 export default defineConfig({
   plugins: ['typescript', 'import', 'unicorn', 'promise', 'vitest'],
+  jsPlugins: ['./build/lint-rules.ts'],
   categories: { correctness: 'error', suspicious: 'error', perf: 'error' },
   env: { node: true, es2024: true },
   rules: {
@@ -120,7 +124,9 @@ export default defineConfig({
   overrides: [
     { files: ['tests/golden/**'], rules: { 'vitest/no-disabled-tests': 'off' } },
     { files: ['src-renderer/**'], rules: { 'import/no-unassigned-import': ['error', { allow: ['**/*.css'] }] } },
-    { files: ['*.config.ts'], rules: { 'import/no-default-export': 'off' } },
+    { files: ['*.config.ts', 'build/lint-rules.ts'], rules: { 'import/no-default-export': 'off' } },
+    { files: ['src-*/**'], rules: { 'cloister/no-task-literal': 'error' } },
+    { files: ['src-enclave/tasks/**', 'src-enclave/protocol/tasks/**'], rules: { 'cloister/no-task-literal': 'off' } },
     ...floorRules,
     ...processRules,
   ],

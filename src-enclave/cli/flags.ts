@@ -1,6 +1,8 @@
 // The flags of the run commands as data: what help prints and what the schemas of protocol/options/run-options.ts are given.
 // The texts repeat the schemas' defaults so that help needs no schema; a test keeps the two equal.
 
+import { taskList } from '../protocol/tasks/index.ts';
+
 /** A flag as it is typed, what it is for, and its default as help prints it. */
 export type Flag = readonly [flags: string, description: string, otherwise?: string];
 export type FlagGroup = readonly [heading: string, ...flags: readonly Flag[]];
@@ -28,7 +30,7 @@ export const dataGroup: FlagGroup = [
   'Data (without --data: a made-up sample):',
   ...sourceFlags,
   ['--sample <name>', 'letters, pairs or answers; taken where nothing else names the rows', 'pairs'],
-  ['--task <task>', 'classification, pair, context or generation'],
+  ['--task <task>', taskList],
   ['--text <column>', 'column of the text, the first text, or the question'],
   ['--pair <column>', 'column of the second text (pair) or the context (context)'],
   ['--label <column>', 'column of the label'],

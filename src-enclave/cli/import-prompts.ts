@@ -2,10 +2,11 @@
 // again; Ctrl-C leaves with everything kept.
 
 import { duoTerms } from '../protocol/datasets/dataset.ts';
-import { hasPair, importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
+import { importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
+import { hasPair, taskSchema, specOf } from '../protocol/tasks/index.ts';
 import type { ImportSession } from './import-command.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
@@ -117,12 +118,7 @@ async function askTask({ answers, suggestions }: ImportView, prompter: Prompter)
   const given = answers.task ?? suggestions.task;
   const task = await prompter.select(
     'What is learned?',
-    [
-      { value: 'classification', name: 'the label of a text' },
-      { value: 'pair', name: 'the label of two texts' },
-      { value: 'context', name: 'the answer to a question about a text, one of a few' },
-      { value: 'generation', name: 'the answer to a question, in words' },
-    ],
+    taskSchema.options.map((value) => ({ value, name: specOf(value).summary })),
     given?.task,
   );
   return {

@@ -14,6 +14,7 @@ import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
+import { samples } from '../protocol/datasets/samples.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { compareAlone, describeCompared } from './compare-alone.ts';
@@ -209,7 +210,7 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   const described = { task, ...(labels.length > 0 ? { labels: labels.join(',') } : {}) };
   const options = parseTrainOptions({ ...ownFlags, ...(hasData ? described : {}) }, context);
   expectRegistered(terms, dataset);
-  if (!hasData && dataset === null && !terms.isSimulated && task !== 'pair')
+  if (!hasData && dataset === null && !terms.isSimulated && task !== samples.pairs.task)
     throw new Failure(
       'option-invalid',
       'This study is not simulated, and the sample is made up. Give --data or --dataset.',

@@ -18,6 +18,7 @@ import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import { splitSchema, togetherSchema, type Together, type TrainingNumber } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { Recipe } from '../protocol/study/study.ts';
+import { taskSchema, taskList, supports } from '../protocol/tasks/index.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
 
@@ -130,7 +131,7 @@ function fittedOf(given: GivenFlags, open: readonly TrainingNumber[]): TrainingN
 
 /** Answers that are written have no labels to be judged by. */
 function restartsOf({ restarts, task }: TrainOptions): { readonly restarts?: number } {
-  return restarts === null || restarts === 0 || task === 'generation' ? {} : { restarts };
+  return restarts === null || restarts === 0 || !supports(task, 'restarts') ? {} : { restarts };
 }
 
 function aggregationFlag(given: GivenFlags): Aggregation {
@@ -184,9 +185,8 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
   const channel = textFlag(given, 'channel', 'keystream');
   if (channel !== 'keystream' && channel !== 'pad')
     throw new Failure('option-invalid', '--channel must be keystream or pad.');
-  const task = textFlag(given, 'task', 'pair');
-  if (task !== 'pair' && task !== 'classification' && task !== 'context' && task !== 'generation')
-    throw new Failure('option-invalid', '--task must be classification, pair, context or generation.');
+  const { data: task } = taskSchema.safeParse(textFlag(given, 'task', 'pair'));
+  if (task === undefined) throw new Failure('option-invalid', `--task must be ${taskList}.`);
   const sampleLabels = given['task'] === undefined ? samples.pairs.labels.join(',') : '';
   const labels = typeof given['labels'] === 'string' ? given['labels'] : sampleLabels;
   const together = togetherFlag(given);

@@ -1,5 +1,6 @@
 // What can be asked of the commands for studies between hospitals.
 
+import { taskList } from '../protocol/tasks/index.ts';
 import {
   adapterGroup,
   aggregateFlag,
@@ -58,7 +59,7 @@ export const studyFlags: readonly FlagGroup[] = [
   ],
   [
     'What is learned:',
-    ['--task <task>', 'classification, pair, context or generation', 'pair'],
+    ['--task <task>', taskList, 'pair'],
     ['--labels <a,b,…>', 'the labels in order', 'those of the sample data'],
   ],
   [

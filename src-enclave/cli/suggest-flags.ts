@@ -5,6 +5,7 @@ import { suggestAnswers } from '../data/import/suggest.ts';
 import { isTellable, tellable } from '../data/readers/tellable.ts';
 import type { ColumnUse } from '../protocol/datasets/dataset.ts';
 import { sourceFacts } from '../registry/source-facts.ts';
+import { writes } from '../protocol/tasks/index.ts';
 import { optionalText } from './given-flags.ts';
 import type { GivenFlags } from './asked.ts';
 import { shellWord } from './run-to-end.ts';
@@ -29,11 +30,12 @@ async function flagsFor(path: string, given: GivenFlags): Promise<string> {
   const columns = Object.entries(fields?.columns ?? {});
   const columnFor = (use: ColumnUse): string | undefined => columns.find(([, found]) => found === use)?.[0];
   const outcome = columnFor('answer');
+  const isWritten = task !== undefined && writes(task.task);
   const named: Readonly<Record<(typeof columnFlags)[number], string | undefined>> = {
     text: columnFor('text'),
     pair: columnFor('pair'),
-    label: task?.task === 'generation' ? undefined : outcome,
-    answer: task?.task === 'generation' ? outcome : undefined,
+    label: isWritten ? undefined : outcome,
+    answer: isWritten ? outcome : undefined,
     person: facts.columns.find(({ name, distinct, filled }) => name === columnFor('person') && distinct < filled)?.name,
   };
   const columnsThere = `The columns of ${facts.fileName} are: ${tellable(facts.columns.map(({ name }) => name))}.`;

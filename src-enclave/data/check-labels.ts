@@ -1,6 +1,8 @@
 // Whether the labels of a file are those that are known, and what to do where they are not.
 
 import { Failure } from '../base/failure.ts';
+import type { TargetSpec } from '../protocol/tasks/spec.ts';
+import { specOf } from '../protocol/tasks/index.ts';
 import type { Parts } from './split.ts';
 import type { DatasetOptions } from './task-data.ts';
 
@@ -11,18 +13,15 @@ const maximumLabels = 1000;
 const fewestUnique = 20;
 
 // By code unit: the same on every machine.
-export function distinctOutcomes(raws: readonly Outcome[]): string[] {
-  return [...new Set(raws.map(({ outcome }) => outcome))].sort((left, right) => (left < right ? -1 : 1));
+export function distinctLabels(raws: readonly Outcome[], target: TargetSpec): string[] {
+  return [...new Set(raws.flatMap(({ outcome }) => target.labelsIn(outcome)))].sort((left, right) =>
+    left < right ? -1 : 1,
+  );
 }
 
-async function foreignLabels(
-  path: string,
-  parts: Parts<readonly Outcome[]>,
-  labels: readonly string[],
-): Promise<Failure> {
+async function foreignLabels(path: string, found: readonly string[], labels: readonly string[]): Promise<Failure> {
   const { isTellable, tellable } = await import('./readers/tellable.ts');
-  const all = [...parts.train, ...parts.validation, ...parts.test];
-  const foreign = distinctOutcomes(all).filter((label) => !labels.includes(label));
+  const foreign = found.filter((label) => !labels.includes(label));
   const first = foreign.find(isTellable) ?? 'YOURS';
   return new Failure(
     'label-unknown',
@@ -33,7 +32,7 @@ async function foreignLabels(
 
 /** @throws Failure option-invalid, data-invalid, label-unknown, data-single-class. */
 export async function checkLabels(
-  { path, isForEvaluation = false, study }: Pick<DatasetOptions, 'path' | 'isForEvaluation' | 'study'>,
+  { path, task, isForEvaluation = false, study }: Pick<DatasetOptions, 'path' | 'task' | 'isForEvaluation' | 'study'>,
   parts: Parts<readonly Outcome[]>,
   labels: readonly string[],
   areGiven: boolean,
@@ -46,7 +45,9 @@ export async function checkLabels(
       `${path} has more than ${maximumLabels} different labels. Is --label the column you mean?`,
     );
   const rows = Object.values(parts).flat();
-  const answers = areGiven ? 0 : new Set(rows.map(({ outcome }) => outcome)).size;
+  const { target } = specOf(task);
+  const found = distinctLabels(rows, target);
+  const answers = areGiven ? 0 : found.length;
   if (answers > fewestUnique && 2 * answers > rows.length)
     throw new Failure(
       'data-invalid',
@@ -54,12 +55,14 @@ export async function checkLabels(
         'Name the column that holds the answer, with few different ones, with --label.',
     );
   const known = new Set(labels);
+  const unknownOf = ({ outcome }: Outcome) => target.labelsIn(outcome).find((label) => !known.has(label));
   for (const [part, raws] of Object.entries(parts)) {
-    const unknown = raws.find(({ outcome }) => !known.has(outcome));
+    const unknown = raws.find((raw) => unknownOf(raw) !== undefined);
     if (unknown === undefined) continue;
-    if (study !== undefined) throw await foreignLabels(path, parts, labels);
+    if (study !== undefined) throw await foreignLabels(path, found, labels);
     const { isTellable, tellable } = await import('./readers/tellable.ts');
-    const label = areGiven && isTellable(unknown.outcome) ? `the label "${unknown.outcome}"` : 'a label';
+    const name = unknownOf(unknown) ?? '';
+    const label = areGiven && isTellable(name) ? `the label "${name}"` : 'a label';
     const all = areGiven ? ` (${tellable(labels)})` : '';
     if (isForEvaluation)
       throw new Failure(

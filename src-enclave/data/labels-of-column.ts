@@ -4,7 +4,8 @@
 import { LabelSpelling } from '../protocol/datasets/label-spelling.ts';
 import type { Recipe } from '../protocol/study/study.ts';
 import type { ColumnChoice, ColumnLabels } from '../protocol/study/study-record.ts';
-import { distinctOutcomes } from './check-labels.ts';
+import { specOf } from '../protocol/tasks/index.ts';
+import { distinctLabels } from './check-labels.ts';
 import { isTellable } from './readers/tellable.ts';
 import { readRows } from './task-rows.ts';
 
@@ -20,7 +21,7 @@ export async function labelsOfColumn(
   if (text === null || label === null) return { labels: [], others: 0 };
   const columns = { first: text, second: pair, outcome: label, person: null };
   const { raws } = await readRows({ path, task, seed: 0, mostCharacters: 0 }, columns, null, {});
-  const all = distinctOutcomes(raws);
+  const all = distinctLabels(raws, specOf(task).target);
   const spelling = new LabelSpelling(known);
   const isKnown = (one: string): boolean => known.includes(spelling.of(one));
   const labels = all.filter((one) => isKnown(one) || (all.length <= mostLabels && isTellable(one)));

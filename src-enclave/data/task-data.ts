@@ -9,8 +9,10 @@ import { createRandom } from '../base/random.ts';
 import type { Masking } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
-import { checkLabels, distinctOutcomes } from './check-labels.ts';
+import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../protocol/datasets/label-spelling.ts';
+import type { RowTarget, TargetSpec } from '../protocol/tasks/spec.ts';
+import { hasPair, writes, specOf } from '../protocol/tasks/index.ts';
 import { identifierCheckVersion } from './identifiers/identifier-class.ts';
 import { sha256OfSource } from './readers/source-digest.ts';
 import { readSplit, splitByPerson } from './split.ts';
@@ -25,17 +27,13 @@ import {
   type Watching,
 } from './task-rows.ts';
 
-export type Example = {
+export type Example = RowTarget & {
   /** Zero-based data row in the file. */
   readonly row: number;
   /** The text; the question of `context` and `generation`. */
   readonly first: string;
   /** The other text of `pair`, the context of `context`; else null. */
   readonly second: string | null;
-  /** Index into the task's labels; null for `generation`. */
-  readonly label: number | null;
-  /** The wanted answer of `generation`; else null. */
-  readonly answer: string | null;
   /** Whose row it is, as a keyed hash or as the file has it; left out where nothing says so. */
   readonly person?: string;
   /** Of the person or place, where the data has a column for it: results are told for each. */
@@ -108,20 +106,21 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   const columns = chooseColumns(options);
   const split = await readSplit(options.split);
   const { keepsPeople = true } = options;
-  const isGeneration = options.task === 'generation';
-  const given = isGeneration ? [] : (options.labels ?? (split.kind === 'fixed' ? split.labels : null));
+  const { target } = specOf(options.task);
+  const given = writes(options.task) ? [] : (options.labels ?? (split.kind === 'fixed' ? split.labels : null));
   const read = renamed(
     await readRows(options, columns, split.kind === 'fixed' ? split : null, controls),
+    target,
     options.study,
   );
-  const { raws, notes } = isGeneration ? read : spellAlike(read, given, options.ignoresCase ?? false);
+  const { raws, notes } = spellAlike(read, target, given, options.ignoresCase ?? false);
   const drawn =
     split.kind === 'fixed'
       ? partsByRow(raws, split)
       : mapParts(
           splitByPerson(
             raws.map(({ person }) => (keepsPeople && person) || null),
-            numberOutcomes(raws, isGeneration),
+            strataOf(raws, target),
             split,
             createRandom(options.seed, 'split'),
           ),
@@ -140,9 +139,9 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
       'data-empty',
       `${options.path} has no usable row to train on. Check the file, columns and split.`,
     );
-  const labels = given ?? distinctOutcomes(parts.train);
-  if (!isGeneration) await checkLabels(options, parts, labels, given !== null);
-  const only = options.study === undefined || isGeneration ? [] : distinctOutcomes(parts.train);
+  const labels = given ?? distinctLabels(parts.train, target);
+  if (!writes(options.task)) await checkLabels(options, parts, labels, given !== null);
+  const only = options.study === undefined ? [] : distinctLabels(parts.train, target);
   const caution = only.length === 1 && labels.length > 1 ? [await ofOneAnswer(only)] : [];
   const numbers = new Map(labels.map((label, number) => [label, number]));
   const examples = mapParts(parts, (part) =>
@@ -150,8 +149,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
       row,
       first,
       second,
-      label: isGeneration ? null : expectDefined(numbers.get(outcome), 'label'),
-      answer: isGeneration ? outcome : null,
+      ...target.numbered(outcome, (label) => expectDefined(numbers.get(label), 'label')),
       ...(person === undefined ? {} : { person }),
     })),
   );
@@ -185,15 +183,18 @@ function givenAway(raws: readonly Raw[]): readonly DataNote[] {
 }
 
 /** Labels as the study calls them, where this file calls them otherwise. */
-function renamed<Read extends { readonly raws: readonly Raw[] }>(read: Read, study: StudyRows | undefined): Read {
+function renamed<Read extends { readonly raws: readonly Raw[] }>(
+  read: Read,
+  target: TargetSpec,
+  study: StudyRows | undefined,
+): Read {
   if (study === undefined || study.labelOf.size === 0) return read;
   const spelling = new LabelSpelling([...study.labelOf.keys()]);
-  const raws = read.raws.map((raw) => ({
-    ...raw,
-    outcome: study.labelOf.get(spelling.of(raw.outcome)) ?? raw.outcome,
-  }));
-  return { ...read, raws };
+  return { ...read, raws: relabelled(read.raws, target, (label) => study.labelOf.get(spelling.of(label)) ?? label) };
 }
+
+const relabelled = (raws: readonly Raw[], target: TargetSpec, rename: (label: string) => string): readonly Raw[] =>
+  raws.map((raw) => ({ ...raw, outcome: target.renamed(raw.outcome, rename) }));
 
 function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptions): Columns {
   const needs = (column: string | undefined, option: string): string => {
@@ -203,16 +204,15 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
       `The task ${task} needs a column for --${option}. Name it: --${option} COLUMN.`,
     );
   };
-  const hasPair = task === 'pair' || task === 'context';
-  if (!hasPair && pair !== undefined)
+  if (!hasPair(task) && pair !== undefined)
     throw new Failure(
       'option-invalid',
       `The task ${task} has no second text. Leave out --pair, or choose --task pair.`,
     );
   return {
     first: text,
-    second: hasPair ? needs(pair, 'pair') : null,
-    outcome: task === 'generation' ? needs(answer, 'answer') : needs(label, 'label'),
+    second: hasPair(task) ? needs(pair, 'pair') : null,
+    outcome: writes(task) ? needs(answer, 'answer') : needs(label, 'label'),
     person: person ?? null,
   };
 }
@@ -220,15 +220,16 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
 /** Labels that are known are meant whatever their case; of others that differ in nothing else, a person decides. */
 function spellAlike(
   { raws: written, notes }: { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] },
+  target: TargetSpec,
   known: readonly string[] | null,
   ignoresCase: boolean,
 ): { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] } {
   const numbers = new LabelSpelling(known ?? [], numberSpelling);
-  const raws = written.map((raw) => ({ ...raw, outcome: numbers.of(raw.outcome) }));
+  const raws = relabelled(written, target, (label) => numbers.of(label));
   const spelling = new LabelSpelling(known ?? []);
-  const spelt = raws.map((raw) => ({ ...raw, outcome: spelling.of(raw.outcome) }));
-  const labels = new Set(raws.map(({ outcome }) => outcome)).size;
-  const others = labels - new Set(spelt.map(({ outcome }) => outcome)).size;
+  const spelt = relabelled(raws, target, (label) => spelling.of(label));
+  const labels = distinctLabels(raws, target).length;
+  const others = labels - distinctLabels(spelt, target).length;
   if (others === 0 && known === null) return { raws, notes };
   if (known !== null || ignoresCase) return { raws: spelt, notes };
   const message = `${others} of the ${labels} labels differ from another one in case only, and are learned as labels of their own. With --ignore-case they are one.`;
@@ -262,10 +263,9 @@ function partitionsByIndex(split: FixedSplit, train: readonly Example[]): TaskDa
   return new Map([...split.hospitals].map(([name, parts]) => [name, parts.map(toIndices)]));
 }
 
-function numberOutcomes(raws: readonly Raw[], isGeneration: boolean): (number | null)[] {
-  if (isGeneration) return raws.map(() => null);
-  const numbers = new Map(distinctOutcomes(raws).map((outcome, number) => [outcome, number]));
-  return raws.map(({ outcome }) => expectDefined(numbers.get(outcome), 'label'));
+function strataOf(raws: readonly Raw[], target: TargetSpec): (number | null)[] {
+  const numbers = new Map(distinctLabels(raws, target).map((label, number) => [label, number]));
+  return raws.map(({ outcome }) => target.numbered(outcome, (label) => numbers.get(label) ?? 0).label);
 }
 
 function mapParts<T, U>(parts: Parts<T>, change: (part: T) => U): Parts<U> {

@@ -5,11 +5,11 @@ import { basename } from 'node:path';
 
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
-import { labelOf } from '../protocol/datasets/label-spelling.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
 import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
+import { writes, specOf } from '../protocol/tasks/index.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
 import type { ReadControls, ReadOptions } from './readers/source-types.ts';
@@ -69,7 +69,7 @@ export async function readRows(
   const draw = new RowDraw<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
-  const hasAnswers = task === 'generation';
+  const hasAnswers = writes(task);
   const bare = ({ second, outcome, ...rest }: Raw): Raw => ({
     ...rest,
     first: '',
@@ -149,7 +149,7 @@ async function* rawsOf(
       row,
       first: field(columns.first),
       second: columns.second === null ? null : field(columns.second),
-      outcome: task === 'generation' ? outcome : labelOf(outcome),
+      outcome: specOf(task).target.read(outcome),
       ...(person === '' ? {} : { person }),
     };
   }
@@ -162,7 +162,7 @@ function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string)
     ...rest,
     first: mask(first),
     second: second === null ? null : mask(second),
-    outcome: task === 'generation' ? mask(outcome) : outcome,
+    outcome: writes(task) ? mask(outcome) : outcome,
   };
 }
 

@@ -22,6 +22,7 @@ import { retrainingSchema, type Retraining } from '../protocol/datasets/records.
 import { countedAs } from '../storage/person-key.ts';
 import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';
+import { specOf } from '../protocol/tasks/index.ts';
 import { misreadWarning } from './misreadings.ts';
 import { rowsOf } from './card-facts.ts';
 
@@ -163,11 +164,8 @@ export class DatasetRegistry {
     let row = -1;
     for await (const { first, second, outcome } of this.#rows(card)) {
       if (++row % every !== 0) continue;
-      const answer = card.task === 'generation' ? outcome : null;
-      if (
-        some.push({ row, first, second, label: answer === null ? card.labels.indexOf(outcome) : null, answer }) === most
-      )
-        break;
+      const target = specOf(card.task).target.numbered(outcome, (label) => card.labels.indexOf(label));
+      if (some.push({ row, first, second, ...target }) === most) break;
     }
     return some;
   }
@@ -342,7 +340,7 @@ async function taskDatasetOf(
   rows: AsyncIterable<DatasetRow>,
   leftOut: LeftOut,
 ): Promise<TaskDataset> {
-  const isGeneration = card.task === 'generation';
+  const { target } = specOf(card.task);
   const numbers = new Map(card.labels.map((label, number) => [label, number]));
   const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
   let row = -1;
@@ -354,8 +352,7 @@ async function taskDatasetOf(
       row,
       first,
       second,
-      label: isGeneration ? null : (numbers.get(outcome) ?? unknownLabel()),
-      answer: isGeneration ? outcome : null,
+      ...target.numbered(outcome, (label) => numbers.get(label) ?? unknownLabel()),
       ...(person === null ? {} : { person }),
       ...(group === null ? {} : { group }),
     });

@@ -201,7 +201,7 @@ export class Imports {
       staged: this.#staged(draft),
       rows: total,
       decisions: await this.#decisions(draft),
-      isGeneration: draft.answers.task?.task === 'generation',
+      task: draft.answers.task?.task ?? 'classification',
       split: expectDefined(draft.answers.split, 'split'),
       signal,
       onProgress: (rows) => onProgress?.({ what: 'comparing', done: rows, total, rows, startedAtMs }),
@@ -338,7 +338,7 @@ export class Imports {
       decisions,
       arrangement,
       content: vault.content,
-      isGeneration: task.task === 'generation',
+      task: task.task,
       lengths: reading.lengths,
       signal: controls.signal,
     });

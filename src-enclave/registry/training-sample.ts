@@ -6,6 +6,7 @@ import { readStaging, type Staged } from '../data/import/staging.ts';
 import type { Example } from '../data/task-data.ts';
 import type { TrainingTrial } from '../protocol/datasets/import-facts.ts';
 import type { Task } from '../protocol/results/run-events.ts';
+import { specOf } from '../protocol/tasks/index.ts';
 
 type TrainingSample = {
   readonly task: Task;
@@ -27,7 +28,8 @@ export async function trainingSample(
   { task, rows, signal }: { readonly task: Task; readonly rows: number; readonly signal: AbortSignal | undefined },
 ): Promise<TrainingSample> {
   const every = Math.max(1, Math.floor(Math.min(rows, mostRead) / sampleRows));
-  const labels = new Map<string, number>();
+  const labels: string[] = [];
+  const numberOf = (label: string): number => (labels.includes(label) ? labels.indexOf(label) : labels.push(label) - 1);
   const examples: Example[] = [];
   let index = -1;
   for await (const row of readStaging(staged.path, staged.key)) {
@@ -36,14 +38,7 @@ export async function trainingSample(
     index++;
     if (index % every !== 0) continue;
     const { first, second, outcome } = decisions.masked(row);
-    const label = labels.get(outcome) ?? labels.size;
-    labels.set(outcome, label);
-    examples.push({
-      row: index,
-      first,
-      second,
-      ...(task === 'generation' ? { label: null, answer: outcome } : { label, answer: null }),
-    });
+    examples.push({ row: index, first, second, ...specOf(task).target.numbered(outcome, numberOf) });
   }
-  return { task, labels: task === 'generation' ? [] : [...labels.keys()], examples };
+  return { task, labels, examples };
 }

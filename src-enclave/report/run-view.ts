@@ -7,6 +7,7 @@ import type { Measure } from '../protocol/results/metrics.ts';
 import { formatIn, type Format } from '../protocol/words/number-format.ts';
 import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
 import type { Confusion, Exchanged, Metrics, RunEvent, RunPlan, RunResult } from '../protocol/results/run-events.ts';
+import { writes } from '../protocol/tasks/index.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
 import { de } from './words/de.ts';
 import { en, type ReportWords } from './words/en.ts';
@@ -141,6 +142,6 @@ export function measureIn(view: RunView): Measure {
 
 /** The number by which models of this run are compared, as drawn: that measure, or perplexity where text is generated. */
 export function scoreOf(view: RunView, metrics: Metrics, measure = measureIn(view)): number | null {
-  const score = view.plan.data.task === 'generation' ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
+  const score = writes(view.plan.data.task) ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
   return Number.isFinite(score) ? score : null;
 }

@@ -14,6 +14,7 @@ import { publishedClassifier, type PublishedClassifier } from '../model/heads/pu
 import { ModelDefinition } from '../model/model-definition.ts';
 import { withChangedTensors } from '../model/weights/changed-store.ts';
 import type { EvaluateOptions } from '../protocol/options/run-options.ts';
+import { writes, supports } from '../protocol/tasks/index.ts';
 import { initialParameters, openNamedModel } from './run-model.ts';
 
 type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'storeRoot'>;
@@ -76,8 +77,9 @@ export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
     definition,
     parameters: splitParameters(definition.layout, initialParameters(definition, 0, checkpoint)),
   });
-  const published = task === 'generation' ? null : publishedClassifier(checkpoint);
-  if (published === null && (task ?? 'generation') === 'generation' && !isEncoder(checkpoint.config)) {
+  const published =
+    task === undefined || supports(task, 'published-classifier') ? publishedClassifier(checkpoint) : null;
+  if (published === null && (task === undefined || writes(task)) && !isEncoder(checkpoint.config)) {
     const writing = new ModelDefinition(checkpoint.config, untrained, { kind: 'languageModel' });
     return { ...answering(writing), sidecar: null, decision: null, checkpoint, published };
   }

@@ -21,6 +21,7 @@ import type { ModelSession } from '../training/model-session.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
+import { writes, expectSupport } from '../protocol/tasks/index.ts';
 import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
 import { chooseRecipe } from './plan/choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
@@ -153,6 +154,7 @@ async function prepareWith(
   const command = 'hospitals' in options ? 'simulate' : 'train';
   // Refused before any data is read.
   const { split, keptLayers } = 'hospitals' in options ? splitOf(options, config) : {};
+  if (split) expectSupport(options.task, 'split');
   const askedCut = ('hospitals' in options ? keptLayers : options.cut) ?? null;
   if (askedCut !== null) expectCut(askedCut, config.layers);
   const { dataset: chosen, registered } = await openChosenData(
@@ -223,7 +225,7 @@ async function prepareWith(
     adapter: {
       ...describeAdapter(options, definition),
       ...sparseOf(options),
-      ...(isAlone && dataset.task !== 'generation' && { classifier: published ? 'published' : 'new' }),
+      ...(isAlone && !writes(dataset.task) && { classifier: published ? 'published' : 'new' }),
     },
     training: {
       epochs: options.epochs,

@@ -13,6 +13,7 @@ import type { Evaluation } from '../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { Trainer, type TrainerOptions, type TrainingStep } from '../training/trainer.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
+import { writes } from '../protocol/tasks/index.ts';
 import { besideUntrained } from './evaluation/beside-untrained.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
@@ -152,7 +153,7 @@ export class RunContext {
     // A graphics processor may be gone by then.
     // How long a written text may be followed from this computer's memory.
     const { task, maxTokens } = prepared.plan.data;
-    const length = task === 'generation' ? { maxTokens } : {};
+    const length = writes(task) ? { maxTokens } : {};
     const kept = { ...options, ...length, arithmetic: isFound ? options.arithmetic : computing.arithmetic, ...dataset };
     const folder = await RunFolder.create(path, prepared.plan, kept);
     return new RunContext(prepared, options, folder, initialRunState(prepared.inputsSha256), false, handles);

@@ -12,6 +12,7 @@ import type { Task } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { formerSampleFile, sampleOfTask, samples, type SampleName } from '../protocol/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
+import { writes } from '../protocol/tasks/index.ts';
 
 /** Where a sample has its split. */
 export function splitBeside(path: string): string {
@@ -102,7 +103,7 @@ export function withLabels(
   labelOf: ReadonlyMap<string, string> = new Map(),
 ): TaskDataset {
   const isSame = labelOf.size === 0 && isDeepStrictEqual(labels, dataset.labels);
-  if (labels === undefined || dataset.task === 'generation' || isSame) return dataset;
+  if (labels === undefined || writes(dataset.task) || isSame) return dataset;
   const [own, known] = [new LabelSpelling([...labelOf.keys()]), new LabelSpelling(labels)];
   const numbers = dataset.labels.map((label) => labels.indexOf(known.of(labelOf.get(own.of(label)) ?? label)));
   const renumber = (examples: readonly Example[]): readonly Example[] =>
@@ -136,7 +137,7 @@ export async function loadChosenData(
         `This run began on ${formerSampleFile}, the sample of an earlier version, which no longer comes with Cloister. To go on, add --data with that file (in assets/data of that version, its split file beside it), or start a new run.`,
       );
     // Pairs are taken by the order of their labels, whatever an adapter calls its two.
-    const named = choices.task === 'pair' ? undefined : labels;
+    const named = choices.task === samples.pairs.task ? undefined : labels;
     return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation });
   }
   if (choices.text === null)

@@ -19,6 +19,7 @@ import type { Task } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions, WeightsChoice } from '../protocol/options/run-options.ts';
 import type { Recipe } from '../protocol/study/study.ts';
 import type { ModelSession } from '../training/model-session.ts';
+import { writes } from '../protocol/tasks/index.ts';
 
 /** The models that come with the program, by name, with their folders. */
 export function embeddedModels(): Readonly<Record<string, string>> {
@@ -163,7 +164,7 @@ function hasPooler({ config, weights }: Checkpoint): boolean {
 
 /** Encoders are pooled as they were published (their pooler, else the mean); decoders by the last token. */
 function headConfig(task: Task, checkpoint: Checkpoint, classes: number, readsMean: boolean): HeadConfig {
-  if (task === 'generation') return { kind: 'languageModel' };
+  if (writes(task)) return { kind: 'languageModel' };
   const { config } = checkpoint;
   if (!isEncoder(config)) return { kind: 'classification', pooling: 'last', classes, module: 'score', dropout: 0 };
   const pooling = hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';

@@ -10,6 +10,7 @@ import { withFittingBatch } from '../runs/plan/fitting-batch.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
 import { areLong } from '../training/batching/windows.ts';
+import { supports } from '../protocol/tasks/index.ts';
 
 type Whole = { readonly prepared: PreparedRun; readonly options: SimulateOptions };
 
@@ -34,7 +35,7 @@ async function inSteps({ prepared, options }: Whole): Promise<Whole> {
     headLearningRate: options.headLearningRate * length.rateShare,
   };
   // What follows from the losses needs labels to compare them with.
-  const watched = options.restarts && task !== 'generation' ? { restarts: options.restarts } : null;
+  const watched = options.restarts && supports(task, 'restarts') ? { restarts: options.restarts } : null;
   const isLengthOpen = watched !== null && !wasFirstLook && !isLong && open.includes('epochs');
   const followed = { ...watched, ...(isLengthOpen ? { isLengthOpen } : {}) };
   const training = { ...plan.training, ...numbers, ...followed, batchSize: batch, warmupFraction };

@@ -36,6 +36,7 @@ import type { HeadSteps } from '../protocol/results/run-events.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { hasLinearHead } from '../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
+import { writes, expectSupport } from '../protocol/tasks/index.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;
@@ -132,7 +133,8 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
     const chosen = readsMean === true && hasMeanToRead(checkpoint) ? asked : plain;
     if (chosen.split !== undefined) expectCut(chosen.split.cut, checkpoint.config.layers);
     const classes = chosen.labels.length;
-    if (chosen.task !== 'generation' && classes < 2)
+    if (chosen.split) expectSupport(chosen.task, 'split');
+    if (!writes(chosen.task) && classes < 2)
       throw new Failure(
         'option-invalid',
         '--labels is needed: the answers of the study, in order, separated by commas.',

@@ -5,6 +5,7 @@
 
 import type { Task, TrainingNumber } from '../protocol/results/run-events.ts';
 import { usualBatch } from '../protocol/options/usual-numbers.ts';
+import { writes, specOf } from '../protocol/tasks/index.ts';
 
 /** What the options say: defaults for plenty of rows, and what a person chose. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
@@ -23,10 +24,6 @@ type ToTrain = {
 /** Of the steps, in which the rates go up from 0. */
 export const warmupFraction = 0.06;
 
-/** Fewer leave an adapter near its start, however many rows were in each. Long answers teach with every word. */
-const enoughSteps = { classes: 400, generation: 60 } as const;
-/** Passes that few rows are worth: with more, a model learns them by heart. */
-const mostPasses = { classes: 16, generation: 8 } as const;
 /** Over long texts a fitted head leaves little to learn: more passes, or longer steps, make a model surer and no better. */
 const overLongTexts = { passes: 1, rateShare: 1 / 3 } as const;
 /** With few rows, batches are halved before there are more passes, and again when those do not suffice. */
@@ -40,8 +37,7 @@ export function trainingRecipe(
   given: TrainingNumbers,
   { rows, task, open, leastBatch = smallestBatch, isLong = false }: ToTrain,
 ): TrainingNumbers {
-  const kind = task === 'generation' ? 'generation' : 'classes';
-  const enough = enoughSteps[kind];
+  const { enoughSteps: enough, mostEpochs } = specOf(task).defaults;
   const isOpen = (name: TrainingNumber): boolean => open.includes(name);
   let { batch, epochs } = given;
   const isShort = (): boolean => epochs * Math.ceil(rows / batch) < enough;
@@ -49,15 +45,14 @@ export function trainingRecipe(
     while (isOpen('batch') && batch >= 2 * Math.max(least, leastBatch) && isShort()) batch = Math.floor(batch / 2);
   };
   const addPasses = (): void => {
-    if (isOpen('epochs'))
-      epochs = Math.max(epochs, Math.min(mostPasses[kind], Math.ceil(enough / Math.ceil(rows / batch))));
+    if (isOpen('epochs')) epochs = Math.max(epochs, Math.min(mostEpochs, Math.ceil(enough / Math.ceil(rows / batch))));
   };
   if (isLong && isOpen('epochs')) epochs = overLongTexts.passes;
   halveTo(smallBatch);
   // Long answers are not read again before smaller batches have been tried.
-  if (kind === 'classes' && !isLong) addPasses();
+  if (!writes(task) && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
-  if (kind === 'generation') addPasses();
+  if (writes(task)) addPasses();
   // A person's own batches go with the rates that they always had.
   const share = (isOpen('batch') ? Math.sqrt(batch / usualBatch(task)) : 1) * (isLong ? overLongTexts.rateShare : 1);
   return {

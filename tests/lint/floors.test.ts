@@ -35,6 +35,7 @@ function badFiles(): ReadonlyMap<string, readonly string[]> {
       'electron',
       '../../../src-main/thing.ts',
       './thing.ts',
+      '../tasks/thing.ts',
       'zod',
     ]);
   const enclave = folders.map((folder) => `../src-enclave/${folder}/thing.ts`);
@@ -67,7 +68,7 @@ function lint(folder: string): Promise<readonly Finding[]> {
         } = JSON.parse(stdout);
         done(
           report.diagnostics
-            .filter((one) => one.code.includes('no-restricted-imports'))
+            .filter((one) => /no-restricted-imports|no-task-literal/.test(one.code))
             .map((one) => ({
               file: one.filename.replaceAll('\\', '/'),
               line: one.labels[0]?.span.line ?? 0,
@@ -81,14 +82,30 @@ function lint(folder: string): Promise<readonly Finding[]> {
   });
 }
 
+const comparing = ['src-enclave/runs', 'src-renderer', 'src-enclave/tasks', 'src-enclave/protocol/tasks'];
+const byName = [
+  "use(task === 'generation');",
+  "use('pair' !== plan.data.task);",
+  "use(card?.task === 'context');",
+  "use((datasetTask ?? other) === 'pair');",
+  "switch (run.task) { case 'pair': }",
+];
+const byOthers = ['use(task === null);', 'use(task === sidecar.task);', "use(head.kind === 'classification');"];
+
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'cloister-floors-'));
   await copyFile(resolve('oxlint.config.ts'), join(root, 'oxlint.config.ts'));
+  await mkdir(join(root, 'build'));
+  await copyFile(resolve('build/lint-rules.ts'), join(root, 'build/lint-rules.ts'));
   await symlink(resolve('node_modules'), join(root, 'node_modules'), 'junction');
   for (const [path, imports] of badFiles()) {
     await mkdir(dirname(join(root, path)), { recursive: true });
     const lines = imports.map((name, index) => `import { thing as thing${index} } from '${name}';`);
     await writeFile(join(root, path), `${lines.join('\n')}\n`);
+  }
+  for (const folder of comparing) {
+    await mkdir(join(root, folder), { recursive: true });
+    await writeFile(join(root, folder, 'compares.ts'), [...byName, ...byOthers].join('\n'));
   }
   findings = await lint(root);
 });
@@ -118,6 +135,13 @@ describe.each(folders)('src-enclave/%s', (from) => {
   });
 });
 
+it('a task is compared with its name in the folders of tasks only', () => {
+  const refusedIn = (folder: string): readonly number[] =>
+    findings.filter(({ file }) => file.endsWith(`${folder}/compares.ts`)).map(({ line }) => line);
+  const lines = byName.map((_, at) => at + 1);
+  expect(comparing.map((folder) => refusedIn(folder).toSorted((a, b) => a - b))).toEqual([lines, lines, [], []]);
+});
+
 describe('the other processes', () => {
   it('src-main knows host, protocol and base only', () => {
     const allowed = new Set(['host', 'protocol', 'base']);
@@ -140,6 +164,7 @@ describe('the other processes', () => {
 
 it('each message names the way out', () => {
   expect(findings.length).toBeGreaterThan(100);
-  const wayOut = /Move what is shared down|as arguments|through src-|import only|import src-main\/contract/u;
+  const wayOut =
+    /add it to the spec|Move what is shared down|as arguments|through src-|import only|import src-main\/contract/u;
   expect(findings.filter((one) => !wayOut.test(one.message))).toEqual([]);
 });

@@ -15,6 +15,7 @@ import { encodeExamples } from '../../training/batching/encode.ts';
 import { softmax } from '../../training/evaluation/evaluation.ts';
 import type { AnsweringModel } from '../../training/model-session.ts';
 import { frontModel, type Ask } from '../../training/activations/split-answers.ts';
+import { hasPair, writes } from '../../protocol/tasks/index.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { hospitalLink, toldOfLink } from './hospital-link.ts';
@@ -99,14 +100,14 @@ async function* answersOf(
   const tokenizer = checkpoint.tokenizer();
   // The server has the trained parameters.
   const parameters = new Float32Array();
-  if (task === 'generation') {
+  if (writes(task)) {
     const writer = { session: front, tokenizer, parameters };
     const sampling = { temperature, topP };
     for await (const text of streamAnswer(writer, question, { maxNewTokens, sampling, seed }, signal))
       yield { kind: 'wrote', text };
     return;
   }
-  const isPair = task === 'pair' || task === 'context';
+  const isPair = hasPair(task);
   if (isPair !== (pair !== null))
     throw new Failure(
       'option-invalid',

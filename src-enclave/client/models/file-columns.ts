@@ -11,7 +11,7 @@ import type { TrialReading } from '../../protocol/results/trial.ts';
 import type { ModelFacts } from '../../protocol/results/tried-models.ts';
 import { sourceFacts } from '../../registry/source-facts.ts';
 import { LabelVotes } from '../../runs/predict/new-rows.ts';
-import { readsTwo } from '../../runs/predict/predictor.ts';
+import { hasPair } from '../../protocol/tasks/index.ts';
 
 const mostLooked = 500;
 const idName = /(?:^|[\s_.-])(?:id|nr|no|number|key)\.?$|nummer$|^file$/i;
@@ -31,7 +31,7 @@ export async function fileColumns(path: string, reading: TrialReading, model: Mo
   const usedAs = (use: string): string | undefined => names.find((name) => uses[name] === use);
   const longest = source.columns.toSorted((a, b) => b.averageCharacters - a.averageCharacters).map(({ name }) => name);
   const text = usedAs('text') ?? longest[0] ?? null;
-  const pair = readsTwo(model) ? (usedAs('pair') ?? longest.find((name) => name !== text) ?? null) : null;
+  const pair = hasPair(model.task) ? (usedAs('pair') ?? longest.find((name) => name !== text) ?? null) : null;
   const free = source.columns.filter(({ name }) => name !== text && name !== pair);
   const id =
     free.find(({ name, distinct }) => idName.test(name) && distinct === source.rowsSampled)?.name ??

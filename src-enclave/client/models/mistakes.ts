@@ -3,7 +3,6 @@
 
 import type { AuditLog } from '../../ledger/audit-log.ts';
 import { expectDefined } from '../../base/expect.ts';
-import { Failure } from '../../base/failure.ts';
 import { defaultMasked } from '../../data/identifiers/default-masked.ts';
 import {
   mostMistakeLetters,
@@ -14,6 +13,7 @@ import {
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import { openChosenData } from '../../runs/run-data.ts';
+import { expectSupport } from '../../protocol/tasks/index.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
@@ -41,8 +41,7 @@ export async function mistakesOf(
   signal: AbortSignal,
 ): Promise<Mistakes> {
   const { labels, task } = model;
-  if (task === 'generation')
-    throw new Failure('option-invalid', 'Mistakes can be read of models whose answers are right or wrong.');
+  expectSupport(task, 'mistakes');
   const { dataset, registered, isPublic, study } = await readRows();
   const examples = dataset.examples.test;
   // They were masked when they were read.

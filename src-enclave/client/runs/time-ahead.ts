@@ -11,6 +11,7 @@ import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expecte
 import { computingFor } from '../../runs/compute/model-computing.ts';
 import { initialParameters, openNamedModel } from '../../runs/run-model.ts';
 import { ModelSession } from '../../training/model-session.ts';
+import { writes, supports } from '../../protocol/tasks/index.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
 const probe = { texts: 16, tokens: 64, times: 3 };
@@ -66,9 +67,9 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);
   const isPlain = method.kind === 'federated' && choice.epsilon === null;
-  const isHeadFirst = task !== 'generation' && isEncoder(config) && (isSimulated || choice.epsilon === null);
+  const isHeadFirst = supports(task, 'head-first') && isEncoder(config) && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
-  const isLong = task !== 'generation' && !isInOnePiece && tokens > longTokens;
+  const isLong = !writes(task) && !isInOnePiece && tokens > longTokens;
   const ofPlain = isLong && isHeadFirst && isPlain && choice.adapter === 'lora' ? 1 / 3 : 1;
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : ofPlain;
   return {

@@ -10,6 +10,7 @@ import type { ContentStore } from '../../storage/content-store.ts';
 import type { Sealed } from '../../storage/sealed-stream.ts';
 import { readSplit } from '../split.ts';
 import { throwIfCancelled } from '../../base/failure.ts';
+import { specOf, type Task } from '../../protocol/tasks/index.ts';
 import { arrangeRows, leftOut, parts, type Arrangement } from './arrange-rows.ts';
 import type { FindingDecisions } from './finding-decisions.ts';
 import { RowIndex } from './row-index.ts';
@@ -26,7 +27,7 @@ type PlanOptions = {
   readonly staged: Staged;
   readonly rows: number;
   readonly decisions: FindingDecisions;
-  readonly isGeneration: boolean;
+  readonly task: Task;
   readonly split: ImportAnswer<'split'>;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((rows: number) => void) | undefined;
@@ -43,6 +44,7 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
     labels.set(name, number);
     return number;
   };
+  const isStratified = specOf(options.task).target.kind === 'class';
   const singly = { mask: 0, generalise: 0, drop: 0, keep: 0 };
   let bytes = 0;
   for await (const row of readStaging(staged.path, staged.key)) {
@@ -51,8 +53,8 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
     index.add({
       signature: signatureOf(row.first, row.second),
       person: row.person,
-      // Answers in words are only asked whether they are the same.
-      label: options.isGeneration ? textHash(row.outcome) : labelOf(row.outcome),
+      // Other targets than classes are only asked whether they are the same.
+      label: isStratified ? labelOf(row.outcome) : textHash(row.outcome),
       isDropped: decisions.isDropped(row, singly),
     });
     bytes += row.first.length + (row.second?.length ?? 0) + row.outcome.length + 160;
@@ -71,7 +73,7 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
         : await fixedSplit(given.path),
     sourceRows,
     keepsTogether: split.duplicates === 'one-side',
-    isStratified: !options.isGeneration,
+    isStratified,
   });
   return { arrangement, facts: { ...factsOf(arrangement, bytes), singly } };
 }
@@ -111,17 +113,16 @@ type WriteOptions = {
   readonly decisions: FindingDecisions;
   readonly arrangement: Arrangement;
   readonly content: ContentStore;
-  readonly isGeneration: boolean;
+  readonly task: Task;
   readonly lengths: DatasetStatistics['lengths'];
   readonly signal?: AbortSignal | undefined;
 };
 
 /** Writes the rows into the content store. @throws Failure disk-full, cancelled, dataset-damaged. */
 export async function writeContent(options: WriteOptions): Promise<WrittenContent> {
-  const { staged, arrangement, content, decisions, isGeneration, signal } = options;
+  const { staged, arrangement, content, decisions, task, signal } = options;
   const lines = new SealedLines(await content.create());
   const labels = new Map<string, number>();
-  const trainLabels = new Set<string>();
   const groups = new Map<string, number>();
   const people = arrangement.people?.all ?? 0;
   let years: { from: number; to: number } | null = null;
@@ -134,8 +135,7 @@ export async function writeContent(options: WriteOptions): Promise<WrittenConten
       if (part === undefined) continue;
       const row: DatasetRow = { part, ...decisions.masked(staging) };
       await lines.add(canonicalJson(row));
-      if (!isGeneration) labels.set(row.outcome, (labels.get(row.outcome) ?? 0) + 1);
-      if (!isGeneration && part === 'train') trainLabels.add(row.outcome);
+      for (const label of specOf(task).target.labelsIn(row.outcome)) labels.set(label, (labels.get(label) ?? 0) + 1);
       if (row.group !== null) groups.set(row.group, (groups.get(row.group) ?? 0) + 1);
       if (row.year !== null)
         years =

@@ -16,10 +16,11 @@ import {
 } from '../identifiers/identifier-class.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
 import { compileSitePattern } from '../identifiers/site-patterns.ts';
-import { LabelSpelling, labelOf, numberSpelling } from '../../protocol/datasets/label-spelling.ts';
+import { LabelSpelling, numberSpelling } from '../../protocol/datasets/label-spelling.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary } from '../readers/source-types.ts';
 import { Failure } from '../../base/failure.ts';
+import { writes, specOf } from '../../protocol/tasks/index.ts';
 import { DistinctCount } from './distinct-count.ts';
 import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 
@@ -90,7 +91,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     return second === null ? found : withLabels(text, found, await second.label(text, options.signal));
   };
   const tally = new ReadingTally(columns.person !== null);
-  const isGeneration = task.task === 'generation';
+  const { target } = specOf(task.task);
   const spelling = new LabelSpelling();
   const numbers = new LabelSpelling([], numberSpelling);
   let summary: ReadSummary | null = null;
@@ -105,8 +106,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     const first = (field(columns.first) ?? '').trim();
     const pair = field(columns.second)?.trim() ?? null;
     const answer = field(columns.outcome) ?? '';
-    const written = isGeneration ? answer.trim() : numbers.of(labelOf(answer));
-    const outcome = minimise.ignoreCase === true && !isGeneration ? spelling.of(written) : written;
+    const written = target.renamed(target.read(answer).trim(), (label) => numbers.of(label));
+    const outcome = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
     const year = yearOf(field(columns.date));
     const { years, longestText } = minimise;
     if (first === '') tally.withoutText++;
@@ -117,7 +118,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       const found: readonly [readonly Finding[], readonly Finding[], readonly Finding[]] = [
         await check(first),
         pair === null ? [] : await check(pair),
-        isGeneration ? await check(outcome) : [],
+        writes(task.task) ? await check(outcome) : [],
       ];
       const person = personHash(personSecret, field(columns.person) ?? '');
       const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
@@ -132,7 +133,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         group: field(columns.group)?.trim().slice(0, longestGroup) || null,
         findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
       };
-      tally.add(staged, found.flat(), isGeneration);
+      tally.add(staged, found.flat(), target.labelsIn(outcome));
       await lines.add(JSON.stringify(staged));
     }
   }
@@ -179,7 +180,7 @@ class ReadingTally {
     this.#people = hasPeople ? new DistinctCount() : null;
   }
 
-  add(staged: StagedRow, findings: readonly Finding[], isGeneration: boolean): void {
+  add(staged: StagedRow, findings: readonly Finding[], labels: readonly string[]): void {
     this.#rows++;
     if (findings.length > 0) this.#textsWithFindings++;
     for (const { class: name, detector } of findings) {
@@ -193,7 +194,7 @@ class ReadingTally {
       if (count !== undefined) count.texts++;
     }
     this.#sampleLanguage(staged.first);
-    if (!isGeneration) this.#countLabel(staged.outcome);
+    for (const label of labels) this.#countLabel(label);
     if (staged.person !== null) this.#people?.add(countedAs(staged.person));
     const { year } = staged;
     if (year !== null)

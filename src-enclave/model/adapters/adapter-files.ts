@@ -16,6 +16,7 @@ import { headModules } from '../heads/classification-head.ts';
 import { isPromptMethod, ModelDefinition, type AdapterConfig } from '../model-definition.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
+import { taskSchema } from '../../protocol/tasks/index.ts';
 import { baseTensorsOf } from './base-tensors.ts';
 import { readDecision, writeDecision } from './decision-file.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
@@ -35,7 +36,7 @@ const savedName = (name: string): string => (name.endsWith(`${lengthsKey}.weight
 
 const sidecarSchema = z.object({
   schema: z.literal(1),
-  task: z.enum(['classification', 'pair', 'context', 'generation']),
+  task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'pooler', 'last', 'own']).nullable(),
   labels: z.array(z.string().max(10_000)).max(100_000),

@@ -6,9 +6,10 @@ import { isEncoder, type ModelConfig } from '../config.ts';
 import type { ClassificationHead } from '../heads/classification-head.ts';
 import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
+import { writes, type Task } from '../../protocol/tasks/index.ts';
 
 type StoredFacts = {
-  readonly task: string;
+  readonly task: Task;
   readonly pooling: ClassificationHead['pooling'] | null;
   readonly labels: readonly string[];
 };
@@ -30,7 +31,7 @@ export function headOf(
     /^base_model\.(?:model\.)?(?:classifier|score)\.(?:out_proj\.)?weight$/.test(name),
   )?.[1];
   if (!weight) {
-    if (type === 'SEQ_CLS' || (sidecar && sidecar.task !== 'generation'))
+    if (type === 'SEQ_CLS' || (sidecar && !writes(sidecar.task)))
       throw new Failure(
         'adapter-invalid',
         'The adapter is for classification but holds no classifier. Export it again with its head.',

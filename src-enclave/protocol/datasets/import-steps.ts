@@ -5,7 +5,8 @@ import { z } from 'zod';
 import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUseSchema } from './dataset.ts';
 import type { ImportFacts, RecordDates } from './import-facts.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
-import { taskSchema, type Task } from '../results/run-events.ts';
+import { taskSchema } from '../results/run-events.ts';
+import { hasPair, writes } from '../tasks/index.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 
@@ -207,8 +208,6 @@ export function hasHiddenRows({ source, reading }: ImportFacts): boolean {
   return [...(source?.notes ?? []), ...(reading?.notes ?? [])].some(({ code }) => code.startsWith('hidden-rows'));
 }
 
-export const hasPair = (task: Task): boolean => task === 'pair' || task === 'context';
-
 function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] {
   const { found, block } = problems('fields');
   const columns = Object.entries(answers.fields?.columns ?? {});
@@ -244,7 +243,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading.withoutLabel > read / 2)
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
   if (reading.rows === 0) block('nothing-left');
-  else if (task !== 'generation') {
+  else if (!writes(task)) {
     if (reading.labels === null) block('too-many-answers', { most: mostLabels });
     else if (reading.labels.length < 2) block('one-answer');
     else {

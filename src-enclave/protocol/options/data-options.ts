@@ -8,6 +8,7 @@ import { recordIdSchema } from '../datasets/records.ts';
 import { taskSchema } from '../results/run-events.ts';
 import { encodings, hiddenRowsChoices } from '../datasets/source-kinds.ts';
 import { hospitalsOfLetters, sampleNames, samples } from '../datasets/samples.ts';
+import { specOf } from '../tasks/index.ts';
 
 export const dataFields = {
   /** A file or folder of rows; null is a sample. */
@@ -44,13 +45,6 @@ export const dataFields = {
 
 export type DataChoice = { readonly [Field in keyof typeof dataFields]: z.output<(typeof dataFields)[Field]> };
 
-const neededColumns = {
-  classification: ['text', 'label'],
-  pair: ['text', 'pair', 'label'],
-  context: ['text', 'pair', 'label'],
-  generation: ['text', 'answer'],
-} as const;
-
 const readingFields = ['encoding', 'sheet', 'hiddenRows'] as const;
 const rowFields = ['text', 'pair', 'label', 'answer', 'person', 'split', 'labels', 'mostRows'] as const;
 
@@ -70,7 +64,7 @@ export function checkData(
   if (options.study !== null) complain('study', 'goes with --dataset: a file has no records');
   if (options.data === null) {
     const { task } = samples[options.sample];
-    if (options.task !== null && options.task !== 'pair' && options.task !== task)
+    if (options.task !== null && options.task !== samples.pairs.task && options.task !== task)
       complain('task', `needs --data: the embedded sample is a ${task} task, it has no ${options.task}`);
     for (const field of [...readingFields, ...rowFields])
       if (options[field] !== null) complain(field, 'needs --data: it describes a file of your own');
@@ -82,7 +76,7 @@ export function checkData(
     complain('task', `is needed with --data: one of ${taskSchema.options.join(', ')}`);
     return;
   }
-  for (const field of neededColumns[options.task])
+  for (const field of specOf(options.task).columns)
     if (options[field] === null) complain(field, `is needed for the task ${options.task}: the name of that column`);
 }
 

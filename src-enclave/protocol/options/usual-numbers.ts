@@ -1,10 +1,11 @@
 // Batches, passes and learning rates for plenty of rows. A recipe fits those that nobody chose to the rows that there are.
 
 import type { AdapterKind, Task } from '../results/run-events.ts';
+import { specOf } from '../tasks/index.ts';
 
 /** Rows in a step where there are plenty; the default rates are for batches of this size. */
 export function usualBatch(task: Task): number {
-  return task === 'generation' ? 8 : 16;
+  return specOf(task).defaults.batch;
 }
 
 /** What `train` begins from where nobody chose. */
@@ -15,7 +16,7 @@ export function usualNumbers({ adapter, task }: { readonly adapter: AdapterKind;
   return { batch: usualBatch(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
 }
 
-function adapterRate(adapter: AdapterKind, task: string): number {
+function adapterRate(adapter: AdapterKind, task: Task): number {
   if (adapter === 'prefix' || adapter === 'prompt') return 1e-2;
-  return task === 'generation' ? 1e-3 : 2e-3;
+  return specOf(task).defaults.learningRate;
 }

@@ -9,6 +9,7 @@ import { confusionSchema, metricsSchema } from './metrics.ts';
 import { toldNoteSchema } from '../words/note-words.ts';
 import { hidingSchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
+import { taskSchema, type Task } from '../tasks/index.ts';
 
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
 
@@ -16,8 +17,7 @@ export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
 export type Setting = z.infer<typeof settingSchema>;
 
-export const taskSchema = z.enum(['classification', 'pair', 'context', 'generation']);
-export type Task = z.infer<typeof taskSchema>;
+export { taskSchema, type Task };
 
 export const adapterKindSchema = z.enum(['lora', 'prefix', 'prompt', 'head']);
 export type AdapterKind = z.infer<typeof adapterKindSchema>;

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { toldNoteSchema } from '../words/note-words.ts';
 import { hidingSchema } from '../dp/dp-plan.ts';
+import { taskSchema } from '../tasks/index.ts';
 import {
   adapterKindSchema,
   confusionSchema,
@@ -71,7 +72,7 @@ export const runSummarySchema = z.object({
   dataset: z.string().nullable(),
   /** Of that dataset, all parts; null until the run is prepared, and in runs of older versions. */
   rows: count.nullable().default(null),
-  task: z.enum(['classification', 'pair', 'context', 'generation']).nullable(),
+  task: taskSchema.nullable(),
   adapter: adapterKindSchema.nullable(),
   rank: z.int().nullable(),
   method: methodSchema.default('federated'),

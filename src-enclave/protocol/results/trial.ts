@@ -9,6 +9,7 @@ import { hidingEpsilonSchema } from '../dp/dp-plan.ts';
 import { taskSchema } from './run-events.ts';
 import { encodings } from '../datasets/source-kinds.ts';
 import { lengthLimitSchema } from '../datasets/text-lengths.ts';
+import { supports } from '../tasks/index.ts';
 
 /** Its result, its adapter, and the copy of the file where there is one. */
 export const trialDays = 30;
@@ -43,10 +44,10 @@ export type TrialReading = z.infer<typeof trialReadingSchema>;
 
 const column = z.string().min(1).max(300);
 
-/** What a person confirms before a trial. Answers in words need a model that writes: none comes with the program. */
+/** What a person confirms before a trial. */
 const trialChoiceSchema = z.strictObject({
   reading: trialReadingSchema,
-  task: taskSchema.exclude(['generation']),
+  task: taskSchema.refine((task) => supports(task, 'trial')),
   text: column,
   pair: column.nullable(),
   answer: column,

@@ -14,6 +14,7 @@ import {
   trainingNumberSchema,
 } from '../results/run-events.ts';
 import { base64Of } from '../wire/secure-sum.ts';
+import { supports } from '../tasks/index.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 /** Of a study, and of a hospital in it. */
@@ -155,7 +156,7 @@ export const termsSchema = z
       contributions: minimumHospitals,
       adapter: recipe.adapter,
       hasDora: recipe.dora === true,
-      hasLabels: recipe.task !== 'generation',
+      hasLabels: supports(recipe.task, 'label-counts'),
       isInSteps: steps !== undefined,
       isSplit: recipe.split !== undefined,
     });

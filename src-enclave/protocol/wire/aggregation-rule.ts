@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { complainTo, refuse } from '../options/option-values.ts';
+import { supports, type Task } from '../tasks/index.ts';
 
 /** Rules that weigh by examples: what a hospital sends counts as much as it has rows. */
 const meanRules = ['mean', 'lora-product'] as const;
@@ -113,7 +114,7 @@ export function checkCombining(
     readonly hospitals: number;
     readonly adapter: string;
     readonly dora: boolean;
-    readonly task: string | null;
+    readonly task: Task | null;
     readonly together: string | null;
     readonly method: string;
   },
@@ -123,7 +124,7 @@ export function checkCombining(
     contributions: choices.hospitals,
     adapter: choices.adapter,
     hasDora: choices.dora,
-    hasLabels: choices.task !== 'generation',
+    hasLabels: choices.task === null || supports(choices.task, 'label-counts'),
     isInSteps: choices.together === 'steps',
     isSplit: choices.method === 'split',
   });

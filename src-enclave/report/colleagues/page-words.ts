@@ -6,6 +6,7 @@ import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import { adapterName } from '../adapter-name.ts';
 import { de as german } from '../words/de.ts';
 import { en as english } from '../words/en.ts';
+import { hasPair, specOf } from '../../protocol/tasks/index.ts';
 import type { PageFacts, TakenOut } from './page-facts.ts';
 
 type Sentences = readonly string[];
@@ -78,12 +79,10 @@ const en = ((): PageWords => {
     },
     learned: (facts) => [
       facts.kind === 'sample'
-        ? facts.task === 'pair'
+        ? hasPair(facts.task)
           ? 'To tell whether the answer to a known medical question also answers the question of a person.'
           : 'To tell from a discharge letter whether a venous thrombosis or pulmonary embolism was found in that stay.'
-        : facts.task === 'generation'
-          ? 'To answer questions in words.'
-          : `To read ${facts.task === 'classification' ? 'a text' : 'two texts'} and answer ${answers(facts)}.`,
+        : specOf(facts.task).words.en.learned(answers(facts)),
       facts.hospitals === 0
         ? 'It was trained on one computer.'
         : `${facts.hospitals === null ? 'Hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} trained together in ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds.`,
@@ -147,10 +146,7 @@ const en = ((): PageWords => {
       repeat: 'To repeat it',
       version: 'Made with',
     },
-    use: (facts) =>
-      facts.task === 'generation'
-        ? 'Research on answering questions like those of the data.'
-        : 'Research on sorting texts like those of the data.',
+    use: (facts) => specOf(facts.task).words.en.use,
     notFor: 'Decisions about the care of a patient',
     adapter: ({ adapter, trainedNumbers }) =>
       `${adapterName(adapter, english)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} numbers`}; the base model stayed as it was`,
@@ -193,12 +189,10 @@ const de = ((): PageWords => {
     },
     learned: (facts) => [
       facts.kind === 'sample'
-        ? facts.task === 'pair'
+        ? hasPair(facts.task)
           ? 'Zu erkennen, ob die Antwort auf eine bekannte medizinische Frage auch die Frage eines Menschen beantwortet.'
           : 'An einem Entlassbrief zu erkennen, ob in diesem Aufenthalt eine Venenthrombose oder Lungenembolie gefunden wurde.'
-        : facts.task === 'generation'
-          ? 'Fragen in Worten zu beantworten.'
-          : `${facts.task === 'classification' ? 'Einen Text' : 'Zwei Texte'} zu lesen und mit ${answers(facts)} zu antworten.`,
+        : specOf(facts.task).words.de.learned(answers(facts)),
       facts.hospitals === 0
         ? 'Es wurde auf einem Computer trainiert.'
         : `${facts.hospitals === null ? 'Krankenhäuser' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtuelle '}Krankenhäuser`} trainierten gemeinsam in ${count(facts.rounds.done)} von ${count(facts.rounds.planned)} Runden.`,
@@ -264,10 +258,7 @@ const de = ((): PageWords => {
       repeat: 'Zum Wiederholen',
       version: 'Erstellt mit',
     },
-    use: (facts) =>
-      facts.task === 'generation'
-        ? 'Forschung zum Beantworten von Fragen wie denen der Daten.'
-        : 'Forschung zum Einordnen von Texten wie denen der Daten.',
+    use: (facts) => specOf(facts.task).words.de.use,
     notFor: 'Entscheidungen über die Behandlung eines Patienten',
     adapter: ({ adapter, trainedNumbers }) =>
       `${adapterName(adapter, german)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} Zahlen`}; das Basismodell blieb, wie es war`,

@@ -9,6 +9,7 @@ import { caseWords } from '../../protocol/words/case-words.ts';
 import type { Measure } from '../../protocol/results/metrics.ts';
 import { compareWithAlone, type Comparison } from '../../protocol/results/run-finding.ts';
 import { resultNumbers } from '../../protocol/words/finding-words.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 import { aloneMetrics } from './learning.ts';
 
 type Score = { readonly alone: number | null; readonly together: number | null; readonly pooled: number | null };
@@ -75,7 +76,7 @@ const barLooks = [
 ] as const;
 
 function scoreFormat({ plan, numbers }: RunView): (value: number) => string {
-  return (value) => (plan.data.task === 'generation' ? numbers.perplexity(value) : numbers.percent(value));
+  return (value) => (writes(plan.data.task) ? numbers.perplexity(value) : numbers.percent(value));
 }
 
 function barsOf(score: Score, format: (value: number) => string): readonly Bar[] {
@@ -91,7 +92,7 @@ export function comparisonCard(view: RunView): Html | null {
   if (mean.alone === null && mean.pooled === null) return null;
   const { numbers } = view;
   const { hospitals: say } = view.say;
-  const isGeneration = view.plan.data.task === 'generation';
+  const isGeneration = writes(view.plan.data.task);
   const format = scoreFormat(view);
   const scores = view.hospitals.map((hospital) => ({
     name: hospital.id,
@@ -231,7 +232,7 @@ export function hospitalsCard(view: RunView): Html | null {
       numberColumn(say.rounds),
       numberColumn(say.bars.alone),
       numberColumn(say.together),
-      numberColumn(view.plan.data.task === 'generation' ? say.difference : say.gain),
+      numberColumn(writes(view.plan.data.task) ? say.difference : say.gain),
       numberColumn(say.sent),
       numberColumn(say.received),
     ],

@@ -9,6 +9,7 @@ import { formatMoment } from '../format.ts';
 import { html, type Html } from '../html-escape.ts';
 import { macroF1OfOccurring } from '../../training/evaluation/confusion.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from '../run-view.ts';
+import { writes, specOf } from '../../protocol/tasks/index.ts';
 
 const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
   <rect class="mark-ground" x="1.4" y="1.4" width="13.2" height="13.2" rx="2" />
@@ -32,7 +33,9 @@ export function titleBlock(view: RunView): Html {
     title.started(formatMoment(view.startedAt, language)),
   ].filter((fact) => fact !== null);
   return html`<div class="title">
-    <p class="crumbs">${isSimulated ? title.simulation : title.training} › ${say.tasks[plan.data.task]}</p>
+    <p class="crumbs">
+      ${isSimulated ? title.simulation : title.training} › ${specOf(plan.data.task).words[view.language].name}
+    </p>
     <h1><bdi>${plan.data.name}</bdi> ${tags}</h1>
     <p class="facts">${facts.join(' · ')}</p>
   </div>`;
@@ -77,7 +80,7 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
       value: unit === undefined ? figure : `${figure} ${unit}`,
       note: detail,
     }));
-  if (view.plan.data.task === 'generation') {
+  if (writes(view.plan.data.task)) {
     if (metrics.perplexity !== undefined)
       figures.push({ name: say.perplexity, value: numbers.perplexity(metrics.perplexity), note: rows });
   } else if (metrics.accuracy !== undefined)
@@ -101,7 +104,7 @@ function pooledFigure(view: RunView): KeyFigure | null {
   if (pooled === null || together === null) return null;
   const { numbers } = view;
   const say = view.say.figures;
-  const isGeneration = view.plan.data.task === 'generation';
+  const isGeneration = writes(view.plan.data.task);
   const measure = measureIn(view);
   return {
     name: say.pooled,

@@ -7,6 +7,7 @@ import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
 import { card, definitions, type Cell } from '../tables.ts';
+import { writes, specOf } from '../../protocol/tasks/index.ts';
 
 type Rows = readonly (readonly [string, Cell])[];
 
@@ -38,12 +39,12 @@ function modelGroup(view: RunView): Html {
 function dataGroup(view: RunView): Html {
   const { data } = view.plan;
   const { numbers } = view;
-  const { plan: say, tasks } = view.say;
+  const { plan: say } = view.say;
   return group(
     say.data,
     present([
       [say.name, data.name],
-      [say.task, tasks[data.task]],
+      [say.task, specOf(data.task).words[view.language].name],
       [
         say.columns,
         Object.entries(data.fields)
@@ -98,7 +99,7 @@ function trainingGroup(view: RunView): Html {
       [say.batch, plan.privacy === undefined ? numbers.count(training.batchSize) : null],
       [say.rate, numbers.significant(training.learningRate)],
       // A model that writes answers has no head of its own.
-      [say.headRate, plan.data.task === 'generation' ? null : numbers.significant(training.headLearningRate)],
+      [say.headRate, writes(plan.data.task) ? null : numbers.significant(training.headLearningRate)],
       [say.warmup, numbers.percent(training.warmupFraction, 0)],
       [say.decay, numbers.significant(training.weightDecay)],
       [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],

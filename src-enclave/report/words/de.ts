@@ -64,12 +64,6 @@ export const de: ReportWords = {
     note: 'Hinweis.',
     warned: (code, data) => warned[code]?.(data) ?? null,
   },
-  tasks: {
-    classification: 'Einordnen von Texten',
-    pair: 'Einordnen von Textpaaren',
-    context: 'Einordnen von Fragen mit Zusammenhang',
-    generation: 'Beantworten von Fragen',
-  },
   adapters: {
     lora: (name, rank) => `${name} Rang ${rank}`,
     prefix: (tokens) => `P-Tuning v2 mit ${counted('virtuellen Token', 'virtuellen Token')(tokens)}`,

@@ -3,7 +3,7 @@
 import type { NoiseCost } from '../../protocol/dp/noise-costs.ts';
 import { formatIn } from '../../protocol/words/number-format.ts';
 import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
-import type { MaskMode, RunPlan, Split, Task } from '../../protocol/results/run-events.ts';
+import type { MaskMode, RunPlan, Split } from '../../protocol/results/run-events.ts';
 
 const { bytes, count, epsilon, number } = formatIn('en');
 
@@ -24,12 +24,6 @@ const someOf = (labels: readonly string[]): string =>
     : new Intl.ListFormat('en', { type: 'disjunction' }).format(labels.map((label) => `“${label}”`));
 const hospitals = counted('hospital', 'hospitals');
 const rounds = counted('round', 'rounds');
-const tasks: Readonly<Record<Task, string>> = {
-  classification: 'text classification',
-  pair: 'classification of text pairs',
-  context: 'classification of questions with context',
-  generation: 'answering questions',
-};
 const masks: Readonly<Record<MaskMode, string>> = {
   book: 'frozen layers, one-time masks; masks multiplied by the enclave',
   'two-accelerators': 'frozen layers, one-time masks; two accelerators that must not share what they see',
@@ -63,7 +57,6 @@ export const en = {
     /** What a run warned of, by its code; null: the sentence that was written down, which is English. */
     warned: (code: string, _data: RunPlan['data']): string | null => earlier[code] ?? null,
   },
-  tasks,
   adapters: {
     lora: (name: string, rank: string) => `${name} rank ${rank}`,
     prefix: (tokens: number) => `P-tuning v2 with ${counted('virtual token', 'virtual tokens')(tokens)}`,

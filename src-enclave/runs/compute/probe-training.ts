@@ -14,6 +14,7 @@ import { chooseReading } from '../plan/choose-reading.ts';
 import { timeSteps } from '../plan/round-budget.ts';
 import { openPlainEngine } from './run-engine.ts';
 import { defineModel, embeddedModels, initialParameters, openNamedModel } from '../run-model.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 
 /** Each is done twice: the first time its program is built. */
 const steps = 3;
@@ -34,8 +35,7 @@ export function trainingTrial({
       datasetTask: task,
     });
     const { adapter, batch } = options;
-    const checkpoint =
-      task === 'generation' ? await smallestWriter(storeRoot) : await openNamedModel(storeRoot, options.model);
+    const checkpoint = writes(task) ? await smallestWriter(storeRoot) : await openNamedModel(storeRoot, options.model);
     try {
       const { config, name } = checkpoint;
       const definition = defineModel(checkpoint, options, { task, classes: labels.length });

@@ -22,6 +22,7 @@ import { openAnswerer } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
 import { cutTexts } from '../plan/run-warnings.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -69,7 +70,7 @@ export async function* evaluate(
   }
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
-  const isOpen = dataset.task === 'generation' && (sidecar === null || options.maxTokens !== null);
+  const isOpen = writes(dataset.task) && (sidecar === null || options.maxTokens !== null);
   const reading = isOpen
     ? chooseReading({ ...options, readsWhole: true }, definition)
     : readingToAsk({ sidecar, published, definition }, options.maxTokens);
@@ -112,7 +113,7 @@ export async function* evaluate(
     );
     if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
     const { confusion } = evaluation;
-    const asked = dataset.task === 'generation' ? evenlySpread(examples, options.answers) : [];
+    const asked = writes(dataset.task) ? evenlySpread(examples, options.answers) : [];
     const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
     const written = asked.length === 0 ? {} : await scoreWriting(writer, asked, options.batch, signal);
     const metrics = { ...evaluation.metrics, ...written };

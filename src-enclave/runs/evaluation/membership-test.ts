@@ -22,6 +22,7 @@ import { chosenOptions } from '../plan/chosen-options.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import { centralTrainer } from '../plan/trainer-options.ts';
 import { prepareRun, type PreparedRun } from '../prepare-run.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 
 export type MembershipTest = {
   readonly attacks: Readonly<Record<'loss' | 'ratio', AttackResult>>;
@@ -69,7 +70,7 @@ async function reference(
   texts: readonly EncodedText[],
   signal: AbortSignal,
 ): Promise<Float32Array> {
-  if (plan.data.task === 'generation') return initial;
+  if (writes(plan.data.task)) return initial;
   const perPass = Trainer.stepsPerEpoch(texts.length, 16);
   const epochs = Math.max(1, Math.min(3, Math.floor(mostSteps / perPass)));
   const options = {

@@ -6,6 +6,7 @@ import type { ModelDefinition } from '../../model/model-definition.ts';
 import { mostTextTokens, plainReading, readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
 import { mostStepBytes, tokensWithin } from '../../training/generation/answer-memory.ts';
+import { writes, specOf } from '../../protocol/tasks/index.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
 
@@ -35,7 +36,7 @@ const memoryBytes = (): number => Math.min(totalmem(), process.constrainedMemory
 
 /** @throws Failure data-invalid where most rows would be cut at a length that nobody chose: the model would learn to make answers up. */
 export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, cut: number, rows: number): void {
-  if (task !== 'generation' || maxTokens !== null || 2 * cut <= rows) return;
+  if (!writes(task) || maxTokens !== null || 2 * cut <= rows) return;
   throw new Failure(
     'data-invalid',
     `Most rows have more than the ${reading.maxTokens.toLocaleString('en')} tokens that this model and this computer hold of a question with its answer. A model that learns from cut rows makes answers up. Shorten the texts, or choose a length with --max-tokens.`,
@@ -44,17 +45,15 @@ export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, 
 
 /** @throws Failure option-invalid for a limit that the model has no room for. */
 export function chooseReading({ task, maxTokens, readsWhole, stepBytes }: Chosen, model: Model): Reading {
+  const { window } = specOf(task);
   const reading: Reading = !readsWhole
     ? { maxTokens: maxTokens ?? plainReading.maxTokens }
-    : task === 'generation'
+    : window === null
       ? { maxTokens: maxTokens ?? longestWritten(model, stepBytes), whole: true }
-      : forLabels(windowTokens[task], maxTokens, model);
+      : forLabels(window, maxTokens, model);
   expectRoom(model, reading);
   return reading;
 }
-
-/** A question and its context need more room together. */
-const windowTokens = { classification: 128, pair: 128, context: 256 } as const;
 
 /** A limit that the model has room for makes one sequence of a text. */
 function forLabels(window: number, maxTokens: number | null, { config, virtualTokens }: Model): Reading {

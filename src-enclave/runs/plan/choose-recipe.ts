@@ -8,6 +8,7 @@ import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-o
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { areLong, windowCount } from '../../training/batching/windows.ts';
+import { supports, expectSupport } from '../../protocol/tasks/index.ts';
 
 /** Of what the frozen model makes of all windows. So many rows teach a head with the adapter just as well. */
 const mostVectorBytes = 4e8;
@@ -22,13 +23,14 @@ export function chooseRecipe(
   train: readonly EncodedText[],
 ): Chosen {
   const { layers, hiddenSize } = definition.config;
-  const { epsilon, cut, adapter, targets, spf, shielding } = options;
+  const { task, epsilon, cut, adapter, targets, spf, shielding } = options;
   const isSimulated = 'hospitals' in options;
   const folds = isSimulated ? null : options.folds;
+  if (folds !== null) expectSupport(task, 'folds');
   // A fit has no noise. In a simulation with noise it is for the hospitals alone, which have none.
   const isHidden = epsilon !== null && !isSimulated;
   const fits = 4 * hiddenSize * windowCount(train) <= mostVectorBytes;
-  if (!options.headFirst || !hasLinearHead(definition) || isHidden || !fits) {
+  if (!options.headFirst || !supports(task, 'head-first') || !hasLinearHead(definition) || isHidden || !fits) {
     if (folds === null) return {};
     throw new Failure(
       'option-invalid',

@@ -7,6 +7,7 @@ import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ClassificationHead } from '../../model/heads/classification-head.ts';
 import { hasPublishedHead, inOrderOfClassifier, publishedClassifier } from '../../model/heads/published-classifier.ts';
 import { withLabels } from '../run-data.ts';
+import { supports } from '../../protocol/tasks/index.ts';
 
 type StartingClassifier = {
   /** Its labels in the classifier's order. */
@@ -18,7 +19,7 @@ type StartingClassifier = {
 };
 
 export function startingClassifier(checkpoint: Checkpoint, dataset: TaskDataset, isNew: boolean): StartingClassifier {
-  if (isNew || dataset.task === 'generation') return { dataset, published: null, note: null };
+  if (isNew || !supports(dataset.task, 'published-classifier')) return { dataset, published: null, note: null };
   const own = publishedClassifier(checkpoint);
   if (own === null) {
     const message =

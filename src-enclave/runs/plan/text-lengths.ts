@@ -6,6 +6,7 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
 import { openNamedModel } from '../run-model.ts';
+import { supports } from '../../protocol/tasks/index.ts';
 
 /** Of a longer text the rest is reckoned from these: a person waits for the answer. */
 const mostCharacters = 10_000;
@@ -36,7 +37,7 @@ export function lengthMeter(storeRoot: string): MeasureLengths {
       return {
         model: checkpoint.name,
         tokens: examples.map((example) => tokensOf(example, tokenizer)),
-        canFitHead: task !== 'generation' && isEncoder(checkpoint.config),
+        canFitHead: supports(task, 'head-first') && isEncoder(checkpoint.config),
         rarerShare: rarerShareOf(examples),
       };
     } finally {

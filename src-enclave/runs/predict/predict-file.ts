@@ -16,6 +16,7 @@ import {
 import { readingOf } from '../../protocol/options/reading.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
 import { predictTexts, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
@@ -118,7 +119,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
     const secondsLeft = createPace(survey);
     let [rows, characters] = [0, 0];
     onProgress({ done: counted.tally.rows, of: survey.rows, secondsLeft: null });
-    const most = model.task === 'generation' ? usualBatch(model.task) : mostRows;
+    const most = writes(model.task) ? usualBatch(model.task) : mostRows;
     for await (const piece of piecesOf(newRows(job, { signal }), most)) {
       rows += piece.length;
       for (const row of piece) characters += charactersOf(row);

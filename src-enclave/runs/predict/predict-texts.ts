@@ -9,6 +9,7 @@ import { planEvaluation } from '../../training/batching/batches.ts';
 import { decide } from '../../training/evaluation/decision.ts';
 import { encodeExamples, type EncodedText } from '../../training/batching/encode.ts';
 import { decidingPassage, type DecidingPassage } from '../../training/attribution/passage.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 import type { Predictor } from './predictor.ts';
 
 export type Case = { readonly text: string; readonly pair: string | null };
@@ -55,7 +56,7 @@ function passageOf(model: Predictor, read: ReadCase, windowLogits: Float32Array,
 
 async function answersTo(model: Predictor, batch: readonly ReadCase[], signal?: AbortSignal): Promise<Answer[]> {
   const { session, parameters, checkpoint, task, labels, decision } = model;
-  if (task === 'generation') {
+  if (writes(task)) {
     const writer = { ...model, tokenizer: checkpoint.tokenizer() };
     const questions = batch.map(({ text }) => text);
     const written = await writeAnswers(writer, questions, usualBatch(task), signal);

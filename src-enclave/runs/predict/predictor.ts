@@ -16,6 +16,7 @@ import { ModelSession } from '../../training/model-session.ts';
 import { chooseReading, readingToAsk } from '../plan/choose-reading.ts';
 import { computingFor } from '../compute/model-computing.ts';
 import { adapterFolder, openAnswerer } from '../open-adapter.ts';
+import { hasPair, writes } from '../../protocol/tasks/index.ts';
 import { readProfile } from './text-profile.ts';
 
 export type Predictor = ModelFacts & {
@@ -43,7 +44,7 @@ type PredictorChoice = Pick<
 /** As it was trained; but a model that writes is asked with as much as it can hold, as `generate` asks it. */
 export function askedReading(task: Task, model: Parameters<typeof readingToAsk>[0]): Reading {
   const { sidecar: trained, definition } = model;
-  if (task !== 'generation' || (trained !== null && trained.whole !== true)) return readingToAsk(model);
+  if (!writes(task) || (trained !== null && trained.whole !== true)) return readingToAsk(model);
   const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
   return { maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true };
 }
@@ -82,14 +83,12 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
   }
 }
 
-export const readsTwo = ({ task }: ModelFacts): boolean => task === 'pair' || task === 'context';
-
 /** @throws Failure option-invalid where a second text is missing, or one too many. */
-export function expectTexts(model: ModelFacts, hasPair: boolean, second: string): void {
-  if (hasPair === readsTwo(model)) return;
+export function expectTexts(model: ModelFacts, isGiven: boolean, second: string): void {
+  if (isGiven === hasPair(model.task)) return;
   throw new Failure(
     'option-invalid',
-    hasPair
+    isGiven
       ? `This adapter was trained on single texts. Leave out ${second}.`
       : `This adapter was trained on two texts. Give ${second} as well.`,
   );

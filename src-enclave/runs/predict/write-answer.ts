@@ -13,6 +13,7 @@ import { ModelSession } from '../../training/model-session.ts';
 import { readingToAsk } from '../plan/choose-reading.ts';
 import { openAnswerer, type Answerer } from '../open-adapter.ts';
 import { cutQuestion } from '../plan/run-warnings.ts';
+import { hasPair } from '../../protocol/tasks/index.ts';
 
 /** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
 export async function* writeAnswer(
@@ -56,7 +57,7 @@ async function* classesOf(
   signal: AbortSignal,
 ): AsyncGenerator<string, void, void> {
   const task = sidecar?.task ?? 'classification';
-  if (task !== 'classification')
+  if (hasPair(task))
     throw new Failure(
       'option-invalid',
       'This adapter compares two texts. Try it on rows of a file: cloister evaluate.',

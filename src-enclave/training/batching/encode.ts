@@ -10,6 +10,7 @@ import { wordsOf } from '../../model/heads/word-head.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 import { encodeAnswer } from './encode-answer.ts';
 import type { TokenIds } from './token-pool.ts';
 import { cutIntoWindows } from './windows.ts';
@@ -82,7 +83,7 @@ export function encodeExamples(
   config: ModelConfig,
   options: EncodeOptions,
 ): EncodedTexts {
-  if (options.task === 'generation' && isEncoder(config)) {
+  if (writes(options.task) && isEncoder(config)) {
     throw new Failure(
       'model-unsupported',
       'Answering questions needs a model that writes text, and this one only reads it. Choose another model, for example SmolLM2-135M-Instruct.',
@@ -90,7 +91,7 @@ export function encodeExamples(
   }
   let truncated = 0;
   const encode = (example: Example): FreshText => {
-    if (options.task === 'generation') {
+    if (writes(options.task)) {
       const encoded = encodeAnswer(example, tokenizer, config, options);
       if (encoded.truncated) truncated++;
       return encoded.text;

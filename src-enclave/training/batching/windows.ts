@@ -5,6 +5,7 @@ import { expectDefined } from '../../base/expect.ts';
 import type { Example } from '../../data/task-data.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import type { EncodedPair, TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
+import { specOf } from '../../protocol/tasks/index.ts';
 import type { EncodedText, EncodeOptions } from './encode.ts';
 import { passagesOf, type Passage } from './passages.ts';
 
@@ -25,7 +26,7 @@ export function cutIntoWindows(
   const isJoined = texts.second !== null && !isEncoder(config);
   const { first, second } = isJoined ? { first: `${texts.first}\n${texts.second}`, second: null } : texts;
   const tokenize = (text: string): readonly number[] => tokenizer.encode(text, { addSpecialTokens: false }).ids;
-  const cut = task === 'context' ? 'second-only' : 'longest-first';
+  const cut = specOf(task).input === 'context' ? 'second-only' : 'longest-first';
   const specials = tokenizer.join([], second === null ? null : [], { maxTokens, cut }).ids.length;
   const [firstIds, secondIds] = [tokenize(first), second === null ? null : tokenize(second)];
   const length = specials + firstIds.length + (secondIds?.length ?? 0);

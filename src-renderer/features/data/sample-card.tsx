@@ -1,7 +1,7 @@
 // The samples that come with Cloister, as Data shows them.
 
 import type { ReactElement } from 'react';
-import type { Dataset } from '../../../src-main/contract/index.ts';
+import { hasPair, type Dataset } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -109,7 +109,7 @@ function DatasetCard({ dataset }: { readonly dataset: Dataset }): ReactElement {
   return (
     <Card title={name} help={t('data.detail.title')}>
       <div className="stack">
-        <p className="reading">{t(dataset.task === 'pair' ? 'data.detail.aboutPairs' : 'data.detail.aboutLetters')}</p>
+        <p className="reading">{t(hasPair(dataset.task) ? 'data.detail.aboutPairs' : 'data.detail.aboutLetters')}</p>
         <KeyValues
           items={[
             { term: t('data.detail.file'), value: dataset.id, isMono: true },

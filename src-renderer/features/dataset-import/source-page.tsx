@@ -5,6 +5,8 @@ import {
   encodingOptions,
   encodings,
   hasHiddenRows,
+  taskSchema,
+  specOf,
   type ImportAnswer,
   type SourceFacts,
 } from '../../../src-main/contract/index.ts';
@@ -24,10 +26,8 @@ import { useNoteWords } from './problem-words.ts';
 import type { PageProps } from './import-screen.tsx';
 import { SheetSelect } from './sheet-select.tsx';
 
-const tasks = ['classification', 'pair', 'context', 'generation'] as const;
-
 export function SourcePage({ view, forms, change, save, next, isSaving, frame }: PageProps): ReactElement {
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const { source } = view.facts;
   const { task } = forms;
   const [isNamed, setNamed] = useState(task.dataset !== slugOf(task.title));
@@ -69,7 +69,7 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
               layout="list"
               value={task.task}
               onChange={(value) => set({ task: value })}
-              options={tasks.map((id) => ({ id, title: t(`importing.source.tasks.${id}`) }))}
+              options={taskSchema.options.map((id) => ({ id, title: specOf(id).words[language].choice }))}
             />
             <TextField
               label={t('importing.source.name')}

@@ -1,6 +1,6 @@
 // What a run's task asks for, in words: one text, or two that are compared. Those of the samples have their own.
 
-import { sampleOfFile, type RunSummary } from '../../../src-main/contract/index.ts';
+import { sampleOfFile, samples, specOf, type RunSummary } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type TryField = { readonly label: string; readonly help?: string };
@@ -13,19 +13,19 @@ type TryFields = {
 export function useTryFields(run: Pick<RunSummary, 'task' | 'dataset'>): TryFields {
   const { t } = useTexts();
   const sample = sampleOfFile(run.dataset);
-  if (run.task === 'classification' && sample === 'letters')
+  if (run.task === samples.letters.task && sample === 'letters')
     return { first: { label: t('models.trying.letter') }, second: null };
-  if (run.task === 'pair' && sample === 'pairs')
+  if (run.task === samples.pairs.task && sample === 'pairs')
     return {
       first: { label: t('models.trying.consumer'), help: t('models.trying.consumerHelp') },
       second: { label: t('models.trying.known'), help: t('models.trying.knownHelp') },
     };
-  switch (run.task) {
+  switch (run.task && specOf(run.task).input) {
     case 'pair':
       return { first: { label: t('models.trying.first') }, second: { label: t('common.secondText') } };
     case 'context':
       return { first: { label: t('models.trying.question') }, second: { label: t('models.trying.context') } };
-    case 'generation':
+    case 'question':
       return { first: { label: t('models.trying.question') }, second: null };
     default:
       return { first: { label: t('common.text') }, second: null };

@@ -2,7 +2,7 @@
 // text is generated. What that answer gives, and training alone and counting words once they are known, stand beside it as lines.
 
 import { memo, useMemo, type ReactElement } from 'react';
-import { caseWords, mainMetrics, scoreBy, type RunRecord } from '../../../src-main/contract/index.ts';
+import { caseWords, mainMetrics, scoreBy, writes, type RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import type { ChartReference } from '../../components/charts/chart-model.ts';
 import { decimalsOf } from '../../components/charts/ticks.ts';
@@ -28,7 +28,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const results = useResultWords();
   const { view, onViewChange } = useChartView();
   const { summary, plan, points, version } = record;
-  const isGeneration = summary.task === 'generation';
+  const isGeneration = summary.task !== null && writes(summary.task);
   const measure = measureOfRun(record);
   const metric = isGeneration ? 'perplexity' : measure;
   const all = t('home.accuracy.all');

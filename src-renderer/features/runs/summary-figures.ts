@@ -8,6 +8,7 @@ import {
   mainMetrics,
   rightOfHundred,
   verdictOn,
+  writes,
   type RunRecord,
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
@@ -71,7 +72,7 @@ function qualityFigure(
         interval: results.interval(intervalOf(accuracy)),
       }),
     };
-  if (run.task === 'generation')
+  if (run.task !== null && writes(run.task))
     return {
       id: 'perplexity',
       label: t('runs.figures.perplexity'),

@@ -1,20 +1,10 @@
 // Which columns of a table a task reads, and a first guess of them by their names. Pure.
 
-import type { ColumnChoice, Recipe } from '../../../src-main/contract/index.ts';
+import { specOf, type ColumnChoice, type Recipe } from '../../../src-main/contract/index.ts';
 
 export type ColumnUse = keyof ColumnChoice;
 
-export function columnsOfTask(task: Recipe['task']): readonly ColumnUse[] {
-  switch (task) {
-    case 'classification':
-      return ['text', 'label'];
-    case 'pair':
-    case 'context':
-      return ['text', 'pair', 'label'];
-    case 'generation':
-      return ['text', 'answer'];
-  }
-}
+export const columnsOfTask = (task: Recipe['task']): readonly ColumnUse[] => specOf(task).columns;
 
 /** Names that say what a column is for; a guess is made only where one name fits one column. */
 const hints: Readonly<Record<ColumnUse, RegExp>> = {

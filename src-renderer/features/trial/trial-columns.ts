@@ -1,6 +1,6 @@
 // Which column of a file is learned from and which is predicted, and why a choice cannot work. Pure.
 
-import { hasPair, type TrialChoice, type TrialView } from '../../../src-main/contract/index.ts';
+import { hasPair, writes, supports, type TrialChoice, type TrialView } from '../../../src-main/contract/index.ts';
 
 export type TrialColumns = {
   readonly task: TrialChoice['task'];
@@ -13,10 +13,10 @@ export type TrialColumns = {
 export function columnsOf({ task, columns }: TrialView): TrialColumns {
   const named = (use: string): string | null => Object.entries(columns).find(([, value]) => value === use)?.[0] ?? null;
   return {
-    task: task === 'generation' ? 'classification' : task,
+    task: supports(task, 'trial') ? task : 'classification',
     text: named('text'),
     pair: hasPair(task) ? named('pair') : null,
-    answer: task === 'generation' ? null : named('answer'),
+    answer: supports(task, 'trial') ? named('answer') : null,
   };
 }
 
@@ -28,7 +28,7 @@ export function answerProblem(
   { text, pair, answer }: TrialColumns,
 ): 'no-text' | 'no-answer' | 'words' | 'same-column' | 'one-answer' | 'too-many' | null {
   if (text === null) return 'no-text';
-  if (answer === null) return task === 'generation' ? 'words' : 'no-answer';
+  if (answer === null) return writes(task) ? 'words' : 'no-answer';
   if (answer === text || answer === pair || text === pair) return 'same-column';
   const column = source.columns.find(({ name }) => name === answer);
   if (column === undefined) return null;

@@ -83,12 +83,6 @@ export const importing: Texts<typeof english> = {
     stop: 'bei der ersten anhalten',
     taskTitle: 'Was soll gelernt werden?',
     task: 'Aufgabe',
-    tasks: {
-      classification: 'Die Gruppe, zu der ein Text gehört',
-      pair: 'Wie zwei Texte zusammengehören',
-      context: 'Die Antwort auf eine Frage zu einem Text, eine von wenigen',
-      generation: 'Eine Antwort in Worten',
-    },
     name: 'Titel',
     noun: 'Wie heißt eine Zeile?',
     nounHelp: 'wie nach einer Zahl: Briefe, Notizen, Fragen',

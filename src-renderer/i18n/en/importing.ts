@@ -79,12 +79,6 @@ export const importing = defineTexts({
     stop: 'stop at the first',
     taskTitle: 'What should be learned?',
     task: 'Task',
-    tasks: {
-      classification: 'The group that a text belongs to',
-      pair: 'How two texts belong together',
-      context: 'The answer to a question about a text, one of a few',
-      generation: 'An answer in words',
-    },
     name: 'Title',
     noun: 'What is a row called?',
     nounHelp: 'as after a number: letters, notes, questions',

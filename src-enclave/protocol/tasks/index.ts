@@ -1,0 +1,37 @@
+// The table of tasks. Every list of tasks comes from it, and all that the rest of the program asks about one: lint refuses a
+// comparison of a task with its name anywhere else.
+
+import { z } from 'zod';
+import { Failure } from '../../base/failure.ts';
+import { generation } from './generation.ts';
+import { classification, context, pair } from './single-label.ts';
+import type { Feature, TaskSpec } from './spec.ts';
+
+export const taskSchema = z.enum(['classification', 'pair', 'context', 'generation']);
+export type Task = z.infer<typeof taskSchema>;
+
+const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation };
+
+export const specOf = (task: Task): TaskSpec => specs[task];
+
+/** For a sentence. */
+export const taskList = taskSchema.options.join(', ').replace(/, (?!.*,)/, ' or ');
+
+export const hasPair = (task: Task): boolean => specs[task].columns.includes('pair');
+
+/** Its target is text that a decoder writes; that of all others is made of labels. */
+export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
+
+export const supports = (task: Task, feature: Feature): boolean => !specs[task].lacks.includes(feature);
+
+/** The features that a person can ask for. The others are left out by themselves. */
+const refusals = {
+  split: (task) => `A split model cannot learn the task ${task}. Let the hospitals train it themselves.`,
+  folds: (task) => `--folds does not go with the task ${task}. Leave it out.`,
+  mistakes: (task) => `Mistakes can be read of models whose answers are right or wrong, not for the task ${task}.`,
+} satisfies Partial<Record<Feature, (task: Task) => string>>;
+
+/** @throws Failure option-invalid. */
+export function expectSupport(task: Task, feature: keyof typeof refusals): void {
+  if (!supports(task, feature)) throw new Failure('option-invalid', refusals[feature](task));
+}
