@@ -67,6 +67,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
     (column.filled < 5 || column.distinct <= column.filled * 0.7) &&
     column.averageCharacters <= 80 &&
     column.type !== 'date' &&
+    column.type !== 'list' &&
     !isNamed(names.noAnswer, column) &&
     !(column.type === 'number' && isLineColumn(column.name));
   const named = (pattern: RegExp, fits: (column: Column) => boolean): Column | undefined =>

@@ -9,6 +9,7 @@ type Seen = {
   numbers: number;
   dates: number;
   booleans: number;
+  lists: number;
   characters: number;
   readonly hashes: Set<number>;
 };
@@ -25,6 +26,7 @@ export class ColumnStats {
         numbers: 0,
         dates: 0,
         booleans: 0,
+        lists: 0,
         characters: 0,
         hashes: new Set<number>(),
       };
@@ -34,7 +36,8 @@ export class ColumnStats {
       seen.filled++;
       seen.characters += value.length;
       seen.hashes.add(hashOf(value));
-      if (looksLikeDate(text)) seen.dates++;
+      if (/^\[\s*(?:[[\]{"'\d-]|true|false|null)/.test(value) && value.endsWith(']')) seen.lists++;
+      else if (looksLikeDate(text)) seen.dates++;
       else if (looksLikeNumber(text)) seen.numbers++;
       else if (booleans.has(text.toLowerCase())) seen.booleans++;
     }
@@ -52,9 +55,10 @@ export class ColumnStats {
 }
 
 // A column of numbers has few exceptions ("n/a"); a column of texts may hold many numbers.
-function typeOf({ filled, numbers, dates, booleans: truths }: Seen): ColumnType {
+function typeOf({ filled, numbers, dates, booleans: truths, lists }: Seen): ColumnType {
   if (filled === 0) return 'empty';
   const most = filled * 0.95;
+  if (lists >= most) return 'list';
   if (truths >= most) return 'boolean';
   if (dates >= most) return 'date';
   return numbers >= most ? 'number' : 'text';

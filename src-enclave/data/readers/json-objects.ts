@@ -1,5 +1,5 @@
 // JSON: one object a line, or a list of objects; plain, as prompt and completion, or as chat messages. Numbers and booleans become
-// text; an object within one gives columns such as `report.text`; lists are left out, and counted.
+// text; an object within one gives columns such as `report.text`; a list stays JSON, for the tasks that read lists.
 
 import { fieldsOfMessages } from './chat-messages.ts';
 import { isObject, parseJson } from './json-value.ts';
@@ -71,7 +71,7 @@ async function* splitLines(chunks: AsyncIterable<string>): AsyncGenerator<JsonTe
 
 export async function* readJsonTable(file: SourceFile, form: JsonForm, context: ReadContext): Records {
   for await (const { line, value } of readJsonObjects(file, form, context)) {
-    const fields = fieldsOfObject(value, (count) => noteNested(context, count));
+    const fields = fieldsOfObject(value);
     if (fields instanceof Map) yield { file: file.name, line, fields };
     else context.log.reject(file.name, line, fields.kind, fields.message);
   }
@@ -80,9 +80,8 @@ export async function* readJsonTable(file: SourceFile, form: JsonForm, context: 
 type Refused = { readonly kind: RowErrorKind; readonly message: string };
 
 /** Shared with Parquet, whose rows are objects too. */
-export function fieldsOfObject(value: object, onNested: (count: number) => void): Map<string, string> | Refused {
+export function fieldsOfObject(value: object): Map<string, string> | Refused {
   const fields = new Map<string, string>();
-  let nested = 0;
   const add = (members: object, within: string): Refused | null => {
     for (const [name, entry] of Object.entries(members)) {
       const text = textOf(entry);
@@ -91,10 +90,10 @@ export function fieldsOfObject(value: object, onNested: (count: number) => void)
         const messages = fieldsOfMessages(entry);
         if (typeof messages === 'string') return { kind: 'messages', message: messages };
         for (const [key, said] of messages) if (!fields.has(key)) fields.set(key, said);
-      } else if (isObject(entry) && Object.keys(entry).length > 0) {
+      } else if (isObject(entry)) {
         const refused = add(entry, `${within}${name}.`);
         if (refused !== null) return refused;
-      } else nested++;
+      } else fields.set(within + name, JSON.stringify(entry, withoutBigInts) ?? '');
       if (fields.size > maximumColumns)
         return {
           kind: 'too-many-columns',
@@ -105,18 +104,11 @@ export function fieldsOfObject(value: object, onNested: (count: number) => void)
   };
   const refused = add(value, '');
   if (refused !== null) return refused;
-  if (nested > 0) onNested(nested);
   return holdsNul(fields) ? { kind: 'nul', message: nulRow } : fields;
 }
 
-export function noteNested(context: ReadContext, count: number): void {
-  context.log.note(
-    'nested-left-out',
-    (all) =>
-      `${formatCount(all)} lists within rows are left out. To learn from what they hold, export a row for each entry.`,
-    count,
-  );
-}
+const withoutBigInts = (_: string, value: unknown): unknown =>
+  typeof value !== 'bigint' ? value : Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
 
 function textOf(value: unknown): string | null {
   switch (typeof value) {

@@ -9,7 +9,7 @@ import { parquetHeader } from 'hyparquet/src/column.js';
 
 import { Failure } from '../../base/failure.ts';
 import { isLineColumn } from './column-names.ts';
-import { fieldsOfObject, noteNested } from './json-objects.ts';
+import { fieldsOfObject } from './json-objects.ts';
 import { maximumColumns, maximumParquetFooterBytes, maximumRowGroupBytes, maximumRowGroups } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import { isOfRedcap } from './redcap-rows.ts';
@@ -110,7 +110,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
         line++;
         for (const [name, scale] of table.decimals)
           if (name in row) Reflect.set(row, name, decimalText(Reflect.get(row, name), scale));
-        const fields = fieldsOfObject(row, (count) => noteNested(context, count));
+        const fields = fieldsOfObject(row);
         if (fields instanceof Map) yield { file: file.name, line, fields };
         else context.log.reject(file.name, line, fields.kind, fields.message);
       }
@@ -166,13 +166,16 @@ async function* byPages(
   };
   try {
     for await (const rows of readByPages(file, metadata, group, flat, { compressors, check })) {
-      if (nested > 0) noteNested(context, nested * rows.length);
+      if (nested > 0) context.log.note('nested-left-out', listsLeftOut, nested * rows.length);
       yield rows;
     }
   } catch (error) {
     throw asDamaged(error, file);
   }
 }
+
+const listsLeftOut = (count: number): string =>
+  `${formatCount(count)} lists within rows are left out. To learn from what they hold, export a row for each entry.`;
 
 const bufferOf = (file: SourceFile): AsyncBuffer => ({
   byteLength: file.sizeBytes,

@@ -143,7 +143,7 @@ export type SourceRecord = {
 /** `row` counts the rows of the source from 0, also those that cannot be read: a split file names rows by it. */
 export type NumberedRecord = SourceRecord & { readonly row: number };
 
-export type ColumnType = 'text' | 'number' | 'date' | 'boolean' | 'empty';
+export type ColumnType = 'text' | 'number' | 'date' | 'boolean' | 'list' | 'empty';
 export type SourceColumn = {
   readonly name: string;
   /** How many of the sampled rows hold something in the column. */

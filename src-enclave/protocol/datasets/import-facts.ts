@@ -25,7 +25,7 @@ export const sourceFactsSchema = z.object({
   columns: z.array(
     z.object({
       name: z.string(),
-      type: z.enum(['text', 'number', 'date', 'boolean', 'empty']),
+      type: z.enum(['text', 'number', 'date', 'boolean', 'list', 'empty']),
       /** Sampled rows that hold something. */
       filled: count,
       /** Different values among them. */

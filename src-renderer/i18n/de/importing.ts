@@ -102,7 +102,7 @@ export const importing: Texts<typeof english> = {
     use: 'Benutzen als',
     useOf: 'Nutzung von {{column}}',
     found: 'Darin gefunden',
-    types: { text: 'Text', number: 'Zahl', date: 'Datum', boolean: 'ja oder nein', empty: 'nichts' },
+    types: { text: 'Text', number: 'Zahl', date: 'Datum', boolean: 'ja oder nein', list: 'Liste', empty: 'nichts' },
     characters: 'etwa {{characters}} Zeichen',
     values: '{{values}} Werte',
     blank: '{{percent}} leer',

@@ -98,7 +98,7 @@ export const importing = defineTexts({
     use: 'Use as',
     useOf: 'Use of {{column}}',
     found: 'Found in it',
-    types: { text: 'text', number: 'number', date: 'date', boolean: 'yes or no', empty: 'nothing' },
+    types: { text: 'text', number: 'number', date: 'date', boolean: 'yes or no', list: 'list', empty: 'nothing' },
     characters: 'about {{characters}} characters',
     values: '{{values}} values',
     blank: '{{percent}} empty',

@@ -305,7 +305,7 @@ describe('reading', () => {
 });
 
 describe('JSON Lines', () => {
-  it('reads plain objects as training does, and counts what is nested', async () => {
+  it('reads plain objects as training does, and hands lists on as JSON', async () => {
     const path = write(
       temporaryFolder(),
       'a.jsonl',
@@ -313,10 +313,14 @@ describe('JSON Lines', () => {
     );
     const { records, summary } = await readAll(path);
     expect(records).toEqual([
-      { file: 'a.jsonl', line: 1, fields: { prompt: 'q', completion: 'a', n: '1.5', yes: 'true', no: '' } },
+      {
+        file: 'a.jsonl',
+        line: 1,
+        fields: { prompt: 'q', completion: 'a', n: '1.5', yes: 'true', no: '', list: '[1]' },
+      },
       { file: 'a.jsonl', line: 4, fields: { prompt: 'x' } },
     ]);
-    expect(summary.notes).toMatchObject([{ code: 'nested-left-out', args: { count: 2 } }]);
+    expect(summary.notes).toEqual([]);
     expect(await inspectSource(path)).toMatchObject({
       kind: 'json-lines',
       encoding: 'utf-8',
@@ -339,10 +343,10 @@ describe('JSON Lines', () => {
       );
       const { records, summary } = await readAll(path);
       expect(records.map(({ fields }) => fields)).toEqual([
-        { id: '1', 'report.kind': 'A', 'report.text': 'Pain: [3, "4"]' },
-        { id: '2', 'report.kind': 'B', 'report.text': 'Cough' },
+        { id: '1', 'report.kind': 'A', 'report.text': 'Pain: [3, "4"]', codes: '["I20"]' },
+        { id: '2', 'report.kind': 'B', 'report.text': 'Cough', codes: '[]' },
       ]);
-      expect(summary.notes).toMatchObject([{ code: 'nested-left-out', args: { count: 2 } }]);
+      expect(summary.notes).toEqual([]);
     }
   });
 
