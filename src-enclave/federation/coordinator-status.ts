@@ -89,7 +89,7 @@ export function describeSums(
 ): string {
   return describe(state, nowMs, ({ place, since, patience, remaining }) => {
     if (state.steering.isPaused) return `${place}: paused by the study office; it goes on when the office says so.`;
-    if (adding?.stage === 'open')
+    if (adding?.stage === 'agree' || adding?.stage === 'open')
       return `${place}: the masked sum is here; waiting since ${since} for enough hospitals to take the masks off, ${listOf(adding.awaited)} among them.`;
     const names = namesOf(adding?.awaited ?? awaitedIn(state).filter((id) => !ready.has(id)));
     if (!state.isStarted) return nobodyYet(state.rounds, names, since);

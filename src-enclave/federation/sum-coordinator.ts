@@ -60,7 +60,8 @@ export class SumCoordinator extends CommonCoordinator<State> {
     const coordinator = new SumCoordinator({ ...state, ...options, initialAdapter: adapter });
     coordinator.goOnFrom({ ...state, summing });
     coordinator.#memory = new Map([...memory].filter(([name]) => name !== maskedSum));
-    if (closed !== null && words !== null) coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
+    if (closed?.proof !== undefined && words !== null)
+      coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
     // Everybody has time to come back.
     else if (summing.isAdding) coordinator.#gather();
     return coordinator;
@@ -192,7 +193,9 @@ export class SumCoordinator extends CommonCoordinator<State> {
       else this.#giveUp(sum);
       return true;
     }
-    if (!isWhole && !isLate && sum.hasHope()) return false;
+    // Who has sent its part is in the sum whether it agrees or not: a majority is waited for, and nobody else.
+    const isWaiting = sum.stage === 'agree' ? !sum.canGoOn() : !isWhole && !isLate;
+    if (isWaiting && sum.hasHope()) return false;
     if (!sum.canGoOn()) this.#giveUp(sum);
     else {
       sum.goOn();

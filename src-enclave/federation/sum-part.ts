@@ -8,10 +8,9 @@ import type { Journal } from '../base/journal.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { encodeFrame, type FederationMessage, type Sender } from '../protocol/wire/federation-messages.ts';
-import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { hide } from '../secagg/masks.ts';
-import { sumMemorySchema, respond, UnsafeQuestion, type SumMemory } from '../secagg/sum-hospital.ts';
+import { sumMemorySchema, respond, UnsafeQuestion, type SumMemory, type Told } from '../secagg/sum-hospital.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { sumTensor, tensorOf } from './sum-tensor.ts';
 import { summandOf, type Trained } from './summand.ts';
@@ -39,7 +38,12 @@ export function summingOf(
   return { summing: { journal, peersSecret, fewest, clip: aggregation.clip } };
 }
 
-type Kept = Trained & { readonly round: number; readonly start: NamedTensors; readonly digest: string };
+type Kept = Trained & {
+  readonly round: number;
+  readonly start: NamedTensors;
+  readonly startHash: string;
+  readonly digest: string;
+};
 
 export class SumPart {
   readonly #options: SummingOptions;
@@ -54,8 +58,9 @@ export class SumPart {
 
   keep(round: number, start: NamedTensors, trained: Trained): void {
     const { examples, loss, adapter } = trained;
-    const digest = sha256Hex(`${examples} ${loss} ${adapterHash(start)} ${adapterHash(adapter)}`);
-    this.#trained = { ...trained, round, start, digest };
+    const startHash = adapterHash(start);
+    const digest = sha256Hex(`${examples} ${loss} ${startHash} ${adapterHash(adapter)}`);
+    this.#trained = { ...trained, round, start, startHash, digest };
   }
 
   /** The frame that answers, and what was sent with it. @throws Failure contribution-refused for a question that could give its part away. */
@@ -79,7 +84,8 @@ export class SumPart {
       peersSecret: Buffer.from(peersSecret ?? '', 'base64'),
       fewest,
       digest: trained.digest,
-      summand: ({ parties, mostRows, usual }: Extract<SumQuestion, { kind: 'masked' }>) => {
+      start: trained.startHash,
+      summand: ({ parties, mostRows, usual }: Told) => {
         const limit = clip === undefined || usual === null ? Infinity : clip * usual * Math.sqrt(trained.examples);
         return summandOf(trained.start, trained, limit, { hospitals: parties, mostRows });
       },

@@ -12,9 +12,6 @@ const mostNeighbours = 64;
 
 export const thresholdOf = (holders: number): number => Math.floor(holders / 2) + 1;
 
-/** Of the secrets of each, where so many hospitals take part. */
-export const fewestHolders = (hospitals: number): number => Math.min(hospitals, mostNeighbours + 1);
-
 export function ringOf(hospitals: readonly string[], context: string): readonly string[] {
   if (hospitals.length <= mostNeighbours + 1) return hospitals.toSorted(byCodeUnit);
   const place = new Map(hospitals.map((id) => [id, sha256Hex(`${context} ${id}`)]));
@@ -28,6 +25,13 @@ export function holdersOf(ring: readonly string[], index: number): readonly stri
     const place = (index + offset - half + ring.length) % ring.length;
     return ring[place] ?? '';
   });
+}
+
+/** Whether masks tie all of `counted` together: where two stretches of the ring share none, each has a sum of its own. */
+export function isConnected(ring: readonly string[], counted: ReadonlySet<string>): boolean {
+  const places = ring.flatMap((id, place) => (counted.has(id) ? [place] : []));
+  const gaps = places.map((place, index) => (places[index + 1] ?? (places[0] ?? 0) + ring.length) - place);
+  return gaps.filter((gap) => gap > mostNeighbours / 2).length < 2;
 }
 
 export const byCodeUnit = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);

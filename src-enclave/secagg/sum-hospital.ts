@@ -9,7 +9,7 @@ import { canonicalJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
 import { sumQuestionSchema, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
 import type { OpenPart } from './masks.ts';
-import { byCodeUnit, fewestHolders, thresholdOf } from './neighbours.ts';
+import { byCodeUnit, holdersOf, isConnected, ringOf, thresholdOf } from './neighbours.ts';
 import {
   areGenuine,
   derive,
@@ -22,6 +22,7 @@ import {
   type SumSecrets,
 } from './sum-keys.ts';
 import { shareSecret, type Sharing } from './shamir.ts';
+import { haveVouched, statementOf, vouch } from './sum-view.ts';
 
 export const sumMemorySchema = z.strictObject({
   round: z.int().positive(),
@@ -31,9 +32,12 @@ export const sumMemorySchema = z.strictObject({
   digest: z.string(),
   /** The newest. */
   attempt: z.int().positive(),
-  answered: z.array(sumQuestionSchema),
+  /** Questions of a release without the consistency check are forgotten: its sums had other secrets (`contextOf`). */
+  answered: z.array(sumQuestionSchema).catch([]),
   /** Whose sums it has helped to open in this round. */
   opened: z.array(z.array(z.string())),
+  /** Digest of the numbers that its part in those sums was made with. */
+  numbers: z.string().optional(),
 });
 export type SumMemory = z.infer<typeof sumMemorySchema>;
 
@@ -50,10 +54,14 @@ export type SummingHospital = {
   /** How many must be in a sum that it takes part in. */
   readonly fewest: number;
   /** What it adds, for so many hospitals. */
-  readonly summand: (question: Extract<SumQuestion, { kind: 'masked' }>) => Uint32Array;
+  readonly summand: (told: Told) => Uint32Array;
+  /** Hash of the adapter that the round began with, which all must have in common. */
+  readonly start: string;
   /** Of everything that `summand` depends on. */
   readonly digest: string;
 };
+
+export type Told = Pick<Of<'masked'>, 'mostRows' | 'usual'> & { readonly parties: number };
 
 type Asked = { readonly round: number; readonly attempt: number; readonly question: SumQuestion };
 export type Response = {
@@ -64,7 +72,7 @@ export type Response = {
 };
 
 export const contextOf = (study: string, { round, attempt }: Pick<Asked, 'round' | 'attempt'>): string =>
-  `${study} ${round} ${attempt}`;
+  `agreed ${study} ${round} ${attempt}`;
 
 /**
  * @param known What it remembers; null: nothing.
@@ -85,22 +93,37 @@ export function respond(
   if (ofRound.digest !== digest && ofRound.opened.length > 0)
     return { memory: ofRound, answer: { kind: 'forgotten' }, part: null };
   const memory = attempt > ofRound.attempt || ofRound.digest !== digest ? { ...ofRound, ...fresh } : ofRound;
+  // Whoever else has agreed, the answer is the same.
+  const asked = question.kind === 'open' ? { ...question, agreed: [], proof: noProof } : question;
   const before = memory.answered.find(({ kind }) => kind === question.kind);
-  if (before !== undefined && attempt === memory.attempt && canonicalJson(before) !== canonicalJson(question))
+  if (before !== undefined && attempt === memory.attempt && canonicalJson(before) !== canonicalJson(asked))
     throw new UnsafeQuestion('asks for the same sum in two ways');
-  const hasAnswered = (kind: SumQuestion['kind']): boolean => memory.answered.some((asked) => asked.kind === kind);
-  const needed = { keys: null, shares: 'keys', masked: 'shares', open: 'masked' } as const;
+  const hasAnswered = (kind: SumQuestion['kind']): boolean => memory.answered.some((one) => one.kind === kind);
+  const needed = { keys: null, shares: 'keys', masked: 'shares', agree: 'masked', open: 'masked' } as const;
   const earlier = needed[question.kind];
   if (attempt < memory.attempt || (earlier !== null && !hasAnswered(earlier)))
     return { memory, answer: { kind: 'forgotten' }, part: null };
   const context = contextOf(hospital.study, { round, attempt });
   const root = derive(Buffer.from(memory.root, 'base64'), digest);
   const { answer, part = null } = answerOf(hospital, question, memory, secretsOf(root, context), context);
-  const opened =
-    question.kind === 'open' && before === undefined ? [...memory.opened, question.counted] : memory.opened;
-  const answered = before === undefined ? [...memory.answered, question] : memory.answered;
-  return { memory: { ...memory, answered, opened }, answer, part };
+  if (before !== undefined) return { memory, answer, part };
+  const opening =
+    question.kind === 'open'
+      ? { opened: [...memory.opened, question.counted], numbers: numbersOf(questionOf(memory, 'masked')) }
+      : {};
+  return { memory: { ...memory, answered: [...memory.answered, asked], ...opening }, answer, part };
 }
+
+const noProof = Buffer.alloc(32).toString('base64');
+
+const numbersOf = ({ mostRows, usual }: Of<'masked'>): string => statementOf(mostRows, usual);
+
+/** All that the server has told, and that hospitals of one sum must have been told alike. */
+const viewOf = ({ start }: SummingHospital, { ring }: Of<'shares'>, masked: Of<'masked'>, context: string): string =>
+  statementOf(context, start, ring, masked.absent, numbersOf(masked));
+
+/** Shares open only among hospitals that were told the same ring. */
+const boxContextOf = ({ ring }: Of<'shares'>, context: string): string => statementOf(context, ring);
 
 function answerOf(
   hospital: SummingHospital,
@@ -114,13 +137,28 @@ function answerOf(
       return { answer: { kind: 'keys', keys: publicKeysOf(secrets, { ...hospital, context }) } };
     case 'shares':
       return { answer: { kind: 'shares', boxes: boxesFor(hospital, question, secrets, context) } };
-    case 'masked':
-      return {
-        answer: { kind: 'masked' },
-        part: partOf(hospital, question, questionOf(memory, 'shares'), secrets, context),
-      };
-    case 'open':
-      return { answer: { kind: 'open', shares: sharesFor(hospital, question, memory, secrets, context) } };
+    case 'masked': {
+      const shares = questionOf(memory, 'shares');
+      // By two sums that were scaled or clipped differently, one hospital's part could be all that differs.
+      if (memory.numbers !== undefined && memory.numbers !== numbersOf(question))
+        throw new UnsafeQuestion('wants a second sum with other numbers than the first');
+      const proof = vouch(hospital.peersSecret, hospital.id, viewOf(hospital, shares, question, context));
+      return { answer: { kind: 'masked', proof }, part: partOf(hospital, question, shares, secrets, context) };
+    }
+    case 'agree': {
+      const { view, sum } = expectSafeSum(hospital, question.counted, memory, context);
+      if (!haveVouched(hospital.peersSecret, question.counted, view, question.proof))
+        throw new UnsafeQuestion('counts hospitals that have sent nothing, or were told something else');
+      return { answer: { kind: 'agree', proof: vouch(hospital.peersSecret, hospital.id, sum) } };
+    }
+    case 'open': {
+      const { counted, agreed, proof } = question;
+      const { sum } = expectSafeSum(hospital, counted, memory, context);
+      const isMajority = agreed.length >= thresholdOf(questionOf(memory, 'shares').ring.length);
+      if (!isMajority || !isAmong(agreed, counted) || !haveVouched(hospital.peersSecret, agreed, sum, proof))
+        throw new UnsafeQuestion('wants to open a sum that hospitals have not agreed on');
+      return { answer: { kind: 'open', shares: sharesFor(hospital, counted, memory, secrets, context) } };
+    }
   }
 }
 
@@ -133,31 +171,33 @@ function questionOf<Kind extends SumQuestion['kind']>({ answered }: SumMemory, k
 
 function boxesFor(
   hospital: SummingHospital,
-  { threshold, neighbours }: Of<'shares'>,
+  question: Of<'shares'>,
   secrets: SumSecrets,
   context: string,
 ): Extract<SumAnswer, { kind: 'shares' }>['boxes'] {
   const { id, fewest } = hospital;
+  const { ring, neighbours } = question;
   const own = neighbours.find((neighbour) => neighbour.id === id);
   if (own === undefined || canonicalJson(own.keys) !== canonicalJson(publicKeysOf(secrets, { ...hospital, context })))
     throw new UnsafeQuestion('names other keys than this hospital has');
   if (!neighbours.every((neighbour) => areGenuine(neighbour.keys, { ...hospital, id: neighbour.id, context })))
     throw new UnsafeQuestion('names keys that no hospital of this study has made');
   const keys = neighbours.flatMap(({ keys: { seal, mask } }) => [seal, mask]);
-  if (new Set(neighbours.map((neighbour) => neighbour.id)).size < neighbours.length || new Set(keys).size < keys.length)
+  if (new Set(ring).size < ring.length || new Set(keys).size < keys.length)
     throw new UnsafeQuestion('names a hospital twice');
-  if (neighbours.length < fewestHolders(fewest))
-    throw new UnsafeQuestion(`wants the sum of fewer than ${fewest} hospitals`);
-  if (threshold < thresholdOf(neighbours.length) || threshold > neighbours.length)
-    throw new UnsafeQuestion('wants to open sums with too few shares');
-  const sharing = { threshold, shares: neighbours.length };
+  if (ring.length < fewest) throw tooFew(fewest);
+  const due = [ringOf(ring, context), holdersOf(ring, ring.indexOf(id))];
+  if (canonicalJson(due) !== canonicalJson([ring, neighbours.map((neighbour) => neighbour.id)]))
+    throw new UnsafeQuestion('chooses the neighbours of this hospital itself');
+  const sharing = { threshold: thresholdOf(neighbours.length), shares: neighbours.length };
+  const way = { from: id, context: boxContextOf(question, context) };
   const sealKey = privateKeyOf(secrets.seal);
   const ofSeed = sharesOf(secrets, 'own', sharing);
   const ofKey = sharesOf(secrets, 'mask', sharing);
   return neighbours.flatMap(({ id: to, keys: { seal } }, index) => {
     if (to === id) return [];
     const plain = Buffer.concat([expectDefined(ofSeed[index], 'share'), expectDefined(ofKey[index], 'share')]);
-    return [{ to, box: sealBox(sealKey, seal, { from: id, to, context }, plain) }];
+    return [{ to, box: sealBox(sealKey, seal, { ...way, to }, plain) }];
   });
 }
 
@@ -168,54 +208,76 @@ function sharesOf(secrets: SumSecrets, which: 'own' | 'mask', sharing: Omit<Shar
   return shareSecret(secrets[which], { ...sharing, draw });
 }
 
+const tooFew = (fewest: number): UnsafeQuestion =>
+  new UnsafeQuestion(`wants the sum of fewer than ${fewest} hospitals`);
+
+/** Each once, and all of them in `all`. */
+function isAmong(ids: readonly string[], all: readonly string[]): boolean {
+  const left = new Set(all);
+  return ids.every((id) => left.delete(id));
+}
+
 function partOf(
   hospital: SummingHospital,
-  question: Of<'masked'>,
-  { neighbours, threshold }: Of<'shares'>,
+  { boxes, absent, mostRows, usual }: Of<'masked'>,
+  { neighbours, ring }: Of<'shares'>,
   secrets: SumSecrets,
   context: string,
 ): OpenPart {
-  const { boxes, parties } = question;
   const partners = boxes.map(({ from }) => from);
   const known = new Map(neighbours.map(({ id, keys }) => [id, keys.mask]));
-  if (new Set(partners).size < partners.length || partners.some((id) => id === hospital.id || !known.has(id)))
-    throw new UnsafeQuestion('brings shares of hospitals that are not in the sum');
-  if (parties < hospital.fewest || partners.length + 1 < threshold)
-    throw new UnsafeQuestion(`wants the sum of fewer than ${hospital.fewest} hospitals`);
+  const due = [...known.keys()].filter((id) => id !== hospital.id && !absent.includes(id));
+  if (!isAmong(absent, ring) || absent.includes(hospital.id) || partners.length < due.length || !isAmong(partners, due))
+    throw new UnsafeQuestion('is not clear about who is in the sum');
+  const parties = ring.length - absent.length;
+  if (parties < hospital.fewest || partners.length + 1 < thresholdOf(neighbours.length)) throw tooFew(hospital.fewest);
   const maskKey = privateKeyOf(secrets.mask);
   const withPartners = partners.map((id) => ({
     seed: pairSeed(maskKey, expectDefined(known.get(id), id), context),
     sign: signOf(hospital.id, id),
   }));
   const own = { seed: derive(secrets.own, `mask of one ${context}`), sign: 1 } as const;
-  return { words: hospital.summand(question), masks: [own, ...withPartners] };
+  return { words: hospital.summand({ parties, mostRows, usual }), masks: [own, ...withPartners] };
 }
 
 /** One of two adds what the other takes off. */
 export const signOf = (own: string, other: string): 1 | -1 => (byCodeUnit(own, other) < 0 ? 1 : -1);
 
+/** @returns what its hospitals vouch for: with their parts, and when they agree on it. */
+function expectSafeSum(
+  hospital: SummingHospital,
+  counted: readonly string[],
+  memory: SumMemory,
+  context: string,
+): { readonly view: string; readonly sum: string } {
+  const [shares, masked] = [questionOf(memory, 'shares'), questionOf(memory, 'masked')];
+  if (!counted.includes(hospital.id) || !isAmong([...counted, ...masked.absent], shares.ring))
+    throw new UnsafeQuestion('is not clear about who is in the sum');
+  if (counted.length < hospital.fewest || !isConnected(shares.ring, new Set(counted))) throw tooFew(hospital.fewest);
+  const others = memory.opened.filter((before) => differenceOf(before, counted) > 0);
+  if (others.length > 1 || others.some((before) => differenceOf(before, counted) < 2))
+    throw new UnsafeQuestion('wants sums that differ by a single hospital');
+  const view = viewOf(hospital, shares, masked, context);
+  return { view, sum: statementOf(view, counted) };
+}
+
 function sharesFor(
-  { id, fewest }: SummingHospital,
-  { counted, missing }: Of<'open'>,
+  { id }: SummingHospital,
+  counted: readonly string[],
   memory: SumMemory,
   secrets: SumSecrets,
   context: string,
 ): Extract<SumAnswer, { kind: 'open' }>['shares'] {
-  const all = new Set([...counted, ...missing]);
   const { boxes } = questionOf(memory, 'masked');
-  const { neighbours, threshold } = questionOf(memory, 'shares');
-  if (all.size < counted.length + missing.length || !counted.includes(id) || boxes.some(({ from }) => !all.has(from)))
-    throw new UnsafeQuestion('is not clear about who is in the sum');
-  if (counted.length < fewest) throw new UnsafeQuestion(`wants the sum of fewer than ${fewest} hospitals`);
-  const others = memory.opened.filter((before) => differenceOf(before, counted) > 0);
-  if (others.length > 1 || others.some((before) => differenceOf(before, counted) < 2))
-    throw new UnsafeQuestion('wants sums that differ by a single hospital');
+  const shares = questionOf(memory, 'shares');
+  const { neighbours } = shares;
+  const way = { to: id, context: boxContextOf(shares, context) };
   const place = neighbours.findIndex((neighbour) => neighbour.id === id);
-  const own = sharesOf(secrets, 'own', { threshold, shares: neighbours.length })[place];
+  const own = sharesOf(secrets, 'own', { threshold: thresholdOf(neighbours.length), shares: neighbours.length })[place];
   const keys = new Map(neighbours.map((neighbour) => [neighbour.id, neighbour.keys.seal]));
   const sealKey = privateKeyOf(secrets.seal);
   const ofOthers = boxes.flatMap(({ from, box }) => {
-    const plain = openBox(sealKey, expectDefined(keys.get(from), from), { from, to: id, context }, box);
+    const plain = openBox(sealKey, expectDefined(keys.get(from), from), { ...way, from }, box);
     if (plain === null) return [];
     const half = plain.length / 2;
     return [{ of: from, share: counted.includes(from) ? plain.subarray(0, half) : plain.subarray(half) }];

@@ -10,6 +10,7 @@ import { holdersOf, ringOf, thresholdOf } from './neighbours.ts';
 import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';
 import { combineShares } from './shamir.ts';
 import { signOf } from './sum-hospital.ts';
+import { aggregate } from './sum-view.ts';
 
 /** All that is needed, with the masked sum, to open it after a restart. */
 export const closedSumSchema = z.object({
@@ -20,6 +21,8 @@ export const closedSumSchema = z.object({
   counted: z.array(z.string()),
   /** Of those who have shared. */
   keys: z.record(z.string(), z.object({ mask: z.string(), own: z.string() })),
+  /** Of all who are counted. Absent in sums of a release without the consistency check, which are begun anew. */
+  proof: z.string().optional(),
 });
 type ClosedSum = z.infer<typeof closedSumSchema>;
 
@@ -34,7 +37,7 @@ type SumOptions = {
 };
 
 type Stage = SumQuestion['kind'];
-const stages = ['keys', 'shares', 'masked', 'open'] as const satisfies readonly Stage[];
+const stages = ['keys', 'shares', 'masked', 'agree', 'open'] as const satisfies readonly Stage[];
 
 export class SecureSum {
   readonly #options: Omit<SumOptions, 'hospitals'>;
@@ -52,6 +55,12 @@ export class SecureSum {
   #holders: ReadonlyMap<string, readonly string[]> = new Map();
   #joined: readonly string[] = [];
   readonly #sum: Uint32Array;
+  /** Of the answers to the open question. */
+  #proofs: string[] = [];
+  /** That all who are counted have sent their parts. */
+  #sent = '';
+  #agreed: readonly string[] = [];
+  #agreement = '';
   /** By whose secret they are. */
   readonly #shares = new Map<string, Uint8Array[]>();
 
@@ -62,10 +71,15 @@ export class SecureSum {
   }
 
   /** Goes on where masks were about to be taken off. `sum` is changed. */
-  static restore({ context, ring, joined, counted, keys }: ClosedSum, sum: Uint32Array, fewest: number): SecureSum {
+  static restore(
+    { context, ring, joined, counted, keys, proof = '' }: ClosedSum,
+    sum: Uint32Array,
+    fewest: number,
+  ): SecureSum {
     const options = { context, hospitals: counted, fewest, length: sum.length, usual: null, mostRows: 1 };
     const restored = new SecureSum(options, sum);
-    restored.#stage = 'open';
+    restored.#stage = 'agree';
+    restored.#sent = proof;
     restored.#holders = holdersOn(ring);
     restored.#joined = joined;
     for (const [id, { mask, own }] of Object.entries(keys)) restored.#keys.set(id, { mask, own });
@@ -76,13 +90,18 @@ export class SecureSum {
     return this.#stage;
   }
 
+  /** All that is in the sum has come. */
+  get isClosed(): boolean {
+    return this.#stage === 'agree' || this.#stage === 'open';
+  }
+
   get hospitals(): readonly string[] {
     return this.#asked;
   }
 
   /** Once all that is in the sum has come; null before. The masked sum itself is `sum`. */
   get closed(): ClosedSum | null {
-    if (this.#stage !== 'open') return null;
+    if (!this.isClosed) return null;
     const keys = Object.fromEntries(
       this.#joined.map((id) => {
         const { mask, own } = expectDefined(this.#keys.get(id), id);
@@ -90,7 +109,11 @@ export class SecureSum {
       }),
     );
     const { context } = this.#options;
-    return { context, ring: [...this.#holders.keys()], joined: [...this.#joined], counted: [...this.#asked], keys };
+    return { context, ring: this.#ring, joined: [...this.#joined], counted: [...this.#asked], keys, proof: this.#sent };
+  }
+
+  get #ring(): string[] {
+    return [...this.#holders.keys()];
   }
 
   get sum(): Uint32Array {
@@ -117,15 +140,18 @@ export class SecureSum {
           id: holder,
           keys: expectDefined(this.#given.get(holder), holder),
         }));
-        return { kind: 'shares', threshold: thresholdOf(holders.length), neighbours };
+        return { kind: 'shares', ring: this.#ring, neighbours };
       }
       case 'masked': {
         const boxes = (this.#boxes.get(id) ?? []).filter(({ from }) => this.#joined.includes(from));
         const { usual, mostRows } = this.#options;
-        return { kind: 'masked', parties: this.#joined.length, mostRows, boxes, usual };
+        const joined = new Set(this.#joined);
+        return { kind: 'masked', absent: this.#ring.filter((other) => !joined.has(other)), mostRows, boxes, usual };
       }
+      case 'agree':
+        return { kind: 'agree', counted: [...this.#asked], proof: this.#sent };
       case 'open':
-        return { kind: 'open', counted: [...this.#asked], missing: this.#missing() };
+        return { kind: 'open', counted: [...this.#asked], agreed: [...this.#agreed], proof: this.#agreement };
     }
   }
 
@@ -135,6 +161,8 @@ export class SecureSum {
       this.drop(id);
       return null;
     }
+    // Enough had agreed before it.
+    if (answer.kind === 'agree' && this.#stage === 'open') return null;
     if (answer.kind !== this.#stage || !this.#asked.includes(id))
       return stages.indexOf(answer.kind) <= stages.indexOf(this.#stage) ? 'late' : 'malformed';
     if (this.#answered.has(id)) return null;
@@ -149,6 +177,10 @@ export class SecureSum {
       case 'masked':
         if (words?.length !== this.#options.length) return 'malformed';
         addTo(this.#sum, words);
+        this.#proofs.push(answer.proof);
+        break;
+      case 'agree':
+        this.#proofs.push(answer.proof);
         break;
       case 'open':
         for (const { of, share } of answer.shares) {
@@ -164,7 +196,7 @@ export class SecureSum {
   /** Nothing more comes from it. What it has added to the sum stays in it. */
   drop(id: string): void {
     this.#gone.add(id);
-    const isInSum = this.#stage === 'open' || (this.#stage === 'masked' && this.#answered.has(id));
+    const isInSum = this.isClosed || (this.#stage === 'masked' && this.#answered.has(id));
     if (!isInSum) this.#asked = this.#asked.filter((other) => other !== id);
   }
 
@@ -172,8 +204,10 @@ export class SecureSum {
   canGoOn(): boolean {
     const hasAnswered = (holder: string): boolean => this.#answered.has(holder);
     if (this.#stage === 'open') return this.#secrets().every((id) => this.#hasShares(id, hasAnswered));
+    if (this.#stage === 'agree') return this.#isMajority(this.#answered.size);
     if (this.#answered.size < this.#options.fewest) return false;
     if (this.#stage === 'keys') return true;
+    if (!this.#isMajority(this.#answered.size)) return false;
     const members = this.#stage === 'shares' ? [...this.#answered] : this.#joined;
     return members.every((id) => this.#hasShares(id, hasAnswered));
   }
@@ -181,7 +215,8 @@ export class SecureSum {
   /** Whether it could go on if all answered who have not gone for good. */
   hasHope(): boolean {
     const canAnswer = (holder: string): boolean => this.#asked.includes(holder) && !this.#gone.has(holder);
-    if (this.#stage === 'open') return this.#secrets().every((id) => this.#hasShares(id, canAnswer));
+    if (this.#stage === 'agree' && !this.#isMajority(this.#asked.filter(canAnswer).length)) return false;
+    if (this.isClosed) return this.#secrets().every((id) => this.#hasShares(id, canAnswer));
     return this.#asked.length >= this.#options.fewest;
   }
 
@@ -189,8 +224,11 @@ export class SecureSum {
   goOn(): void {
     if (this.#stage === 'open' || !this.canGoOn())
       throw new TypeError('there is no next question, or too few have answered');
-    this.#asked = this.#asked.filter((id) => this.#answered.has(id));
+    const answered = this.#asked.filter((id) => this.#answered.has(id));
+    if (this.#stage === 'agree') [this.#agreed, this.#agreement] = [answered, aggregate(this.#proofs)];
+    else [this.#asked, this.#sent] = [answered, aggregate(this.#proofs)];
     this.#answered.clear();
+    this.#proofs = [];
     if (this.#stage === 'keys') this.#holders = holdersOn(ringOf(this.#asked, this.#options.context));
     if (this.#stage === 'shares') this.#joined = this.#asked;
     this.#stage = expectDefined(stages[stages.indexOf(this.#stage) + 1], 'stage');
@@ -236,9 +274,8 @@ export class SecureSum {
     return expectDefined(this.#holders.get(id), id);
   }
 
-  #missing(): string[] {
-    const counted = new Set(this.#asked);
-    return this.#joined.filter((id) => !counted.has(id));
+  #isMajority(hospitals: number): boolean {
+    return hospitals >= thresholdOf(this.#holders.size);
   }
 
   #secrets(): readonly string[] {

@@ -1,5 +1,5 @@
 // What a sum without parts promises: the sum is exact or nothing is revealed, whoever drops out when; what the server sees of one hospital is
-// noise to it; and no hospital helps a server that lies about who is there.
+// noise to it (a server that lies: lying-server.test.ts).
 
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
@@ -33,6 +33,8 @@ it('counts who has sent its part and died, and not who has not sent it', () => {
   for (const member of [first, ...others]) askOne(sum, member, random);
   expect(sum.awaited()).toEqual([second.hospital.id]);
   sum.goOn();
+  for (const member of others) askOne(sum, member, random);
+  sum.goOn();
   for (const member of others.slice(0, 2)) askOne(sum, member, random);
   expect(sum.open()).toBeNull();
   askOne(sum, expectDefined(others[2], 'member'), random);
@@ -48,10 +50,12 @@ it('adds up more hospitals than have secrets in common, some of which are missin
   // A day's test sees that each shares with 64 others; all of them take seconds.
   const asked = isSoak ? members : members.slice(0, 1);
   const [question] = asked.map((member) => askOne(sum, member, random));
-  expect(question).toMatchObject({ threshold: 33, neighbours: { length: 65 } });
+  expect(question).toMatchObject({ ring: { length: 70 }, neighbours: { length: 65 } });
   if (!isSoak) return;
   sum.goOn();
   for (const member of members.slice(3)) askOne(sum, member, random);
+  sum.goOn();
+  for (const member of members.slice(3, 40)) askOne(sum, member, random);
   sum.goOn();
   for (const member of members.slice(3, 64)) askOne(sum, member, random);
   expect(sum.open()).toEqual(sumOf(members.slice(3)));
@@ -91,16 +95,11 @@ describe('a hospital', () => {
     }
     sum.goOn();
   }
-  const [, shares, masked] = asked;
-  if (shares?.kind !== 'shares' || masked?.kind !== 'masked') throw new Error('questions');
+  const [, shares, masked, agree] = asked;
+  if (shares?.kind !== 'shares' || masked?.kind !== 'masked' || agree?.kind !== 'agree') throw new Error('questions');
   const answerTo = (question: SumQuestion, attempt = 1, memory = own.memory) =>
     respond(own.hospital, { round: 1, attempt, question }, memory, bytesFrom(random));
   const ids = members.map(({ hospital }) => hospital.id);
-  const opening = (counted: string[]): SumQuestion => ({
-    kind: 'open',
-    counted,
-    missing: ids.filter((id) => !counted.includes(id)),
-  });
 
   it('answers the same question with the same bits', () => {
     const before = own.memory;
@@ -108,31 +107,9 @@ describe('a hospital', () => {
     expect(answerTo(shares)).toEqual({ ...answerTo(shares), memory: before });
   });
 
-  it('masks for one set of hospitals only, and opens one sum', () => {
+  it('masks for one set of hospitals only, and agrees on one sum', () => {
     expect(() => answerTo({ ...masked, boxes: masked.boxes.slice(1) })).toThrow(UnsafeQuestion);
-    const { memory } = answerTo(opening(ids));
-    expect(() => answerTo(opening(ids.slice(0, 3)), 1, memory)).toThrow('in two ways');
-  });
-
-  it('helps with no sum of its part alone, or nearly', () => {
-    expect(() => answerTo(opening(ids.slice(0, 2)))).toThrow('fewer than 3');
-    expect(() => answerTo(opening(ids.slice(1)))).toThrow('not clear');
-    expect(() => answerTo({ ...shares, threshold: 2 }, 2, { ...answerTo({ kind: 'keys' }, 2).memory })).toThrow(
-      UnsafeQuestion,
-    );
-  });
-
-  it('helps with no second sum that lacks a single hospital', () => {
-    const { memory } = answerTo(opening(ids));
-    const again = beginSum(members, 3, { round: 1, attempt: 2 });
-    const hospital = { ...own, memory };
-    const everybody = [hospital, ...members.slice(1)];
-    while (again.stage !== 'open') {
-      for (const member of everybody) askOne(again, member, random, { round: 1, attempt: 2 });
-      again.goOn();
-    }
-    expect(() => answerTo(opening(ids.slice(0, 3)), 2, hospital.memory)).toThrow('differ by a single hospital');
-    expect(answerTo(opening(ids), 2, hospital.memory).answer.kind).toBe('open');
+    expect(() => answerTo({ ...agree, counted: ids.slice(0, 3) })).toThrow('in two ways');
   });
 
   it('shares nothing with a hospital that the server has made up, or whose keys it has put in place', () => {

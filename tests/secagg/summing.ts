@@ -22,6 +22,7 @@ export function membersOf(count: number, random: Random, fewest = 3): Member[] {
       peersSecret,
       fewest,
       summand: () => words,
+      start: 'one adapter',
       digest: words.join(' '),
     };
     return { hospital, words, memory: null };

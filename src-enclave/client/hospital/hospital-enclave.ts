@@ -14,6 +14,7 @@ import { readDecision } from '../../model/adapters/decision-file.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import { briefly } from '../../protocol/results/case-figures.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, Recipe } from '../../protocol/study/study.ts';
@@ -117,8 +118,8 @@ class HospitalRun {
           break;
         }
         for await (const event of this.#told(next.value)) {
-          // The server knows how far a step is that it asked for.
-          if (event.kind === 'step' && terms.steps === undefined)
+          // The server knows how far a step is that it asked for. Under masks, the number of steps would tell the rows.
+          if (event.kind === 'step' && terms.steps === undefined && !isSecure(terms.aggregation))
             connection.tellProgress({ round: event.round, step: event.step, steps: event.steps });
           if (event.kind === 'evaluation' && event.isShared && tellsMetrics) link.tellJudged?.(event.metrics);
           await this.#emit(event);

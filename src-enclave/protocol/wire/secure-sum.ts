@@ -32,14 +32,15 @@ export const sumQuestionSchema = z.discriminatedUnion('kind', [
   /** Shares of its secrets for each of these, itself included, in this order. */
   z.strictObject({
     kind: z.literal('shares'),
-    threshold: z.int().min(2).max(10_000),
+    /** All who have given keys, in the order that says whose neighbour each is. */
+    ring: idsSchema,
     neighbours: z.array(z.strictObject({ id: idSchema, keys: publicKeysSchema })).max(10_000),
   }),
   /** What it has, masked. */
   z.strictObject({
     kind: z.literal('masked'),
-    /** How many take part in the sum. */
-    parties: z.int().min(2).max(10_000),
+    /** Who of the ring has shared nothing, and takes no part. */
+    absent: idsSchema,
     /** It counts for at most so many rows. */
     mostRows: z.int().min(1).max(1e12),
     /** The shares that neighbours have sealed for it. */
@@ -47,8 +48,10 @@ export const sumQuestionSchema = z.discriminatedUnion('kind', [
     /** How far a hospital usually moves the adapter, for the root of one row: it cuts its own change back by it. Null: unknown. */
     usual: z.number().positive().nullable(),
   }),
-  /** Shares that take the masks off the sum of `counted`. What the `missing` had is not in it. */
-  z.strictObject({ kind: z.literal('open'), counted: idsSchema, missing: idsSchema }),
+  /** Its word that the sum is that of `counted`. `proof`: that each of them has sent its part, and was told what this one was. */
+  z.strictObject({ kind: z.literal('agree'), counted: idsSchema, proof: base64Of(32) }),
+  /** Shares that take the masks off that sum. `proof`: the word of those who have `agreed`. */
+  z.strictObject({ kind: z.literal('open'), counted: idsSchema, agreed: idsSchema, proof: base64Of(32) }),
 ]);
 export type SumQuestion = z.infer<typeof sumQuestionSchema>;
 
@@ -59,7 +62,8 @@ export const sumAnswerSchema = z.discriminatedUnion('kind', [
     boxes: z.array(z.strictObject({ to: idSchema, box: base64Of(boxBytes) })).max(10_000),
   }),
   /** With the masked integers as a tensor. */
-  z.strictObject({ kind: z.literal('masked') }),
+  z.strictObject({ kind: z.literal('masked'), proof: base64Of(32) }),
+  z.strictObject({ kind: z.literal('agree'), proof: base64Of(32) }),
   z.strictObject({
     kind: z.literal('open'),
     shares: z.array(z.strictObject({ of: idSchema, share: base64Of(shareBytes) })).max(10_000),
