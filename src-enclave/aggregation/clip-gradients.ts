@@ -26,9 +26,9 @@ export function timesUsual(own: number, meanSquares: readonly number[]): number 
   return usual === 0 ? 0 : Math.sqrt(own / usual);
 }
 
-/** A gradient as it counts: smaller by as much as its hospital's are too large on the whole, or nothing where that is hopeless. */
-export function clipGradient(gradient: NamedTensors, times: number, clip: number): NamedTensors {
+/** A gradient as it counts: smaller by the `times` that its hospital's are too large, or nothing where `suspicion` is hopeless. */
+export function clipGradient(gradient: NamedTensors, times: number, clip: number, suspicion = times): NamedTensors {
   if (times <= clip) return gradient;
   const norm = changeNorm(null, gradient);
-  return clipChange(null, gradient, times > hopeless * clip ? 0 : (norm * clip) / times, norm);
+  return clipChange(null, gradient, suspicion > hopeless * clip ? 0 : (norm * clip) / times, norm);
 }

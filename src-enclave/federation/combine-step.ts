@@ -23,7 +23,9 @@ export function combineStep(
 ): CombinedStep {
   const shares = before.map((share) => {
     const gradient = gradients.get(share.participant);
-    return gradient === undefined ? share : { ...share, meanSquare: followSquare(share.meanSquare, gradient.tensors) };
+    if (gradient === undefined) return share;
+    const meanSquare = followSquare(share.meanSquare, gradient.tensors);
+    return { ...share, meanSquare, peakSquare: Math.max(meanSquare, peakOf(share)) };
   });
   const counted = shares.flatMap((share) => {
     const gradient = gradients.get(share.participant);
@@ -33,7 +35,8 @@ export function combineStep(
     counted.map(({ share, gradient: { tensors }, weight }) => ({
       participant: share.participant,
       examples: Math.max(1, Math.round(weight * weightUnits)),
-      tensors: clip === undefined ? tensors : clipGradient(tensors, timesOf(share, shares), clip),
+      tensors:
+        clip === undefined ? tensors : clipGradient(tensors, timesOf(share, shares), clip, suspicionOf(share, shares)),
     })),
   );
   const rows = counted.reduce((sum, { weight }) => sum + weight, 0);
@@ -53,12 +56,24 @@ export function standoutsOf(shares: readonly Share[], round: number, clip: numbe
   if (clip === undefined) return [];
   return shares.flatMap((share): Standout[] => {
     const { participant, meanSquare } = share;
-    const times = timesOf(share, shares);
+    const times = suspicionOf(share, shares);
     if (meanSquare === 0) return [{ participant, round, what: 'unchanged', times }];
     if (times <= clip) return [];
     return [{ participant, round, what: times > hopeless * clip ? 'huge' : 'large', times }];
   });
 }
+
+const peakOf = ({ peakSquare, meanSquare }: Share): number => peakSquare ?? meanSquare ?? 0;
+
+/**
+ * Once most rows are fitted, gradients are near zero, and an honest hospital with one row left to learn has many times the usual.
+ * It is clipped like any other, but reported or left out only if it is also above what the others have sent at their largest.
+ */
+const suspicionOf = (share: Share, shares: readonly Share[]): number =>
+  Math.min(
+    timesOf(share, shares),
+    timesUsual(peakOf(share), shares.filter(({ meanSquare }) => meanSquare !== null).map(peakOf)),
+  );
 
 const timesOf = ({ meanSquare }: Share, shares: readonly Share[]): number =>
   timesUsual(

@@ -18,6 +18,8 @@ export const shareSchema = z.object({
   lossSum: z.number(),
   /** Of the norms of its gradients, the newest counting most; null before the first. */
   meanSquare: z.number().nonnegative().nullable().default(null),
+  /** The largest that `meanSquare` has been. */
+  peakSquare: z.number().nonnegative().optional(),
   /** It did not answer in time: steps do not wait for it until it is heard of again. */
   isAway: z.boolean(),
 });
