@@ -93,7 +93,8 @@ export class PadMarks {
    */
   async adopt(peer: MarksMessage): Promise<boolean> {
     const send = Math.max(this.#marks.send, peer.receive);
-    const hadForgotten = peer.receive > this.#marks.send;
+    // Its mark of receiving says nothing: room that was left unused is below it, too. But it sends only where this side let it.
+    const hadForgotten = peer.send > this.#receivedFrom;
     await this.#save({ send });
     this.#sendAt = send;
     this.#receiveAt = Math.max(this.#receiveAt, peer.send);

@@ -69,5 +69,6 @@ export {
 } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export { trainsWords, type Recipe } from '../../src-enclave/protocol/study/study.ts';
+export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';

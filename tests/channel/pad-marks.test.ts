@@ -219,6 +219,17 @@ describe('the marks of a pad book', () => {
     }
   });
 
+  it('take no restart for a restored backup, however much room was left unused', async () => {
+    const disks = [{ marks: null }, { marks: null }] as [Disk, Disk];
+    for (let restart = 0; restart < 3; restart++) {
+      const [first, second] = [await opened(disks[0]), await opened(disks[1])];
+      const [fromFirst, fromSecond] = [await first.announce(), await second.announce()];
+      expect([await first.adopt(fromSecond), await second.adopt(fromFirst)]).toEqual([false, false]);
+      second.accept(await first.reserve(20), 20);
+      first.accept(await second.reserve(20), 20);
+    }
+  });
+
   it('tell that a folder was restored from a backup', async () => {
     const [disk, other] = [{ marks: null }, { marks: null }] as [Disk, Disk];
     const first = await opened(disk);
@@ -226,6 +237,7 @@ describe('the marks of a pad book', () => {
     await first.adopt(await second.announce());
     await second.adopt(await first.announce());
     await first.reserve(20);
+    await second.reserve(20);
     disk.marks = null;
     const restored = await opened(disk);
     expect(await restored.adopt(await (await opened(other)).announce())).toBe(true);

@@ -235,7 +235,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
           kind: 'pad-burned',
           code: 'pad-restored',
           message:
-            'This pad book was restored from a backup or copied: the server had seen bytes beyond its mark. Those bytes were skipped, never used again.',
+            'This pad book was restored from a backup or copied: the server had used bytes beyond its mark. Those bytes were skipped, never used again.',
         };
       else if (pad?.wasAbandoned === true)
         yield {

@@ -30,7 +30,7 @@ import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { whilePermitted, type DataQuestions } from './data-questions.ts';
 import { hiddenStatesFolder, type HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
-import { hospitalLink, toldOfLink, verified } from './hospital-link.ts';
+import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { privacyHere, roundOptions } from './round-options.ts';
@@ -99,6 +99,7 @@ class HospitalRun {
     }
     const link = hospitalLink(this.#invitation, this.#job, this.#folder, connect);
     await this.#tellRows();
+    for (const event of await padBookLasts(terms, this.#job.padFolder)) await this.#emit(event);
     const connection = new HospitalConnection<LocalEvent, NamedTensors | null>({
       ...link,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),

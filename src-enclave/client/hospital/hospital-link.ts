@@ -4,10 +4,12 @@
 import type { Proved } from '../../attestation/proved.ts';
 import { systemClock } from '../../base/clock.ts';
 import { Failure } from '../../base/failure.ts';
-import { PadBook } from '../../channel/pad-book.ts';
+import { lookAtPadBook, PadBook } from '../../channel/pad-book.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { LeavingJob } from '../../protocol/study/hospital-job.ts';
-import type { InvitationBody } from '../../protocol/study/study.ts';
+import { padUseOf } from '../../protocol/study/pad-use.ts';
+import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
+import { formatBytes, formatCount } from '../../report/format.ts';
 import type { FlowerLink } from './flower-link.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Connect, HospitalConnectionEvent, HospitalConnectionOptions } from './hospital-connection.ts';
@@ -43,6 +45,16 @@ export function hospitalLink(
     clock: systemClock,
     ...(invitation.terms.flower === undefined ? {} : overFlower(invitation, folder.path, connect)),
   };
+}
+
+/** How long the book lasts, before the first byte of it is used. Nothing where the study has none, or sends hidden states. */
+export async function padBookLasts(terms: StudyTerms, padFolder: string | null): Promise<readonly HospitalEvent[]> {
+  if (terms.channel !== 'pad' || padFolder === null || terms.recipe.split !== undefined) return [];
+  const { left } = await lookAtPadBook(padFolder);
+  const { bytes, each } = padUseOf(terms);
+  const count = Math.floor(Math.min(left.send, left.receive) / bytes);
+  const message = `The pad book lasts for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} of ${formatBytes(bytes)} each way; every new connection burns about 1 MB more.`;
+  return [{ kind: 'status', message }];
 }
 
 /** Of a study that runs on a Flower SuperLink. */

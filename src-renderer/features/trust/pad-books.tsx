@@ -1,7 +1,7 @@
 // Pad books as cards: what is left each way, the smaller figure first, and what to do where a book cannot be used.
 
 import type { ReactElement } from 'react';
-import type { PadBookRecord } from '../../../src-main/contract/index.ts';
+import type { PadBookRecord, PadUse } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
@@ -13,8 +13,8 @@ import { padName, padNotes, padTags, padWays, roundsOf, withoutUnitOf, type PadL
 
 type PadBooksProps = {
   readonly books: readonly PadBookRecord[];
-  /** Bytes of a pad that a round takes in each direction at today's size; null: not known. */
-  readonly roundBytes: number | null;
+  /** At today's size; null: not known. */
+  readonly padUse: PadUse | null;
   readonly lossOf: (book: PadBookRecord) => PadLoss | null;
   readonly onForget: (book: PadBookRecord) => void;
   /** Null where there is no dialog for folders. */
@@ -33,7 +33,7 @@ export function PadBooks({ books, ...rest }: PadBooksProps): ReactElement {
 
 type PadCardProps = Omit<PadBooksProps, 'books'> & { readonly book: PadBookRecord };
 
-function PadCard({ book, roundBytes, lossOf, onForget, onAdd }: PadCardProps): ReactElement {
+function PadCard({ book, padUse, lossOf, onForget, onAdd }: PadCardProps): ReactElement {
   const { t, format } = useTexts();
   const name = padName(book);
   const loss = lossOf(book);
@@ -50,8 +50,8 @@ function PadCard({ book, roundBytes, lossOf, onForget, onAdd }: PadCardProps): R
       }
     >
       <div className="stack loose">
-        <Ways book={book} roundBytes={roundBytes} />
-        <StateNote book={book} roundBytes={roundBytes} onAdd={onAdd} />
+        <Ways book={book} padUse={padUse} />
+        <StateNote book={book} padUse={padUse} onAdd={onAdd} />
         {loss === null ? null : (
           <Note tone={loss.code === 'pad-restored' ? 'caution' : 'info'}>
             {t(`trust.pad.losses.${loss.code}`, { time: format.dateTime(loss.atMs) })}
@@ -71,10 +71,11 @@ function PadCard({ book, roundBytes, lossOf, onForget, onAdd }: PadCardProps): R
   );
 }
 
-type FiguresProps = Pick<PadCardProps, 'book' | 'roundBytes'>;
+type FiguresProps = Pick<PadCardProps, 'book' | 'padUse'>;
 
-function Ways({ book, roundBytes }: FiguresProps): ReactElement | null {
+function Ways({ book, padUse }: FiguresProps): ReactElement | null {
   const { t, format } = useTexts();
+  const lasting = useLasting();
   const ways = padWays(book);
   if (ways.length === 0) return null;
   const total = format.bytes(book.halfBytes);
@@ -83,13 +84,13 @@ function Ways({ book, roundBytes }: FiguresProps): ReactElement | null {
       {ways.map(({ way, leftBytes, tone }, index) => {
         const left = withoutUnitOf(format.bytes(leftBytes), total);
         // A round takes from both: the smaller says how many there are.
-        const rounds = index === 0 && roundBytes !== null ? roundsOf(leftBytes, roundBytes) : null;
+        const lasts = index === 0 && padUse !== null ? lasting(leftBytes, padUse) : null;
         return (
           <div key={way} className="stack tight">
             <p className={index === 0 ? 'med num' : 't2 num'}>
-              {rounds === null
+              {lasts === null
                 ? t(`trust.pad.left.${way}`, { left, total })
-                : t(`trust.pad.left.${way}Rounds`, { count: rounds, rounds: format.count(rounds), left, total })}
+                : t(`trust.pad.left.${way}Lasting`, { lasts, left, total })}
             </p>
             <Meter
               label={t(`trust.pad.meters.${way}`)}
@@ -106,7 +107,7 @@ function Ways({ book, roundBytes }: FiguresProps): ReactElement | null {
   );
 }
 
-function StateNote({ book, roundBytes, onAdd }: FiguresProps & Pick<PadBooksProps, 'onAdd'>): ReactElement | null {
+function StateNote({ book, padUse, onAdd }: FiguresProps & Pick<PadBooksProps, 'onAdd'>): ReactElement | null {
   const { t } = useTexts();
   const lowWords = useLowWords();
   const { state } = book;
@@ -123,20 +124,28 @@ function StateNote({ book, roundBytes, onAdd }: FiguresProps & Pick<PadBooksProp
       }
     >
       {state === 'low'
-        ? lowWords(book, roundBytes)
+        ? lowWords(book, padUse)
         : t(`trust.pad.notes.${state}`, { name: padName(book), folder: book.name })}
     </Note>
   );
 }
 
-function useLowWords(): (book: PadBookRecord, roundBytes: number | null) => string {
+function useLasting(): (leftBytes: number, use: PadUse) => string {
   const { t, format } = useTexts();
-  return (book, roundBytes) => {
+  return (leftBytes, { bytes, each }) => {
+    const count = roundsOf(leftBytes, bytes);
+    return t(`trust.pad.lasts.${each}`, { count, number: format.count(count) });
+  };
+}
+
+function useLowWords(): (book: PadBookRecord, padUse: PadUse | null) => string {
+  const { t, format } = useTexts();
+  const lasting = useLasting();
+  return (book, padUse) => {
     const [first] = padWays(book);
     if (first === undefined) return '';
     const left = format.bytes(first.leftBytes);
-    if (roundBytes === null) return t(`trust.pad.low.${first.way}`, { left });
-    const rounds = roundsOf(first.leftBytes, roundBytes);
-    return t(`trust.pad.low.${first.way}Rounds`, { count: rounds, rounds: format.count(rounds), left });
+    if (padUse === null) return t(`trust.pad.low.${first.way}`, { left });
+    return t(`trust.pad.low.${first.way}Lasting`, { lasts: lasting(first.leftBytes, padUse), left });
   };
 }

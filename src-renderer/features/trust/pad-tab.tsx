@@ -1,7 +1,7 @@
 // Pad book: the books of this computer, what is left of them, and which words name which channel.
 
 import { useEffect, useRef, useState, type ReactElement, type RefObject } from 'react';
-import type { PadBookRecord } from '../../../src-main/contract/index.ts';
+import type { PadBookRecord, PadUse } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
@@ -19,10 +19,10 @@ import { pads, usePads } from './use-pads.ts';
 
 type PadTabProps = {
   /** Bytes of a pad that a round takes in each direction at today's size; null: not known. */
-  readonly roundBytes?: number | null;
+  readonly padUse?: PadUse | null;
 };
 
-export function PadTab({ roundBytes = null }: PadTabProps): ReactElement {
+export function PadTab({ padUse = null }: PadTabProps): ReactElement {
   const { t } = useTexts();
   const shell = useApp(({ info }) => info?.shell ?? null);
   const studies = useApp((state) => state.studies) ?? [];
@@ -70,7 +70,7 @@ export function PadTab({ roundBytes = null }: PadTabProps): ReactElement {
       ) : (
         <PadBooks
           books={books}
-          roundBytes={roundBytes}
+          padUse={padUse}
           lossOf={(book) => lastLoss(book, studies)}
           onForget={setAsked}
           onAdd={onAdd}

@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Tabs } from '../../components/tabs.tsx';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { padUseOf, type PadUse, type StudyView } from '../../../src-main/contract/index.ts';
 import { isTakingPart } from '../../app/study-facts.ts';
 import { useApp } from '../../app/use-app.ts';
 import { go, trustTabs, type TrustTab } from '../../app/places.ts';
@@ -33,15 +33,15 @@ export function TrustScreen({ tab }: { readonly tab: TrustTab }): ReactElement {
 }
 
 /** The largest adapter that a study of this hospital sends under a pad. */
-function padRoundBytes(studies: readonly StudyView[] | null): number | null {
-  const sizes = (studies ?? [])
+function largestPadUse(studies: readonly StudyView[] | null): PadUse | null {
+  const uses = (studies ?? [])
     .filter((study) => isTakingPart(study) && study.terms.channel === 'pad')
-    .map(({ terms }) => terms.adapterBytes);
-  return sizes.length === 0 ? null : Math.max(...sizes);
+    .map(({ terms }) => padUseOf(terms));
+  return uses.toSorted((left, right) => right.bytes - left.bytes)[0] ?? null;
 }
 
 function TabBody({ tab }: { readonly tab: TrustTab }): ReactElement {
-  const roundBytes = useApp(({ studies }) => padRoundBytes(studies));
+  const padUse = largestPadUse(useApp(({ studies }) => studies));
   switch (tab) {
     case 'server':
       return <ServerTab />;
@@ -50,7 +50,7 @@ function TabBody({ tab }: { readonly tab: TrustTab }): ReactElement {
     case 'left':
       return <LeftTab />;
     case 'pad':
-      return <PadTab roundBytes={roundBytes} />;
+      return <PadTab padUse={padUse} />;
     case 'checkup':
       return <CheckupTab />;
   }

@@ -158,25 +158,25 @@ export const trust: Texts<typeof english> = {
     },
     left: {
       send: 'Noch zu senden: {{left}} von {{total}}.',
-      sendRounds_one: 'Noch zu senden: {{left}} von {{total}}, etwa {{rounds}} Runde bei heutiger Größe.',
-      sendRounds_other: 'Noch zu senden: {{left}} von {{total}}, etwa {{rounds}} Runden bei heutiger Größe.',
+      sendLasting: 'Noch zu senden: {{left}} von {{total}}, etwa {{lasts}} bei heutiger Größe.',
       receive: 'Noch zu empfangen: {{left}} von {{total}}.',
-      receiveRounds_one: 'Noch zu empfangen: {{left}} von {{total}}, etwa {{rounds}} Runde bei heutiger Größe.',
-      receiveRounds_other: 'Noch zu empfangen: {{left}} von {{total}}, etwa {{rounds}} Runden bei heutiger Größe.',
+      receiveLasting: 'Noch zu empfangen: {{left}} von {{total}}, etwa {{lasts}} bei heutiger Größe.',
+    },
+    lasts: {
+      round_one: '{{number}} Runde',
+      round_other: '{{number}} Runden',
+      step_one: '{{number}} Schritt',
+      step_other: '{{number}} Schritte',
     },
     meters: { send: 'Noch zu senden', receive: 'Noch zu empfangen', value: '{{left}} von {{total}}' },
     low: {
       send: 'Noch {{left}} zu senden. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
-      sendRounds_one:
-        'Noch {{left}} zu senden, etwa {{rounds}} Runde. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
-      sendRounds_other:
-        'Noch {{left}} zu senden, etwa {{rounds}} Runden. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
+      sendLasting:
+        'Noch {{left}} zu senden, etwa {{lasts}}. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
       receive:
         'Noch {{left}} zu empfangen. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
-      receiveRounds_one:
-        'Noch {{left}} zu empfangen, etwa {{rounds}} Runde. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
-      receiveRounds_other:
-        'Noch {{left}} zu empfangen, etwa {{rounds}} Runden. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
+      receiveLasting:
+        'Noch {{left}} zu empfangen, etwa {{lasts}}. Bitten Sie die Studienleitung um das nächste Buch; die Übergabe von Hand dauert Tage.',
     },
     notes: {
       empty:
@@ -194,7 +194,7 @@ export const trust: Texts<typeof english> = {
       'pad-skipped':
         'Ein Teil davon wurde nach einem Absturz übersprungen ({{time}}), damit kein Byte zweimal benutzt werden kann.',
       'pad-restored':
-        'Dieses Schlüsselbuch wurde aus einer Sicherung wiederhergestellt oder kopiert: Der Server hatte schon Bytes jenseits unserer Marke gesehen ({{time}}). Sie wurden übersprungen und werden nie wieder benutzt. Sichern oder kopieren Sie nie ein Schlüsselbuch.',
+        'Dieses Schlüsselbuch wurde aus einer Sicherung wiederhergestellt oder kopiert: Der Server hatte schon Bytes jenseits unserer Marke benutzt ({{time}}). Sie wurden übersprungen und werden nie wieder benutzt. Sichern oder kopieren Sie nie ein Schlüsselbuch.',
     },
     folder: 'Ordner',
     side: 'Seite',

@@ -147,24 +147,24 @@ export const trust = defineTexts({
     },
     left: {
       send: 'Left to send: {{left}} of {{total}}.',
-      sendRounds_one: 'Left to send: {{left}} of {{total}}, about {{rounds}} round at today’s size.',
-      sendRounds_other: 'Left to send: {{left}} of {{total}}, about {{rounds}} rounds at today’s size.',
+      sendLasting: 'Left to send: {{left}} of {{total}}, about {{lasts}} at today’s size.',
       receive: 'Left to receive: {{left}} of {{total}}.',
-      receiveRounds_one: 'Left to receive: {{left}} of {{total}}, about {{rounds}} round at today’s size.',
-      receiveRounds_other: 'Left to receive: {{left}} of {{total}}, about {{rounds}} rounds at today’s size.',
+      receiveLasting: 'Left to receive: {{left}} of {{total}}, about {{lasts}} at today’s size.',
+    },
+    lasts: {
+      round_one: '{{number}} round',
+      round_other: '{{number}} rounds',
+      step_one: '{{number}} step',
+      step_other: '{{number}} steps',
     },
     meters: { send: 'Left to send', receive: 'Left to receive', value: '{{left}} of {{total}}' },
     low: {
       send: '{{left}} left to send. Ask the study office for the next book; delivery in person takes days.',
-      sendRounds_one:
-        '{{left}} left to send, about {{rounds}} round. Ask the study office for the next book; delivery in person takes days.',
-      sendRounds_other:
-        '{{left}} left to send, about {{rounds}} rounds. Ask the study office for the next book; delivery in person takes days.',
+      sendLasting:
+        '{{left}} left to send, about {{lasts}}. Ask the study office for the next book; delivery in person takes days.',
       receive: '{{left}} left to receive. Ask the study office for the next book; delivery in person takes days.',
-      receiveRounds_one:
-        '{{left}} left to receive, about {{rounds}} round. Ask the study office for the next book; delivery in person takes days.',
-      receiveRounds_other:
-        '{{left}} left to receive, about {{rounds}} rounds. Ask the study office for the next book; delivery in person takes days.',
+      receiveLasting:
+        '{{left}} left to receive, about {{lasts}}. Ask the study office for the next book; delivery in person takes days.',
     },
     notes: {
       empty:
@@ -181,7 +181,7 @@ export const trust = defineTexts({
     losses: {
       'pad-skipped': 'A part of it was skipped after a crash ({{time}}), so that no byte can be used twice.',
       'pad-restored':
-        'This pad book was restored from a backup or copied: the server had already seen bytes beyond our mark ({{time}}). They were skipped and are never used again. Never back up or copy a pad book.',
+        'This pad book was restored from a backup or copied: the server had already used bytes beyond our mark ({{time}}). They were skipped and are never used again. Never back up or copy a pad book.',
     },
     folder: 'Folder',
     side: 'Side',

@@ -19,17 +19,24 @@ const states = padBookSchema.shape.state.options;
 type Options = {
   readonly locale?: Locale;
   readonly roundBytes?: number | null;
+  readonly each?: 'round' | 'step';
   readonly hasDialog?: boolean;
   readonly loss?: PadLoss | null;
 };
 
 function render(
   book: PadBookRecord,
-  { locale = 'en', roundBytes = null, hasDialog = true, loss = null }: Options = {},
+  { locale = 'en', roundBytes = null, each = 'round', hasDialog = true, loss = null }: Options = {},
 ): string {
   initI18n(locale);
   const onAdd = hasDialog ? () => {} : null;
-  const books = createElement(PadBooks, { books: [book], roundBytes, lossOf: () => loss, onForget: () => {}, onAdd });
+  const books = createElement(PadBooks, {
+    books: [book],
+    padUse: roundBytes === null ? null : { bytes: roundBytes, each },
+    lossOf: () => loss,
+    onForget: () => {},
+    onAdd,
+  });
   return renderToString(createElement(LocaleProvider, null, books));
 }
 
@@ -144,4 +151,9 @@ it('channels have the names and the properties that they have', () => {
   expect(en.trust.pad.streamChannel).toBe('One-time keystream');
   expect(en.trust.pad.streamChannelText).toBe('computational security: as strong as AES-256');
   for (const { trust } of [en, de]) expect(trust.pad.streamChannelText).toContain('AES-256');
+});
+
+it('says how many steps a book lasts for, where hospitals train step by step', () => {
+  const text = words(render(padBook({ leftToSend: 5e6 }), { roundBytes: 1e4, each: 'step' }));
+  expect(text).toContain('about 500 steps at today’s size');
 });
