@@ -19,9 +19,13 @@ it.each([
   expect(said.join(' ')).not.toMatch(unnamed);
 });
 
-it.each(sourceKinds)('whoever trains on %s is warned, unless the readers of today have read it', (kind) => {
-  expect(misreadWarning({ dataset: 'letters', source: { ...source, kind } })).toMatchObject([
-    { code: 'misread', message: expect.stringMatching(/^The dataset letters .* Import it again\.$/) },
-  ]);
-  expect(misreadWarning({ dataset: 'letters', source: { ...source, kind, readers: readersVersion } })).toEqual([]);
-});
+// No earlier reader took CoNLL.
+it.each(sourceKinds.filter((kind) => kind !== 'conll'))(
+  'whoever trains on %s is warned, unless the readers of today have read it',
+  (kind) => {
+    expect(misreadWarning({ dataset: 'letters', source: { ...source, kind } })).toMatchObject([
+      { code: 'misread', message: expect.stringMatching(/^The dataset letters .* Import it again\.$/) },
+    ]);
+    expect(misreadWarning({ dataset: 'letters', source: { ...source, kind, readers: readersVersion } })).toEqual([]);
+  },
+);

@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
 import { Failure } from '../../base/failure.ts';
+import { isStandoff } from './annotations/brat.ts';
 import { readFhir, isFhirFile } from './fhir.ts';
 import type { FhirSource } from './fhir.ts';
 import { isJoined, readOmop, tableOf, withoutNotes } from './omop.ts';
@@ -110,7 +111,7 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
     case 'text-folder':
       notes.push(
         ...otherFilesNote(
-          listed.files.filter((path) => !isTable(path)),
+          listed.files.filter((path) => !isTable(path) && !isStandoff(path) && !path.endsWith('.conf')),
           listing.files,
         ),
       );
@@ -229,7 +230,7 @@ async function openLetters({ root, files }: FolderListing, options: ReadOptions,
     notes.push({ code: 'file-table', message, args: { file: probed.file.name, count: table.matches } });
     break;
   }
-  const folder = { root, letters, table };
+  const folder = { root, letters, table, standoffs: new Set(files.filter(isStandoff)) };
   return {
     kind: 'text-folder',
     leading: null,

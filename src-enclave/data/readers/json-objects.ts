@@ -1,9 +1,10 @@
 // JSON: one object a line, or a list of objects; plain, as prompt and completion, or as chat messages. Numbers and booleans become
 // text; an object within one gives columns such as `report.text`; a list stays JSON, for the tasks that read lists.
 
+import { annotatedObjects } from './annotations/tool-exports.ts';
 import { fieldsOfMessages } from './chat-messages.ts';
 import { isObject, parseJson } from './json-value.ts';
-import { splitJsonList, type JsonText } from './json-list.ts';
+import { splitJsonList } from './json-list.ts';
 import { listUnder } from './json-under.ts';
 import { maximumColumns } from './limits.ts';
 import { holdsNul, nulRow, readText } from './read-context.ts';
@@ -11,6 +12,7 @@ import type { ReadContext, Records } from './read-context.ts';
 import { formatCount } from './source-failure.ts';
 import type { SourceFile } from './source-file.ts';
 import type { Encoding, RowErrorKind } from './source-types.ts';
+import { splitLines } from './text-lines.ts';
 
 type JsonLine = { readonly line: number; readonly value: object };
 
@@ -51,26 +53,8 @@ export async function* readJsonObjects(
   }
 }
 
-/** Lines without their ends. */
-async function* splitLines(chunks: AsyncIterable<string>): AsyncGenerator<JsonText, void, undefined> {
-  let pending = '';
-  let line = 1;
-  for await (const chunk of chunks) {
-    // Old Macs end lines with CR alone, which no JSON text holds unescaped.
-    const pieces = chunk.split(chunk.includes('\n') ? '\n' : '\r');
-    for (const [index, piece] of pieces.entries()) {
-      pending += piece;
-      if (index === pieces.length - 1) continue;
-      yield { line, text: pending };
-      pending = '';
-      line++;
-    }
-  }
-  yield { line, text: pending };
-}
-
 export async function* readJsonTable(file: SourceFile, form: JsonForm, context: ReadContext): Records {
-  for await (const { line, value } of readJsonObjects(file, form, context)) {
+  for await (const { line, value } of annotatedObjects((given) => readJsonObjects(file, form, given), context)) {
     const fields = fieldsOfObject(value);
     if (fields instanceof Map) yield { file: file.name, line, fields };
     else context.log.reject(file.name, line, fields.kind, fields.message);

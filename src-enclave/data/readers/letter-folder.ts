@@ -1,10 +1,12 @@
 // A folder of letters, each a record of its own: `file` (its place in the folder), `folder` where there are any below, `text`, and
-// what a table in the folder says of the file. Letters are texts, web pages, HL7 CDA, Word, OpenDocument and RTF documents, and PDFs.
+// what a table in the folder says of the file; `spans` where BRAT's annotations lie beside the letters. Letters are texts, web pages,
+// HL7 CDA, Word, OpenDocument and RTF documents, and PDFs.
 
 import { basename, extname, join } from 'node:path';
 
 import type { Failure } from '../../base/failure.ts';
 import { noteInWords } from '../../protocol/words/note-words.ts';
+import { spansOfStandoff, standoffOf } from './annotations/brat.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
 import { isCda } from './documents/cda-text.ts';
 import { textOfDocument } from './documents/document-text.ts';
@@ -14,7 +16,7 @@ import type { ReadContext, Records } from './read-context.ts';
 import { formatBytes, formatCount, invalid } from './source-failure.ts';
 import { checkUnchanged, openSourceFile, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
-import type { Encoding, SourceNote } from './source-types.ts';
+import type { ReadOptions, SourceNote } from './source-types.ts';
 import { damagedDocument } from './xml.ts';
 
 const letterNames = /\.(?:txt|text|x?html?|xml|docx|odt|rtf|pdf)$/i;
@@ -60,10 +62,14 @@ type LetterFolder = {
   readonly root: string;
   readonly letters: readonly string[];
   readonly table: FileTable | null;
+  readonly standoffs: ReadonlySet<string>;
 };
 
 /** Texts say no encoding: it is found by itself unless one is given. What holds no text is counted and left out. */
-export async function* readLetterFolder({ root, letters, table }: LetterFolder, context: ReadContext): Records {
+export async function* readLetterFolder(
+  { root, letters, table, standoffs }: LetterFolder,
+  context: ReadContext,
+): Records {
   const { isTellable } = await import('./tellable.ts');
   const hasFolders = letters.some((path) => path.includes('/'));
   const reader = new DocumentReader();
@@ -77,12 +83,22 @@ export async function* readLetterFolder({ root, letters, table }: LetterFolder, 
       const name = isTellable(basename(path))
         ? basename(path)
         : `the letter number ${formatCount(index + 1)} of the folder`;
-      const letter = await readLetter({ ...file, name }, context.options.encoding, reader);
+      const letter = await readLetter({ ...file, name }, context.options, reader);
+      const spans = standoffs.has(standoffOf(path))
+        ? await readSpans(join(root, standoffOf(path)), context, reader)
+        : '';
       context.progress.advance(file.sizeBytes);
       context.progress.sample(file.sizeBytes);
       sampled += file.sizeBytes;
       if ('remarks' in letter) noteRemarks(context.log, letter.remarks);
       if ('wrong' in letter) context.log.reject(name, 1, letter.kind, letter.wrong);
+      else if (typeof spans === 'number')
+        context.log.reject(
+          standoffOf(name),
+          spans,
+          'annotation',
+          'it is no annotation of BRAT, such as "T1 Disease 12 18 asthma".',
+        );
       else if (letter.text.trim() === '') noteEmpty(context, file);
       else
         yield {
@@ -92,6 +108,7 @@ export async function* readLetterFolder({ root, letters, table }: LetterFolder, 
             ['file', path],
             ...(hasFolders ? [['folder', path.slice(0, Math.max(0, path.lastIndexOf('/')))] as const] : []),
             ['text', letter.text],
+            ...(standoffs.size > 0 ? [['spans', spans] as const] : []),
             ...(table?.of(path) ?? []),
           ]),
         };
@@ -101,9 +118,18 @@ export async function* readLetterFolder({ root, letters, table }: LetterFolder, 
   }
 }
 
+async function readSpans(
+  path: string,
+  { options, log }: ReadContext,
+  reader: DocumentReader,
+): Promise<string | number> {
+  const standoff = await readLetter(await openSourceFile(path), { ...options, isVerbatim: true }, reader);
+  return 'wrong' in standoff ? 1 : spansOfStandoff(standoff.text, log);
+}
+
 async function readLetter(
   file: SourceFile,
-  encoding: Encoding | undefined,
+  { encoding, isVerbatim }: ReadOptions,
   reader: DocumentReader,
 ): ReturnType<typeof textOfDocument> {
   const { name, path, sizeBytes } = file;
@@ -116,7 +142,7 @@ async function readLetter(
   await checkUnchanged(file);
   if (/\.(?:docx|odt|rtf|pdf)$/i.test(path) && documentKind(bytes) === null)
     return { kind: 'letter', wrong: damagedDocument(name).message };
-  return await textOfDocument({ name, bytes, type: extname(path).toLowerCase(), encoding }, (request) =>
+  return await textOfDocument({ name, bytes, type: extname(path).toLowerCase(), encoding, isVerbatim }, (request) =>
     reader.read(request),
   );
 }

@@ -3,6 +3,8 @@
 
 import { Failure } from '../../base/failure.ts';
 import { encodingNames } from '../../protocol/datasets/source-kinds.ts';
+import { isStandoff } from './annotations/brat.ts';
+import { conllNames, isConll } from './annotations/conll.ts';
 import type { DelimitedForm } from './delimited.ts';
 import { decodeHead } from './encoding.ts';
 import { bundleRefused } from './fhir.ts';
@@ -20,12 +22,13 @@ import { findWorkbookForm } from './workbook.ts';
 import type { WorkbookForm } from './workbook.ts';
 import { damagedDocument } from './xml.ts';
 import type { SourceFile } from './source-file.ts';
-import type { ReadOptions, SourceNote } from './source-types.ts';
+import type { Encoding, ReadOptions, SourceNote } from './source-types.ts';
 
 type FileForm =
   | ({ readonly kind: 'csv' } & DelimitedForm)
   | ({ readonly kind: 'json-lines' | 'fhir-ndjson' } & JsonForm)
   | ({ readonly kind: 'workbook' } & WorkbookForm)
+  | { readonly kind: 'conll'; readonly encoding: Encoding }
   | { readonly kind: 'parquet' };
 export type ProbedFile = {
   readonly file: SourceFile;
@@ -57,6 +60,8 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     const compared = compareName(file, 'workbook', workbookNames.test(extension));
     return { file, form: { kind: 'workbook', ...form }, ...compared, notes: [...notes, ...compared.notes] };
   }
+  if (isStandoff(extension))
+    throw invalid(`${file.name} holds BRAT's annotations of one text. Choose the folder with the .txt and .ann files.`);
   await refuseForeign(file, head);
   const guess = guessEncoding(head, await otherPieces(file));
   const encoding = options.encoding ?? guess.encoding;
@@ -69,6 +74,8 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
       message: `The file is not UTF-8 and does not say what it is. It looks like ${encodingNames[encoding]}.`,
       args: { encoding: encodingNames[encoding] },
     });
+  if (options.kind === undefined ? conllNames.test(extension) || isConll(text) : options.kind === 'conll')
+    return { file, form: { kind: 'conll', encoding }, notes, confidence: lower('high', notes) };
   const json = options.kind === undefined || options.kind === 'csv' ? null : options.kind;
   const found = json ?? (options.kind === 'csv' ? 'csv' : kindOfText(file, text, extension));
   if (found === 'json-lines' || found === 'fhir-ndjson') {

@@ -1,6 +1,7 @@
 // Rows of one file whose kind is known.
 
 import { assertNever } from '../../base/expect.ts';
+import { readConll } from './annotations/conll.ts';
 import { readDelimited } from './delimited.ts';
 import { readFhir } from './fhir.ts';
 import { readJsonTable } from './json-objects.ts';
@@ -21,6 +22,8 @@ export async function* readProbed({ file, form }: ProbedFile, context: ReadConte
       return yield* readWorkbook(file, form, context);
     case 'parquet':
       return yield* readParquet(await openParquet(file), context);
+    case 'conll':
+      return yield* readConll(file, form.encoding, context);
     default:
       assertNever(form);
   }

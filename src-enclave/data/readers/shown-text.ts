@@ -31,7 +31,11 @@ const notes = {
  * The records with the texts that their cells show.
  * @param read The column that holds what documents show: a tag in it stood on the page.
  */
-export async function* shownRecords(records: Records, { log }: Pick<ReadContext, 'log'>, read: string | null): Records {
+export async function* shownRecords(
+  records: Records,
+  { log, options }: Pick<ReadContext, 'log' | 'options'>,
+  read: string | null,
+): Records {
   const names = new Map<string, string>();
   const nameOf = (name: string): string => {
     const known = names.get(name);
@@ -42,7 +46,11 @@ export async function* shownRecords(records: Records, { log }: Pick<ReadContext,
   };
   for await (const record of records) {
     const fields = new Map<string, string>();
-    for (const [name, value] of record.fields) fields.set(nameOf(name), shownText(value, log, name === read));
+    for (const [name, value] of record.fields)
+      fields.set(
+        nameOf(name),
+        options.isVerbatim === true && !nothing.test(value) ? value : shownText(value, log, name === read),
+      );
     yield { ...record, fields };
   }
 }

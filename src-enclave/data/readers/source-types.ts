@@ -19,6 +19,8 @@ export type ReadOptions = {
   readonly columns?: readonly string[] | undefined;
   /** Names of columns that a person typed: a first row that holds them is the header, whatever it looks like. */
   readonly named?: readonly string[] | undefined;
+  /** Offsets count the characters of these texts: they are given as they are written, with their markup, escapes and accents. */
+  readonly isVerbatim?: boolean | undefined;
   /** A row that cannot be read stops the import, or is counted and left out (the default; over 1 % still stop it). */
   readonly onRowError?: 'stop' | 'skip' | undefined;
 };
@@ -37,6 +39,7 @@ export type RowErrorKind =
   | 'attachment'
   | 'reference'
   | 'too-long'
+  | 'annotation'
   | 'encoding';
 
 /** `message` is a sentence without a subject: what is wrong with the row, and what to do. */
@@ -100,6 +103,11 @@ export const sourceNoteCodes = [
   'attachments-left-out',
   'ids-unchecked',
   'row-errors',
+  'not-accepted',
+  'spans-rejected',
+  'several-annotations',
+  'annotations-left-out',
+  'spans-in-parts',
 ] as const;
 export type SourceNoteCode = (typeof sourceNoteCodes)[number];
 

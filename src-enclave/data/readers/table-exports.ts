@@ -27,7 +27,8 @@ export async function* exportedRecords(read: (context: ReadContext) => Records, 
     if (lines !== null) records = joinLines(records, quietly(context.sampleBytes), lines, context);
     else if (isOfRedcap(columns)) records = filledForms(records, await sample(), context);
     const cells = new WrittenCells(sample, context.log);
-    for await (const record of records) yield cells.mayChange(record) ? await cells.read(record) : record;
+    for await (const record of records)
+      yield context.options.isVerbatim !== true && cells.mayChange(record) ? await cells.read(record) : record;
   } finally {
     await rows.return();
   }

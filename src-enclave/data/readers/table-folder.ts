@@ -20,7 +20,7 @@ type Part = ProbedFile & { readonly divided: readonly (readonly [string, string]
 
 /** Hadoop and Hive give their parts no ending. */
 export const isTable = (path: string): boolean =>
-  /(?:\.(?:csv|tsv|tab|psv|xlsx|xlsm|ods|parquet|json|jsonl|ndjson)|(?:^|\/)(?:part-(?:[mr]-)?\d{5}|\d{6}_\d+))(?:\.gz)?$/i.test(
+  /(?:\.(?:csv|tsv|tab|psv|xlsx|xlsm|ods|parquet|json|jsonl|ndjson|conll\d*|iob2?|bio)|(?:^|\/)(?:part-(?:[mr]-)?\d{5}|\d{6}_\d+))(?:\.gz)?$/i.test(
     path,
   );
 

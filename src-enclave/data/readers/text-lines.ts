@@ -41,6 +41,26 @@ export async function* cutAtLineEnd(chunks: AsyncIterable<string>): AsyncGenerat
   }
 }
 
+/** Lines without their ends. */
+export async function* splitLines(
+  chunks: AsyncIterable<string>,
+): AsyncGenerator<{ readonly line: number; readonly text: string }, void, undefined> {
+  let pending = '';
+  let line = 1;
+  for await (const chunk of chunks) {
+    // Old Macs end lines with CR alone.
+    const pieces = chunk.split(chunk.includes('\n') ? '\n' : '\r');
+    for (const [index, piece] of pieces.entries()) {
+      pending += piece;
+      if (index === pieces.length - 1) continue;
+      yield { line, text: pending };
+      pending = '';
+      line++;
+    }
+  }
+  yield { line, text: pending };
+}
+
 function countOf(text: string, mark: string, from: number): number {
   let count = 0;
   for (let at = from; at !== -1; at = text.indexOf(mark, at + 1)) count++;

@@ -10,6 +10,7 @@ export const sourceKinds = [
   'omop',
   'text-folder',
   'table-folder',
+  'conll',
 ] as const;
 export type SourceKind = (typeof sourceKinds)[number];
 
@@ -23,6 +24,7 @@ export const sourceKindNames: Readonly<Record<'en' | 'de', Readonly<Record<Sourc
     omop: 'OMOP tables',
     'text-folder': 'Folder of letters',
     'table-folder': 'Folder of tables',
+    conll: 'CoNLL',
   },
   de: {
     csv: 'Tabelle (CSV)',
@@ -33,6 +35,7 @@ export const sourceKindNames: Readonly<Record<'en' | 'de', Readonly<Record<Sourc
     omop: 'OMOP-Tabellen',
     'text-folder': 'Ordner mit Briefen',
     'table-folder': 'Ordner mit Tabellen',
+    conll: 'CoNLL',
   },
 };
 

@@ -1,6 +1,7 @@
 // What reading a hospital's data came upon, in the words that the app and the report share. A terminal has the note's own sentence.
 
 import { z } from 'zod';
+import { annotationNoteWords } from './annotation-note-words.ts';
 import { documentNoteWords } from './document-note-words.ts';
 import { misreadingWords } from './misreading-words.ts';
 import { formatIn } from './number-format.ts';
@@ -24,6 +25,7 @@ type Words = string | readonly [one: string, several: string];
 export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, Words>>>> = {
   en: {
     ...tableNoteWords.en,
+    ...annotationNoteWords.en,
     ...documentNoteWords.en,
     ...misreadingWords.en,
     'encoding-guessed': 'The file is not UTF-8 and does not say what it is. It looks like {encoding}.',
@@ -143,6 +145,7 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
   },
   de: {
     ...tableNoteWords.de,
+    ...annotationNoteWords.de,
     ...documentNoteWords.de,
     ...misreadingWords.de,
     'encoding-guessed': 'Die Datei ist kein UTF-8 und sagt nicht, was sie ist. Sie sieht aus wie {encoding}.',

@@ -23,6 +23,8 @@ type Document = {
   readonly type: string;
   /** Of a text that does not say its own; else it is found out. */
   readonly encoding?: Encoding | undefined;
+  /** A text file is given with the markup that it holds. */
+  readonly isVerbatim?: boolean | undefined;
 };
 type Unread = { readonly kind: RowErrorKind; readonly wrong: string };
 
@@ -55,6 +57,7 @@ export async function textOfDocument(document: Document, open: Open, isWithinCda
   if (typeof text !== 'string') return text;
   if (text.includes('\0'))
     return { kind: 'nul', wrong: 'it holds NUL bytes, which no text has. Save it as text again.' };
+  if (document.isVerbatim === true && /^\.(?:txt|text|ann)$/.test(type)) return { text, remarks: new Set() };
   if (isCda(text) && text.trimStart().startsWith('<')) {
     const found = textOfCda(text);
     if ('text' in found) return found;

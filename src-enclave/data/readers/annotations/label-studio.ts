@@ -1,0 +1,55 @@
+// A task of Label Studio's JSON export as a plain row (labelstud.io/guide/task_format): its `data`, and a column for each control
+// of the labelling interface, by its `from_name`. Skipped annotations (`was_cancelled`), drafts and a model's predictions are no labels.
+
+import { isObject, listOf, member, textAt } from '../json-value.ts';
+import type { RowLog } from '../row-log.ts';
+import { noteAnnotations } from './annotation-notes.ts';
+
+/** Before version 1.0 they were called completions. */
+const annotationsOf = (task: object): unknown => member(task, 'annotations') ?? member(task, 'completions');
+const resultsOf = (annotation: unknown): readonly unknown[] => listOf(member(annotation, 'result'));
+
+export const isLabelStudioTask = (row: object): boolean =>
+  isObject(member(row, 'data')) &&
+  Array.isArray(annotationsOf(row)) &&
+  listOf(annotationsOf(row)).every((annotation) => Array.isArray(member(annotation, 'result')));
+
+/** The controls that mark spans in this task. */
+export const spanControlsOf = (task: object): readonly string[] =>
+  listOf(annotationsOf(task))
+    .flatMap(resultsOf)
+    .flatMap((result) => (textAt(result, 'type') === 'labels' ? [textAt(result, 'from_name')] : []));
+
+/** What a control says of the whole text; null for what it says of a region, and for other controls. */
+function answersOf(result: unknown): readonly unknown[] | null {
+  const [type, value] = [textAt(result, 'type'), member(result, 'value')];
+  if (member(value, 'start') !== undefined) return null;
+  if (type === 'taxonomy') return listOf(member(value, type)).map((path) => listOf(path).join(' > '));
+  if (type === 'textarea') return [listOf(member(value, 'text')).join('\n')];
+  return ['choices', 'rating', 'number'].includes(type) ? listOf(member(value, type)) : null;
+}
+
+/**
+ * Null for a task that nobody annotated.
+ * @param spanControls Of the whole export: a text in which nothing was marked has no result that would name them.
+ */
+export function labelStudioRow(task: object, spanControls: ReadonlySet<string>, log: RowLog): object | null {
+  const changed = (annotation: unknown): number => Date.parse(textAt(annotation, 'updated_at')) || 0;
+  const done = listOf(annotationsOf(task))
+    .filter((annotation) => member(annotation, 'was_cancelled') !== true)
+    .toSorted((a, b) => changed(a) - changed(b));
+  const chosen = done.findLast((annotation) => member(annotation, 'ground_truth') === true) ?? done.at(-1);
+  if (chosen === undefined) return null;
+  if (done.length > 1) noteAnnotations(log, 'several-annotations');
+  const spans = new Map([...spanControls].map((name): [string, unknown[]] => [name, []]));
+  const answers = new Map<string, unknown>();
+  for (const result of resultsOf(chosen)) {
+    const name = textAt(result, 'from_name');
+    const [marked, given] = [spans.get(name), answersOf(result)];
+    if (marked !== undefined) marked.push(member(result, 'value'));
+    else if (given !== null) answers.set(name, given.length > 1 ? given : (given[0] ?? ''));
+    else noteAnnotations(log, 'annotations-left-out');
+  }
+  const plain = Object.entries(task).filter(([, value]) => !Array.isArray(value));
+  return Object.fromEntries([...plain, ...spans, ...answers]);
+}

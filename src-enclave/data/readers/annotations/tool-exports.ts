@@ -1,0 +1,37 @@
+// The JSON exports of annotation tools as plain rows, without what was rejected there. doccano's rows are plain already.
+
+import type { ReadContext } from '../read-context.ts';
+import { RowLog } from '../row-log.ts';
+import { noteAnnotations } from './annotation-notes.ts';
+import { isLabelStudioTask, labelStudioRow, spanControlsOf } from './label-studio.ts';
+import { isProdigyTask, prodigyRow } from './prodigy.ts';
+
+type Objects = AsyncIterable<{ readonly line: number; readonly value: object }>;
+
+/** @param read Gives the objects of the file, each time it is called. Those of no such tool pass as they are. */
+export async function* annotatedObjects(read: (context: ReadContext) => Objects, context: ReadContext): Objects {
+  const { log, options, progress } = context;
+  // Who asks for Prodigy's answer itself learns from yes and no.
+  const learnsAnswer = (options.named ?? options.columns ?? []).includes('answer');
+  let spanControls: ReadonlySet<string> | null = null;
+  for await (const { line, value } of read(context)) {
+    let row: object | null = value;
+    if (isLabelStudioTask(value)) {
+      spanControls ??= await controlsIn(
+        read({ ...context, progress: progress.unseen(), log: new RowLog('skip', Infinity) }),
+      );
+      row = labelStudioRow(value, spanControls, log);
+    } else if (!learnsAnswer && isProdigyTask(value)) row = prodigyRow(value, log);
+    if (row !== null) yield { line, value: row };
+    else {
+      log.passOver();
+      noteAnnotations(log, 'not-accepted');
+    }
+  }
+}
+
+async function controlsIn(tasks: Objects): Promise<ReadonlySet<string>> {
+  const names = new Set<string>();
+  for await (const { value } of tasks) for (const name of spanControlsOf(value)) names.add(name);
+  return names;
+}
