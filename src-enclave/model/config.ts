@@ -122,8 +122,11 @@ export type RopeScaling =
       readonly highFrequencyFactor: number;
       readonly originalMaxPositions: number;
     }
-  /** Every frequency is divided by a factor of its own. */
-  | { readonly kind: 'factors'; readonly factors: readonly number[] };
+  /** Every frequency is divided by a factor of its own; `amplitude` multiplies cosines and sines (LongRoPE). */
+  | { readonly kind: 'factors'; readonly factors: readonly number[]; readonly amplitude?: number };
+
+/** Layers in which a token sees the last `window` tokens only, itself among them. Their positions are not scaled. */
+type SlidingLayers = { readonly isSliding: readonly boolean[]; readonly window: number; readonly ropeTheta: number };
 
 /** Llama and what came of it: pre-norm, rotary positions, grouped queries, SwiGLU. */
 export type LlamaConfig = SharedConfig & {
@@ -142,7 +145,20 @@ export type LlamaConfig = SharedConfig & {
   readonly hasMlpBias: boolean;
   /** `gate_up_proj` instead of `gate_proj` and `up_proj`. */
   readonly isGateUpFused: boolean;
+  /** `qkv_proj` instead of `q_proj`, `k_proj` and `v_proj`. */
+  readonly isQueryKeyValueFused: boolean;
   readonly isTied: boolean;
+  /** Of the gate. */
+  readonly activation: 'silu' | 'gelu_tanh';
+  /** Multiplies the products of queries and keys. */
+  readonly attentionScale: number;
+  /** Multiplies the embeddings of tokens. */
+  readonly embeddingScale: number;
+  /** Added to the weights of every norm. */
+  readonly normOffset: 0 | 1;
+  /** What attention and MLP give is normed too, before it is added. */
+  readonly hasOutputNorms: boolean;
+  readonly sliding: SlidingLayers | null;
 };
 
 /** GPT-2: pre-norm, learned positions, one linear for queries, keys and values. */

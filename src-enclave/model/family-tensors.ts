@@ -93,6 +93,8 @@ function* rotaryTensors(config: LlamaConfig): Generator<ExpectedTensor> {
     const at = `model.layers.${layer}`;
     yield required(`${at}.input_layernorm.weight`, hidden);
     yield required(`${at}.post_attention_layernorm.weight`, hidden);
+    if (config.hasOutputNorms)
+      for (const side of ['pre', 'post']) yield required(`${at}.${side}_feedforward_layernorm.weight`, hidden);
     if (!config.hasHeadNorms) continue;
     yield required(`${at}.self_attn.q_norm.weight`, headDim);
     yield required(`${at}.self_attn.k_norm.weight`, headDim);

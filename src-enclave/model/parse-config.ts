@@ -8,12 +8,14 @@ import { bert } from './families/bert.ts';
 import { invalid, unsupported, type Family } from './families/config-fields.ts';
 import { debertaV2 } from './families/deberta.ts';
 import { distilbert } from './families/distilbert.ts';
+import { gemma3, gemma3Text } from './families/gemma3.ts';
 import { glm } from './families/glm.ts';
 import { gpt2 } from './families/gpt2.ts';
 import { llama } from './families/llama.ts';
 import { mistral } from './families/mistral.ts';
 import { modernbert } from './families/modernbert.ts';
 import { mpnet } from './families/mpnet.ts';
+import { phi3 } from './families/phi3.ts';
 import { qwen2 } from './families/qwen2.ts';
 import { qwen3 } from './families/qwen3.ts';
 import { camembert, roberta, xlmRoberta } from './families/roberta.ts';
@@ -24,12 +26,15 @@ const families: ReadonlyMap<string, Family> = new Map(
     camembert,
     debertaV2,
     distilbert,
+    gemma3,
+    gemma3Text,
     glm,
     gpt2,
     llama,
     mistral,
     modernbert,
     mpnet,
+    phi3,
     qwen2,
     qwen3,
     roberta,

@@ -30,6 +30,7 @@ import {
   makeExecutor,
   meanWeights,
   openGolden,
+  record,
   runOnce,
 } from '../support/golden-models.ts';
 
@@ -267,9 +268,13 @@ describe.each(all.filter(isBuilt))('$model/$name', ({ model, name }) => {
         readFileSync(join(folder, 'adapter_model.safetensors')),
       ),
     ).toBe(true);
-    expect(JSON.parse(readFileSync(join(target, 'adapter_config.json'), 'utf8'))).toEqual(
-      goldenJson('peft', model, name, 'adapter_config.json'),
-    );
+    const saved = record(JSON.parse(readFileSync(join(target, 'adapter_config.json'), 'utf8')));
+    const theirs = record(goldenJson('peft', model, name, 'adapter_config.json'));
+    // PEFT 0.18 knows fewer fields, and does not sort its targets.
+    const isOld = String(theirs['peft_version']).startsWith('0.18');
+    const known = Object.entries(saved).filter(([field, value]) => !isOld || field in theirs || value !== null);
+    const sorted = isOld ? { target_modules: z.array(z.string()).parse(theirs['target_modules']).toSorted() } : {};
+    expect(Object.fromEntries(known)).toEqual({ ...theirs, ...sorted });
   });
 
   it.runIf(isProjected)('stores the projection’s output as PEFT does', async () => {

@@ -44,7 +44,9 @@ async function written(
   return answers;
 }
 
-const decoders = goldenModels().filter(({ name }) => /^(glm|gpt2|llama_gqa_untied|llama_rope3|qwen[23])$/.test(name));
+const decoders = goldenModels().filter(({ name }) =>
+  /^(gemma3|glm|gpt2|phi3|llama_gqa_untied|llama_rope3|qwen[23])$/.test(name),
+);
 
 describe.each(decoders)('$name', ({ name }) => {
   it('writes what transformers writes, in a batch with others', async () => {
@@ -71,6 +73,8 @@ describe('with trained virtual tokens', () => {
   it.each([
     ['llama_gqa_untied', prefix],
     ['gpt2', prefix],
+    ['gemma3', prefix],
+    ['gemma3', { kind: 'prompt', virtualTokens: 3 }],
     ['qwen3', { kind: 'prompt', virtualTokens: 3 }],
   ] as const)('%s goes on as if the whole text were read again (%j)', async (name, adapter) => {
     const { checkpoint, executor, definition, generator } = opened(name, adapter);

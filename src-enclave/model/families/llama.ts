@@ -13,9 +13,11 @@ import {
   joinHeads,
   keyBias,
   linearSite,
+  masked,
   splitHeads,
   withPrefix,
   type Forward,
+  type ForwardInputs,
   type LinearSite,
 } from './forward.ts';
 import type { Family } from './config-fields.ts';
@@ -37,9 +39,13 @@ function layerSites(config: LlamaConfig, layer: number): ReadonlyMap<string, Lin
   const querySize = config.heads * config.headDim;
   const keyValueSize = config.keyValueHeads * config.headDim;
   const sizes: readonly (readonly [name: string, inputSize: number, outputSize: number])[] = [
-    ['self_attn.q_proj', hiddenSize, querySize],
-    ['self_attn.k_proj', hiddenSize, keyValueSize],
-    ['self_attn.v_proj', hiddenSize, keyValueSize],
+    ...(config.isQueryKeyValueFused
+      ? ([['self_attn.qkv_proj', hiddenSize, querySize + 2 * keyValueSize]] as const)
+      : ([
+          ['self_attn.q_proj', hiddenSize, querySize],
+          ['self_attn.k_proj', hiddenSize, keyValueSize],
+          ['self_attn.v_proj', hiddenSize, keyValueSize],
+        ] as const)),
     ['self_attn.o_proj', querySize, hiddenSize],
     ...(config.isGateUpFused
       ? ([['mlp.gate_up_proj', hiddenSize, 2 * intermediateSize]] as const)
@@ -71,33 +77,76 @@ export function llamaHead(graph: Graph, config: LlamaConfig): Tensor {
   ]);
 }
 
+/**
+ * [batch, 1, tokens, virtual + tokens]: very negative on keys that lie `window` or more positions before their query. It goes by the
+ * positions, since a text that is being written has room in its cache between the keys that were kept and its new token.
+ */
+function windowBias(graph: Graph, inputs: ForwardInputs, virtualTokens: number, window: number): Tensor {
+  const op = operators(graph);
+  const { batch, tokens } = inputs;
+  const positions = op.toFloat(inputs.positions);
+  const own = op.reshape(positions, [batch, 1, 1, tokens]);
+  const counted = Float32Array.from({ length: virtualTokens }, (_, key) => key);
+  const before = (): Tensor =>
+    op.expand(graph.constant(`keys ${virtualTokens}`, [1, 1, 1, virtualTokens], counted), [batch, 1, 1, virtualTokens]);
+  const keys = virtualTokens === 0 ? own : op.concat(3, before(), own);
+  const beyond = op.sub(op.sub(op.reshape(positions, [batch, 1, tokens, 1]), window - 1), keys);
+  const column = [elementCount(beyond.shape), 1];
+  const positive = op.reduceMax(op.concat(1, op.reshape(beyond, column), op.expand(graph.scalar(0), column)), 1);
+  return op.mul(op.reshape(positive, beyond.shape), masked);
+}
+
 export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, options) => {
   const op = operators(graph);
   const { hooks } = options;
-  const { heads, keyValueHeads, headDim, hiddenSize, intermediateSize } = config;
-  const { cos, sin } = ropeTables(graph, config, hooks.virtualTokens + inputs.tokens);
-  const bias = op.add(
+  const { heads, keyValueHeads, headDim, hiddenSize, intermediateSize, sliding } = config;
+  const keyCount = hooks.virtualTokens + inputs.tokens;
+  const causal = op.add(
     keyBias(graph, inputs, hooks.virtualTokens),
     causalBias(graph, inputs.tokens, hooks.virtualTokens),
   );
-  const norm = (name: string, x: Tensor): Tensor =>
-    op.rmsNorm(x, graph.weight(`${name}.weight`, [hiddenSize]), config.rmsNormEpsilon);
+  const full = { ...ropeTables(graph, config, keyCount), bias: causal };
+  const near = sliding && {
+    ...ropeTables(graph, { ...config, ropeTheta: sliding.ropeTheta, ropeScaling: null }, keyCount),
+    bias:
+      keyCount <= sliding.window
+        ? causal
+        : op.add(causal, windowBias(graph, inputs, hooks.virtualTokens, sliding.window)),
+  };
+  const norm = (name: string, x: Tensor, size = hiddenSize): Tensor => {
+    const weight = graph.weight(`${name}.weight`, [size]);
+    return op.rmsNorm(x, config.normOffset === 0 ? weight : op.add(weight, config.normOffset), config.rmsNormEpsilon);
+  };
   const headNorm = (name: string, x: Tensor): Tensor => {
     if (!config.hasHeadNorms) return x;
-    const rows = op.reshape(x, [elementCount(x.shape) / headDim, headDim]);
-    return op.reshape(op.rmsNorm(rows, graph.weight(`${name}.weight`, [headDim]), config.rmsNormEpsilon), x.shape);
+    return op.reshape(norm(name, op.reshape(x, [elementCount(x.shape) / headDim, headDim]), headDim), x.shape);
   };
   return {
-    embed: () => embedTokens(graph, config, inputs, hooks),
+    embed: () => {
+      if (config.embeddingScale === 1) return embedTokens(graph, config, inputs, hooks);
+      // What LoRA adds is scaled with the table; the virtual tokens of a prompt are not.
+      return embedTokens(graph, config, inputs, {
+        ...hooks,
+        words: (site, ids, frozen) => op.mul(hooks.words?.(site, ids, frozen) ?? frozen, config.embeddingScale),
+      });
+    },
     layer: (layer, x) => {
+      const at = `model.layers.${layer}`;
+      const { cos, sin, bias } = near && sliding.isSliding[layer] ? near : full;
       const sites = layerSites(config, layer);
       const linear = (name: string, input: Tensor): Tensor => {
         return adaptedLinear(graph, hooks, expectDefined(sites.get(name), name), input);
       };
-      const normal = norm(`model.layers.${layer}.input_layernorm`, x);
+      const normal = norm(`${at}.input_layernorm`, x);
+      const projected = (name: 'q' | 'k' | 'v', count: number): Tensor => {
+        const first = { q: 0, k: heads, v: heads + keyValueHeads }[name] * headDim;
+        const rows = config.isQueryKeyValueFused
+          ? op.slice(linear('self_attn.qkv_proj', normal), 1, first, first + count * headDim)
+          : linear(`self_attn.${name}_proj`, normal);
+        return splitHeads(graph, rows, inputs, count, headDim);
+      };
       const rotated = (name: 'q' | 'k', count: number): Tensor => {
-        const split = splitHeads(graph, linear(`self_attn.${name}_proj`, normal), inputs, count, headDim);
-        const normed = headNorm(`model.layers.${layer}.self_attn.${name}_norm`, split);
+        const normed = headNorm(`${at}.self_attn.${name}_norm`, projected(name, count));
         return rotate(graph, config, normed, inputs.positions, cos, sin);
       };
       const query = rotated('q', heads); // [batch, heads, tokens, head size]
@@ -106,7 +155,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
         hooks,
         layer,
         rotated('k', keyValueHeads),
-        splitHeads(graph, linear('self_attn.v_proj', normal), inputs, keyValueHeads, headDim),
+        projected('v', keyValueHeads),
       );
       const grouped = op.reshape(query, [
         inputs.batch,
@@ -114,15 +163,19 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
         (heads / keyValueHeads) * inputs.tokens,
         headDim,
       ]);
-      const mixed = op.reshape(op.attention(grouped, keys, values, bias, 1 / Math.sqrt(headDim)), query.shape);
-      const middle = op.add(x, linear('self_attn.o_proj', joinHeads(graph, mixed, inputs, heads, headDim)));
-      const normalMiddle = norm(`model.layers.${layer}.post_attention_layernorm`, middle);
+      const mixed = op.reshape(op.attention(grouped, keys, values, bias, config.attentionScale), query.shape);
+      const attended = linear('self_attn.o_proj', joinHeads(graph, mixed, inputs, heads, headDim));
+      const { hasOutputNorms } = config;
+      const middle = op.add(x, hasOutputNorms ? norm(`${at}.post_attention_layernorm`, attended) : attended);
+      const normalMiddle = norm(`${at}.${hasOutputNorms ? 'pre_feedforward' : 'post_attention'}_layernorm`, middle);
       const fused = config.isGateUpFused ? linear('mlp.gate_up_proj', normalMiddle) : null;
       const gate = fused ? op.slice(fused, 1, 0, intermediateSize) : linear('mlp.gate_proj', normalMiddle);
       const up = fused
         ? op.slice(fused, 1, intermediateSize, 2 * intermediateSize)
         : linear('mlp.up_proj', normalMiddle);
-      return op.add(middle, linear('mlp.down_proj', op.swiglu(gate, up)));
+      const gated = config.activation === 'silu' ? op.swiglu(gate, up) : op.mul(op.gelu(gate, 'tanh'), up);
+      const narrowed = linear('mlp.down_proj', gated);
+      return op.add(middle, hasOutputNorms ? norm(`${at}.post_feedforward_layernorm`, narrowed) : narrowed);
     },
     final: (x) => norm('model.norm', x),
   };

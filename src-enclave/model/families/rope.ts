@@ -40,10 +40,15 @@ export function ropeTables(
   const angles = Float32Array.from({ length: positions * half }, (_, i) =>
     round(Math.floor(i / half) * (frequencies[i % half] ?? 0)),
   );
-  return {
-    cos: graph.constant(`rope cos ${config.ropeTheta} ${positions}`, [positions, half], angles.map(Math.cos)),
-    sin: graph.constant(`rope sin ${config.ropeTheta} ${positions}`, [positions, half], angles.map(Math.sin)),
-  };
+  const { ropeTheta, ropeScaling } = config;
+  const amplitude = ropeScaling?.kind === 'factors' ? (ropeScaling.amplitude ?? 1) : 1;
+  const table = (wave: 'cos' | 'sin'): Tensor =>
+    graph.constant(
+      `rope ${wave} ${ropeTheta} ${ropeScaling?.kind ?? 'plain'} ${positions}`,
+      [positions, half],
+      angles.map((angle) => round(Math[wave](angle)) * amplitude),
+    );
+  return { cos: table('cos'), sin: table('sin') };
 }
 
 /** Rotates the first values of each head [batch, heads, tokens, head size] to its position. */

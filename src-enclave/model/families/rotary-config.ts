@@ -18,6 +18,8 @@ import {
 const theta = z.number().positive().max(1e12).nullish();
 const rotaryFraction = z.number().positive().max(1).nullish();
 
+const factors = z.array(z.number().positive().max(1e6)).max(2048).nullish();
+
 const ropeSchema = z.object({
   rope_type: z.string().nullish(),
   type: z.string().nullish(),
@@ -27,12 +29,15 @@ const ropeSchema = z.object({
   low_freq_factor: z.number().positive().max(1e6).nullish(),
   high_freq_factor: z.number().positive().max(1e6).nullish(),
   original_max_position_embeddings: count(1 << 24).nullish(),
+  short_factor: factors,
+  attention_factor: z.number().positive().max(1e3).nullish(),
 });
 
 const schema = sizesSchema.extend({
   num_key_value_heads: count(1024).nullish(),
   head_dim: count(4096).nullish(),
   max_position_embeddings: count(1 << 24).default(2048),
+  original_max_position_embeddings: count(1 << 24).nullish(),
   rms_norm_eps: epsilon.default(1e-6),
   rope_theta: theta,
   partial_rotary_factor: rotaryFraction,
@@ -54,6 +59,7 @@ type RotaryTraits = {
   readonly attentionBias?: 'all' | 'query-key-value' | 'always query-key-value';
   readonly hasHeadNorms?: boolean;
   readonly isGateUpFused?: boolean;
+  readonly isQueryKeyValueFused?: boolean;
   readonly isRotaryInterleaved?: boolean;
   /** A window of `sliding_window` tokens counts unless `use_sliding_window` says that it does not. */
   readonly hasSlidingWindow?: boolean;
@@ -84,6 +90,9 @@ export function readRotaryConfig(
   const hasBias = fields.attention_bias ?? false;
   // Texts no longer than the window are attended to in whole, so it only shortens what fits.
   const window = traits.hasSlidingWindow && fields.use_sliding_window !== false ? fields.sliding_window : null;
+  const long = rope === null ? null : longRope(rope, fields, rotaryDim, fileName);
+  const isJoint = traits.isQueryKeyValueFused ?? false;
+  const [q, k, v] = isJoint ? ['qkv_proj', 'qkv_proj', 'qkv_proj'] : ['q_proj', 'k_proj', 'v_proj'];
   return {
     architecture: 'rotary',
     modelType,
@@ -94,16 +103,16 @@ export function readRotaryConfig(
     keyValueHeads,
     headDim,
     intermediateSize: fields.intermediate_size,
-    maxPositions: Math.min(fields.max_position_embeddings, window ?? Number.POSITIVE_INFINITY),
+    maxPositions: Math.min(fields.max_position_embeddings, window ?? Infinity, long?.positions ?? Infinity),
     hiddenDropout: 0,
     padTokenId: fields.pad_token_id,
     eosTokenIds: fields.eos_token_id,
     weightPrefix: 'model.',
     embeddingName: 'model.embed_tokens.weight',
-    attentionModules: { q: 'q_proj', k: 'k_proj', v: 'v_proj', o: 'o_proj' },
+    attentionModules: { q, k, v, o: 'o_proj' },
     rmsNormEpsilon: fields.rms_norm_eps,
     ropeTheta: rope?.rope_theta ?? fields.rope_theta ?? 10_000,
-    ropeScaling: rope === null ? null : ropeScaling(rope, rotaryDim, fileName),
+    ropeScaling: long?.scaling ?? (rope === null ? null : ropeScaling(rope, rotaryDim, fileName)),
     rotaryDim,
     isRotaryInterleaved: traits.isRotaryInterleaved ?? false,
     hasHeadNorms: traits.hasHeadNorms ?? false,
@@ -111,8 +120,34 @@ export function readRotaryConfig(
     hasAttentionOutputBias: bias === 'all' && hasBias,
     hasMlpBias: fields.mlp_bias ?? false,
     isGateUpFused: traits.isGateUpFused ?? false,
+    isQueryKeyValueFused: isJoint,
     isTied: fields.tie_word_embeddings,
+    activation: 'silu',
+    attentionScale: 1 / Math.sqrt(headDim),
+    embeddingScale: 1,
+    normOffset: 0,
+    hasOutputNorms: false,
+    sliding: null,
   };
+}
+
+/**
+ * LongRoPE (transformers' modeling_rope_utils.py) changes to other factors once a text is longer than the model was first trained
+ * for. Texts are kept within that length, where the short factors hold. Null for another scaling.
+ */
+function longRope(
+  rope: z.infer<typeof ropeSchema>,
+  fields: z.infer<typeof schema>,
+  rotaryDim: number,
+  fileName: string,
+): { readonly scaling: RopeScaling; readonly positions: number } | null {
+  if (!['longrope', 'su'].includes(rope.rope_type ?? rope.type ?? '')) return null;
+  const positions = fields.original_max_position_embeddings ?? rope.original_max_position_embeddings;
+  if (positions == null || positions < 2 || rope.short_factor?.length !== rotaryDim / 2)
+    throw invalid(fileName, 'its longrope rotary scaling lacks a number');
+  const stretch = Math.max(1, rope.factor ?? fields.max_position_embeddings / positions);
+  const amplitude = rope.attention_factor ?? Math.sqrt(1 + Math.log(stretch) / Math.log(positions));
+  return { scaling: { kind: 'factors', factors: rope.short_factor, amplitude }, positions };
 }
 
 function ropeScaling(rope: z.infer<typeof ropeSchema>, rotaryDim: number, fileName: string): RopeScaling | null {
@@ -123,7 +158,7 @@ function ropeScaling(rope: z.infer<typeof ropeSchema>, rotaryDim: number, fileNa
   if (kind !== 'llama3')
     throw unsupported(
       fileName,
-      `scales positions by ${JSON.stringify(kind.slice(0, 60))}; supported are llama3 and linear`,
+      `scales positions by ${JSON.stringify(kind.slice(0, 60))}; supported are llama3, longrope and linear`,
     );
   const { factor, low_freq_factor: low, high_freq_factor: high, original_max_position_embeddings: original } = rope;
   if (factor == null || low == null || high == null || original == null)

@@ -35,7 +35,17 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
       'tokenizer-invalid',
       `There is no tokenizer in ${basename(folder)}. Put the tokenizer.json of the model there, or its vocabulary: vocab.txt, or vocab.json with merges.txt.`,
     );
-  return tokenizerFromJson(json, shownName, modelVocabSize, readChatSource(folder));
+  return tokenizerFromJson(withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, readChatSource(folder));
+}
+
+const addedSchema = z.looseObject({ added_tokens: z.array(z.looseObject({ id: z.number(), content: z.string() })) });
+
+/** The sizes of Gemma 3 that see no images share the tokenizer of those that do, and have no embedding for its last token. */
+function withoutImageToken(json: unknown, modelVocabSize: number): unknown {
+  const { data } = addedSchema.safeParse(json);
+  if (data === undefined) return json;
+  const kept = data.added_tokens.filter(({ id, content }) => id < modelVocabSize || content !== '<image_soft_token>');
+  return { ...data, added_tokens: kept };
 }
 
 /** The tokenizer inside a GGUF file. @throws Failure tokenizer-invalid; model-unsupported for other kinds than BPE. */

@@ -37,6 +37,7 @@ const rotaryParts = {
   ffn_up: 'mlp.up_proj',
   ffn_down: 'mlp.down_proj',
 };
+const headNorms = { attn_q_norm: 'self_attn.q_norm', attn_k_norm: 'self_attn.k_norm' };
 const rotary = {
   layers: 'model.layers',
   parts: rotaryParts,
@@ -51,7 +52,29 @@ const architectures: ReadonlyMap<string, Architecture> = new Map<string, Archite
     {
       ...rotary,
       modelType: 'qwen3',
-      parts: { ...rotaryParts, attn_q_norm: 'self_attn.q_norm', attn_k_norm: 'self_attn.k_norm' },
+      parts: { ...rotaryParts, ...headNorms },
+    },
+  ],
+  [
+    'gemma3',
+    {
+      ...rotary,
+      modelType: 'gemma3_text',
+      parts: {
+        ...rotaryParts,
+        ...headNorms,
+        post_attention_norm: 'post_attention_layernorm',
+        ffn_norm: 'pre_feedforward_layernorm',
+        post_ffw_norm: 'post_feedforward_layernorm',
+      },
+    },
+  ],
+  [
+    'phi3',
+    {
+      ...rotary,
+      modelType: 'phi3',
+      parts: { ...rotaryParts, attn_qkv: 'self_attn.qkv_proj', ffn_up: 'mlp.gate_up_proj' },
     },
   ],
   ['chatglm', { ...rotary, modelType: 'glm', parts: { ...rotaryParts, ffn_up: 'mlp.gate_up_proj' } }],
@@ -83,6 +106,21 @@ export function transformersName(name: string, architecture = 'llama'): string |
   if (names === undefined || !Object.hasOwn(names, part)) return null;
   const place = layer === undefined ? '' : `${known?.layers}.${Number(layer)}.`;
   return `${place}${names[part]}.${kind}`;
+}
+
+/** How llama.cpp has a family; null where it is not known here. */
+export function ggufLayoutOf(modelType: string) {
+  const type = { mistral: 'llama', gemma3: 'gemma3_text' }[modelType] ?? modelType;
+  const found = [...architectures].find(([, known]) => known.modelType === type);
+  if (found === undefined) return null;
+  const [architecture, { layers, parts, outer, hasPairedRows = false }] = found;
+  /** The llama.cpp name of a transformers tensor name, or null. */
+  const nameOf = (name: string): string | null => {
+    const [, layer, module, kind] = new RegExp(`^(?:${layers}\\.(\\d+)\\.)?(.+)\\.(weight|bias)$`).exec(name) ?? [];
+    const [part] = Object.entries(layer === undefined ? outer : parts).find(([, own]) => own === module) ?? [];
+    return part === undefined ? null : `${layer === undefined ? '' : `blk.${layer}.`}${part}.${kind}`;
+  };
+  return { architecture, hasPairedRows, nameOf };
 }
 
 /**
@@ -155,7 +193,33 @@ function configFromMetadata(file: GgufFile, name: string, { modelType }: Archite
     attention_bias: file.tensors.has('blk.0.attn_q.bias') || file.tensors.has('blk.0.attn_qkv.bias'),
     mlp_bias: file.tensors.has('blk.0.ffn_gate.bias'),
     tie_word_embeddings: !file.tensors.has('output.weight'),
+    ...(modelType === 'gemma3_text' && {
+      sliding_window: own('attention.sliding_window') ?? null,
+      sliding_window_pattern: own('attention.sliding_window_pattern'),
+      rope_local_base_freq: own('rope.freq_base_swa'),
+      final_logit_softcapping: own('final_logit_softcapping'),
+      query_pre_attn_scalar: gemmaQueryScalar(
+        Number(own('block_count')),
+        Number(hidden) / Number(heads),
+        Number(headDim),
+      ),
+    }),
+    // Zero stands for none.
+    ...(modelType === 'phi3' && { sliding_window: own('attention.sliding_window') || null }),
+    ...(file.tensors.has('rope_factors_short.weight') && {
+      original_max_position_embeddings: own('rope.scaling.original_context_length'),
+      rope_scaling: {
+        rope_type: 'longrope',
+        short_factor: [...file.read('rope_factors_short.weight')],
+        attention_factor: own('rope.scaling.attn_factor'),
+      },
+    }),
   };
+}
+
+/** The file has no key for it: llama.cpp knows the one size that differs by its layers (src/models/gemma3.cpp). */
+export function gemmaQueryScalar(layers: number, hiddenPerHead: number, headDim: number): number {
+  return layers === 62 ? Math.floor(hiddenPerHead) : headDim;
 }
 
 type Place = { readonly source: string; readonly firstRow: number };
@@ -173,13 +237,19 @@ function makeStore(
     const [, kind] = /\.([qk])_proj\.(?:weight|bias)$/.exec(name) ?? [];
     return !hasPairedRows || kind === undefined ? null : kind === 'q' ? heads : keyValueHeads;
   };
+  // The file has Gemma's norms with their 1 added.
+  const offsetOf = (name: string): number =>
+    config.architecture === 'rotary' && name.endsWith('norm.weight') ? config.normOffset : 0;
   const add = (name: string, source: string, shape: readonly number[], firstRow = 0): void => {
     const tensor = file.tensors.get(source);
     const format = tensor && weightFormatOf(tensor.type.name);
     places.set(name, { source, firstRow });
     if (!tensor || !format) return;
     const isPlain =
-      format === 'F32' && pairedHeads(name) === null && elementCount(shape) === elementCount(tensor.shape);
+      format === 'F32' &&
+      pairedHeads(name) === null &&
+      offsetOf(name) === 0 &&
+      elementCount(shape) === elementCount(tensor.shape);
     const region = isPlain ? { path: file.path, offset: tensor.offset, byteLength: tensor.byteLength } : null;
     tensors.set(name, { name, shape, format, region });
   };
@@ -208,6 +278,7 @@ function makeStore(
       const shape = tensors.get(name)?.shape;
       if (shape === undefined) return whole;
       const values = partOf(whole, firstRow * elementCount(shape.slice(1)), elementCount(shape), shared);
+      if (offsetOf(name) !== 0) values.set(values.map((value) => value - offsetOf(name)));
       const paired = pairedHeads(name);
       return paired === null ? values : withHalvesApart(values, shape, paired);
     },
@@ -238,7 +309,7 @@ function partOf(whole: Float32Array, start: number, length: number, isShared: bo
 }
 
 /** Where a row belongs: those of a head are (0,0') (1,1') … and become 0 1 … 0' 1' …. */
-function unpairedRow(row: number, headDim: number): number {
+export function unpairedRow(row: number, headDim: number): number {
   const inHead = row % headDim;
   return row - inHead + (inHead % 2) * (headDim / 2) + (inHead >> 1);
 }

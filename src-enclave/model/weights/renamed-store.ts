@@ -59,9 +59,13 @@ function prefixOf(store: WeightStore, { weightPrefix, embeddingName }: ModelConf
 /** Null for what is not the model's own: copies of tied weights, masks that old programs saved. */
 function canonicalName(name: string, prefix: string, config: ModelConfig): string | null {
   switch (config.architecture) {
-    case 'rotary':
-      if (name === 'lm_head.weight') return config.isTied ? null : name;
-      return prefix + name;
+    case 'rotary': {
+      // Of a model that also sees, the part that reads and writes: as transformers 4 and 5 name it.
+      if (/^(model\.)?(vision_tower|multi_modal_projector)\./.test(name)) return null;
+      const own = name.replace(/^language_model\./, '').replace(/^model\.language_model\./, 'model.');
+      if (own === 'lm_head.weight') return config.isTied ? null : own;
+      return prefix + own;
+    }
     case 'gpt2':
       return name === 'lm_head.weight' || /\.attn\.(masked_)?bias$/.test(name) ? null : prefix + name;
     case 'modernbert':

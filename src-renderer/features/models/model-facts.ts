@@ -20,6 +20,9 @@ const familyNames: Readonly<Record<string, string>> = {
   mistral: 'Mistral',
   qwen2: 'Qwen2',
   qwen3: 'Qwen3',
+  gemma3: 'Gemma 3',
+  gemma3_text: 'Gemma 3',
+  phi3: 'Phi',
   roberta: 'RoBERTa',
 };
 
