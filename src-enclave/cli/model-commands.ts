@@ -1,9 +1,10 @@
 // model list, info and remove, once commander has read the flags. Loaded only when one of them runs.
 
+import { totalmem } from 'node:os';
 import { dataFolders } from '../base/data-root.ts';
 import { partialDownloads, removePartial, type PartialDownload } from '../host/hub/partial-downloads.ts';
 import type { ModelSummary } from '../model/store/model-catalogue.ts';
-import { suggestedModels } from '../protocol/results/suggested-models.ts';
+import { suggestedModels, writingModelsFor } from '../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
@@ -23,9 +24,13 @@ export async function runModelCommand(action: ModelAction, name: string, { conte
       print({ models: list, partial: parts }, [...describeModels(list), ...partial.map(describePart), ...hint]);
       break;
     }
-    case 'suggest':
-      print({ models: suggestedModels }, describeSuggestions());
+    case 'suggest': {
+      const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+      const writing = writingModelsFor(memoryBytes);
+      const lines = [...describeSuggestions(), '', ...describeWriting(writing, memoryBytes)];
+      print({ models: suggestedModels, memoryBytes, writing }, lines);
       break;
+    }
     case 'info': {
       const model = await models.info(name);
       print({ model }, describeModel(model));
@@ -67,6 +72,22 @@ function describeSuggestions(): readonly string[] {
     ...alignColumns([titles, ...rows]),
     'Memory of a training, and the time that one processor core takes to read 1,000 texts of 64 tokens once.',
     `Add one with: cloister model add ${suggestedModels[0]?.repo ?? ''}`,
+  ];
+}
+
+function describeWriting(models: ReturnType<typeof writingModelsFor>, totalBytes: number): readonly string[] {
+  const rows = models.map(({ repo, memoryBytes, weights, isTried, isGated }) => [
+    repo,
+    formatBytes(memoryBytes),
+    weights === null ? 'no' : weights === 'stored' ? 'yes' : `with --weights ${weights}`,
+    isTried ? 'yes' : 'its family only',
+    isGated ? 'accept it on the hub first' : 'open',
+  ]);
+  return [
+    `Models that write, on this computer with its ${formatBytes(totalBytes)} of memory:`,
+    ...alignColumns([['model', 'memory', 'fits', 'tried', 'licence'], ...rows]),
+    'Memory of a training on the longest texts, estimated. The time grows with the size: billions of parameters take days on a CPU.',
+    'Its family only: miniatures of that family give the numbers of transformers, and this model itself was not run.',
   ];
 }
 

@@ -44,3 +44,39 @@ export const suggestedModels: readonly SuggestedModel[] = [
     secondsPerThousand: 869,
   },
 ];
+
+/** Models that write, the smallest first. `isTried`: Cloister has trained this very model; of the others, miniatures of their family. */
+const writingModels = [
+  { repo: 'HuggingFaceTB/SmolLM2-135M-Instruct', parameters: 135e6, isGated: false, isTried: true },
+  { repo: 'HuggingFaceTB/SmolLM2-360M-Instruct', parameters: 362e6, isGated: false, isTried: false },
+  { repo: 'Qwen/Qwen2.5-0.5B-Instruct', parameters: 494e6, isGated: false, isTried: false },
+  { repo: 'google/gemma-3-1b-it', parameters: 1e9, isGated: true, isTried: false },
+  { repo: 'Qwen/Qwen2.5-1.5B-Instruct', parameters: 1.5e9, isGated: false, isTried: false },
+  { repo: 'microsoft/Phi-4-mini-instruct', parameters: 3.8e9, isGated: false, isTried: false },
+  { repo: 'google/medgemma-4b-it', parameters: 3.9e9, isGated: true, isTried: false },
+  { repo: 'meta-llama/Llama-3.1-8B-Instruct', parameters: 8e9, isGated: true, isTried: false },
+  { repo: 'microsoft/phi-4', parameters: 14.7e9, isGated: false, isTried: false },
+  { repo: 'google/medgemma-27b-text-it', parameters: 27e9, isGated: true, isTried: false },
+] as const;
+
+/** By `--weights`, the most exact first; with 4 bits, the tables stay at 8. */
+const bytesPerParameter = [
+  ['stored', 4],
+  ['int8', 1],
+  ['int4', 0.7],
+] as const;
+/** A step at its largest, and the program. */
+const besideWeightsBytes = 3e9;
+/** The rest is the system's. */
+const usableShare = 0.8;
+
+/** Each with the most exact `--weights` that its training is estimated to fit with; null, and the least it needs, where none does. */
+export function writingModelsFor(totalBytes: number) {
+  return writingModels.map((model) => {
+    const ways = bytesPerParameter.map(([weights, bytes]) => {
+      return { weights, memoryBytes: Math.round(model.parameters * bytes + besideWeightsBytes) };
+    });
+    const least = { weights: null, memoryBytes: Math.min(...ways.map(({ memoryBytes }) => memoryBytes)) };
+    return { ...model, ...(ways.find(({ memoryBytes }) => memoryBytes <= usableShare * totalBytes) ?? least) };
+  });
+}
