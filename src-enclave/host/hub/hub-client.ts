@@ -39,6 +39,7 @@ export type HubResponse = {
 };
 
 export type HubClient = {
+  readonly hasToken: boolean;
   readonly mirror: URL;
   /**
    * @returns A response of status 200, 206 or 416.
@@ -117,6 +118,7 @@ export function createHubClient({
 
   return {
     mirror,
+    hasToken: token !== null,
     get,
     async getJson(url, subject, largestBytes) {
       const response = await get(url, subject, { accept: 'application/json' });

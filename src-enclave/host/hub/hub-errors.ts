@@ -67,13 +67,17 @@ export function unreachableFailure(url: URL, cause: unknown): Failure {
   );
 }
 
-function forbidden(status: number, code: string | null, { repo, page }: HubSubject, hasToken: boolean): Failure {
-  if (code === 'GatedRepo' || (status === 403 && code === null))
-    return new Failure(
-      'hub-forbidden',
-      `The hub gives ${repo} only to people who accepted its licence. Accept it on ${page}` +
-        `${hasToken ? ' with the account that the token belongs to' : ' and give a token of your account'}.`,
-    );
+export function licenceFailure({ repo, page }: HubSubject, hasToken: boolean): Failure {
+  return new Failure(
+    'hub-forbidden',
+    `The hub gives ${repo} only to people who accepted its licence. Accept it on ${page}` +
+      `${hasToken ? ' with the account that the token belongs to' : ' and give a token of your account'}.`,
+  );
+}
+
+function forbidden(status: number, code: string | null, subject: HubSubject, hasToken: boolean): Failure {
+  if (code === 'GatedRepo' || (status === 403 && code === null)) return licenceFailure(subject, hasToken);
+  const { repo, page } = subject;
   // The hub answers so for models that do not exist, too: it does not tell strangers which ones do.
   return new Failure(
     'hub-forbidden',

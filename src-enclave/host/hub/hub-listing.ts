@@ -5,7 +5,7 @@
 import { z } from 'zod';
 
 import { invalidAnswer, type HubClient } from './hub-client.ts';
-import type { HubSubject } from './hub-errors.ts';
+import { licenceFailure, type HubSubject } from './hub-errors.ts';
 import { isInnerPath } from './hub-id.ts';
 
 /** How a file's content is named: git's own way for small files, plain SHA-256 for those kept outside of git. */
@@ -39,7 +39,7 @@ export async function resolveCommit(client: HubClient, subject: HubSubject): Pro
 
 /**
  * All files of a commit that can be stored under their names, also those in folders.
- * @throws Failure of the client; hub-invalid when an entry has no digest.
+ * @throws Failure of the client; hub-invalid when an entry has no digest; hub-forbidden when it is hidden.
  */
 export async function listFiles(client: HubClient, subject: HubSubject, commit: string): Promise<readonly HubFile[]> {
   const first = apiUrl(client.mirror, subject.repo, 'tree', commit);
@@ -58,6 +58,8 @@ export async function listFiles(client: HubClient, subject: HubSubject, commit: 
     for (const { type, path, oid, size: sizeBytes, lfs } of entries.data) {
       // Names that some system does not take, or that lead out of the folder, are of no file that a model needs.
       if (type !== 'file' || !isInnerPath(path)) continue;
+      // A gated model is listed for everybody, with stars for the digests that its licence guards.
+      if (lfs?.oid.includes('*')) throw licenceFailure(subject, client.hasToken);
       const digest = digestOf(lfs?.oid, oid);
       const bytes = lfs?.size ?? sizeBytes;
       if (digest === null || bytes === null || bytes === undefined)

@@ -50,6 +50,12 @@ function arrivals() {
 }
 
 describe('a download', () => {
+  it('of a gated model, which is listed with stars for its digests, asks for the licence', async () => {
+    const starred = { type: 'file', path: 'model.safetensors', lfs: { oid: '*'.repeat(64), size: 100 } };
+    const hub = await startTestHub(files, { listing: [starred] });
+    await expect(download(hub, temporaryFolder())).rejects.toEqual(failing('hub-forbidden', /accepted its licence/));
+  });
+
   it('brings the whole model of the commit, with its digests checked', async () => {
     const hub = await startTestHub(files);
     const folder = join(temporaryFolder(), 'new', 'one');
