@@ -21,7 +21,7 @@ import { openGguf, type GgufFile } from './weights/gguf.ts';
 import { withInt4Groups } from './weights/int4-store.ts';
 import { withInt8Rows } from './weights/int8-store.ts';
 import { withCanonicalNames, type CanonicalStore } from './weights/renamed-store.ts';
-import { openSafetensors, safetensorsFilesOf } from './weights/safetensors.ts';
+import { openSafetensors, weightFilesOf } from './weights/safetensors.ts';
 import type { WeightFormat, WeightStore } from './weights/weight-store.ts';
 
 const LARGEST_CONFIG_BYTES = 16_000_000;
@@ -86,7 +86,7 @@ function openFolder(path: string): Checkpoint {
       kind: 'folder',
       config,
       store,
-      weightFiles: safetensorsFilesOf(path),
+      weightFiles: weightFilesOf(path),
       loadTokenizer,
     });
   });

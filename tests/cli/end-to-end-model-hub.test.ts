@@ -137,8 +137,8 @@ describe('the program with a model hub', () => {
       expect(end.stderr).not.toContain(folder);
       return end.stderr;
     };
-    const pickled = await startTestHub({ 'config.json': '{}', 'pytorch_model.bin': 'x' });
-    expect(await refuse(pickled)).toMatch(/Pickled formats can run code/);
+    const pickled = await startTestHub({ 'config.json': '{}', 'model.ckpt': 'x' });
+    expect(await refuse(pickled)).toMatch(/in a pickled format only/);
     const several = await startTestHub({ 'a.gguf': 'x', 'b.gguf': 'y' });
     expect(await refuse(several)).toMatch(/Name the file to use: a\.gguf, b\.gguf\./);
     expect(await refuse(several, '--file', 'b.gguf')).toMatch(/damaged or not what its name says/);

@@ -1,8 +1,10 @@
-// Pickled weights can run code when they are loaded, so they are recognised here by their first bytes, and opened nowhere.
+// Pickled weights can run code when they are loaded. The tensors of a folder's pytorch_model.bin are read without that
+// (model/weights/pickle.ts); all others are recognised here by their first bytes, and opened nowhere.
 
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
+import { weightFilesAmong } from '../../base/weight-files.ts';
 
 const pickledNames = new Set(['.bin', '.pt', '.pth', '.ckpt', '.pkl', '.pickle']);
 const zipMagic = 'PK\u0003\u0004';
@@ -43,6 +45,7 @@ export function expectNoPickle(path: string): void {
     return;
   }
   const names = readdirSync(path);
+  if (weightFilesAmong((name) => names.includes(name))) return;
   if (names.some((name) => name.endsWith('.safetensors') || name.endsWith('.gguf'))) return;
   const found = names.find((name) => hasPickledName(name) && isPickle(join(path, name)));
   if (found !== undefined) throw pickled(found);
@@ -51,6 +54,6 @@ export function expectNoPickle(path: string): void {
 function pickled(name: string): Failure {
   return new Failure(
     'model-pickled',
-    `${name} is not a safetensors or GGUF model. Pickled formats can run code and are not opened.`,
+    `${name} is not a safetensors or GGUF model. Pickled formats can run code and are not opened; of a pytorch_model.bin, choose the folder that has it and its config.json.`,
   );
 }

@@ -1,4 +1,4 @@
-// Which files of a repository make a model that Cloister opens: either a folder with safetensors, or one GGUF file.
+// Which files of a repository make a model that Cloister opens: either a folder with its weights, or one GGUF file.
 // Refuses, before anything large is downloaded, what could not be opened afterwards.
 
 import { z } from 'zod';
@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { describeBytes } from '../../base/disk-space.ts';
 import { Failure } from '../../base/failure.ts';
 import { jsonOrNull } from '../../base/json.ts';
+import { weightFileNames, weightFilesAmong } from '../../base/weight-files.ts';
 import type { HubFile } from './hub-listing.ts';
 
 export type ChosenFile = {
@@ -22,10 +23,9 @@ type ChosenFiles = {
   readonly index: ChosenFile | null;
 };
 
-const INDEX = 'model.safetensors.index.json';
 const LARGEST_SHARD_COUNT = 4096;
 const LARGEST_WEIGHT_FILE_BYTES = 2e12;
-const SHARD = /^[A-Za-z0-9][A-Za-z0-9._-]{0,86}\.safetensors$/;
+const SHARD = /^[A-Za-z0-9][A-Za-z0-9._-]{0,86}\.(safetensors|bin)$/;
 const LICENCE = /^LICEN[CS]E[A-Za-z0-9._-]{0,40}$/i;
 const PICKLED = /\.(bin|pt|pth|ckpt|pkl|pickle|joblib)$/i;
 const GGUF_SHARD = /-\d{5}-of-\d{5}\.gguf$/i;
@@ -38,7 +38,7 @@ const LARGEST_REQUIRED_BYTES: ReadonlyMap<string, number> = new Map([
   ['vocab.json', 64e6],
   ['merges.txt', 64e6],
   ['tokenizer_config.json', 16e6],
-  [INDEX, 64e6],
+  ...weightFileNames.map(({ index }) => [index, 64e6] as const),
 ]);
 const LARGEST_TEXT_BYTES = 4e6;
 /** The files that a tokenizer is read from, the first that are there. */
@@ -54,10 +54,10 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
   const ggufs = files.filter(({ path }) => /\.gguf$/i.test(path));
   if (wanted !== null) return oneGguf(namedGguf(files, ggufs, repo, wanted));
   const byName = new Map(files.map((file) => [file.path, file]));
-  const single = byName.get('model.safetensors');
-  const index = byName.get(INDEX);
+  const names = weightFilesAmong((name) => byName.has(name));
+  const [single, index] = [byName.get(names?.whole ?? ''), byName.get(names?.index ?? '')];
   const [gguf, ...moreGgufs] = ggufs;
-  if (single === undefined && index === undefined) {
+  if (names === undefined || (names.ending === '.bin' && gguf !== undefined)) {
     if (gguf === undefined) throw nothingToOpen(files, repo);
     if (moreGgufs.length > 0)
       throw new Failure(
@@ -67,7 +67,7 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
     return oneGguf(gguf);
   }
   const small: ChosenFile[] = [];
-  const tokenizer = TOKENIZER_FILES.find((names) => names.every((name) => byName.has(name))) ?? ['tokenizer.json'];
+  const tokenizer = TOKENIZER_FILES.find((all) => all.every((name) => byName.has(name))) ?? ['tokenizer.json'];
   for (const name of ['config.json', ...tokenizer]) {
     const file = byName.get(name);
     if (file === undefined)
@@ -135,7 +135,7 @@ function nothingToOpen(files: readonly HubFile[], repo: string): Failure {
   if (files.some(({ path }) => PICKLED.test(path)))
     return new Failure(
       'model-pickled',
-      `${repo} has its weights in a pickled format only. Pickled formats can run code and are not opened. Choose a model with safetensors or GGUF.`,
+      `${repo} has its weights in a pickled format only. Of those, Cloister reads the tensors of a pytorch_model.bin and nothing else. Choose a model with that, safetensors or GGUF.`,
     );
   return new Failure(
     'model-unsupported',

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 import { Failure } from '../../base/failure.ts';
+import { weightFilesAmong } from '../../base/weight-files.ts';
 import { PUBLIC_HUB } from './mirror.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -80,8 +81,10 @@ export async function withoutDownload(environment: Environment, id: ModelAtHub) 
 const indexSchema = z.object({ weight_map: z.record(z.string(), z.string()) });
 
 async function hasWeights(snapshot: string): Promise<boolean> {
-  if (existsSync(join(snapshot, 'model.safetensors'))) return true;
-  const text = await readFile(join(snapshot, 'model.safetensors.index.json'), 'utf8').catch(() => null);
+  const names = weightFilesAmong((name) => existsSync(join(snapshot, name)));
+  if (names === undefined) return false;
+  if (existsSync(join(snapshot, names.whole))) return true;
+  const text = await readFile(join(snapshot, names.index), 'utf8').catch(() => null);
   if (text === null) return false;
   try {
     const files = new Set(Object.values(indexSchema.parse(JSON.parse(text)).weight_map));

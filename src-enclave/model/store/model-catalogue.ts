@@ -56,7 +56,7 @@ export function openModelCatalogue({ root, embedded, now }: CatalogueOptions): M
     layers: model.layers,
     weights: model.weightFormat,
     sizeBytes: model.files.reduce((sum, file) => sum + file.bytes, 0),
-    sha256: model.files.find(({ name }) => /\.(gguf|safetensors)$/.test(name))?.sha256 ?? '–',
+    sha256: model.files.find(({ name }) => /\.(gguf|safetensors|bin)$/.test(name))?.sha256 ?? '–',
     isEmbedded: false,
     origin: model.origin?.repo ?? model.source,
     hub: model.origin ?? null,

@@ -9,6 +9,7 @@ import { basename, extname, join } from 'node:path';
 import { syncFolder } from '../../base/atomic-file.ts';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../base/disk-space.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
+import { weightFileNames } from '../../base/weight-files.ts';
 import { openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';
 import { expectNumbers } from '../weights/expect-numbers.ts';
@@ -29,7 +30,7 @@ const COMPANIONS: ReadonlySet<string> = new Set([
   'tokenizer_config.json',
   'chat_template.jinja',
   ...VOCABULARY_FILES,
-  'model.safetensors.index.json',
+  ...weightFileNames.map(({ index }) => index),
   'README.md',
 ]);
 const LICENCE = /^LICEN[CS]E([._-][A-Za-z0-9._-]{0,40})?$/i;

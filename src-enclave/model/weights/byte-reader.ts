@@ -14,8 +14,9 @@ export class ByteReader {
   #view: DataView;
   #windowStart = 0;
 
-  constructor(source: ByteSource) {
+  constructor(source: ByteSource, position = 0) {
     this.#source = source;
+    this.#position = position;
     this.#window = Buffer.alloc(0);
     this.#view = new DataView(new ArrayBuffer(0));
   }
@@ -57,6 +58,11 @@ export class ByteReader {
     const length = this.count(`the length of ${what}`, 1);
     const start = this.#advance(length);
     return this.#window.toString('utf8', start, start + length);
+  }
+
+  bytes(length: number): Buffer {
+    const start = this.#advance(length);
+    return this.#window.subarray(start, start + length);
   }
 
   // Makes `length` bytes available and returns where they are in the window.

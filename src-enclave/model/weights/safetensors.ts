@@ -1,4 +1,4 @@
-// Model weights in safetensors: one file, several, or a folder (whole or in shards). Headers are read when opened,
+// Model weights in safetensors, or as PyTorch saves them (torch-file.ts): one file, several, or a folder (whole or in shards). Headers are read when opened,
 // tensors on demand. Integer buffers that some checkpoints carry (position_ids) are not weights and are left out.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
@@ -7,11 +7,13 @@ import { z } from 'zod';
 
 import { Failure } from '../../base/failure.ts';
 import { elementCount } from '../../base/named-tensors.ts';
+import { weightFilesAmong } from '../../base/weight-files.ts';
 import { dequantiseRows, type Int8Rows } from '../../engine/int8-rows.ts';
 import { corrupt, filled, filledFromHalves, openByteSource, type ByteSource } from './byte-source.ts';
 import { allocateFloats } from './float-buffer.ts';
 import { readSafetensorsHeader, type SafetensorsEntry } from './safetensors-header.ts';
 import { quote } from './strict-json.ts';
+import { gatherStrided, readTorchEntries, type TensorEntry } from './torch-file.ts';
 import type { WeightFormat, WeightInfo, WeightStore } from './weight-store.ts';
 
 const SCALE_SUFFIX = '_scale';
@@ -20,7 +22,7 @@ const LARGEST_SHARD_COUNT = 4096;
 
 type Stored = {
   readonly source: ByteSource;
-  readonly entry: SafetensorsEntry;
+  readonly entry: TensorEntry;
   readonly scale: SafetensorsEntry | null;
 };
 
@@ -31,7 +33,7 @@ const quantizationSchema = z.object({
 const indexSchema = z.object({ weight_map: z.record(z.string(), z.string()) });
 
 /**
- * Opens a file, a list of files, or a folder that holds `model.safetensors` or `model.safetensors.index.json`.
+ * Opens a file, a list of files, or a folder that holds one of `weightFileNames`.
  * In a folder whose config.json announces the scheme int8-row-symmetric, an I8 tensor NAME with NAME_scale (F32, one
  * per row) is one weight of format INT8_ROWS.
  * @throws Failure model-missing, model-corrupt.
@@ -45,7 +47,7 @@ export function openSafetensors(pathOrPaths: string | readonly string[]): Weight
   };
   try {
     const stored = new Map<string, Stored>();
-    for (const path of isFolder ? safetensorsFilesOf(pathOrPaths) : [pathOrPaths].flat()) {
+    for (const path of isFolder ? weightFilesOf(pathOrPaths) : [pathOrPaths].flat()) {
       const source = openByteSource(path);
       sources.push(source);
       addTensors(stored, source, hasInt8Rows);
@@ -58,28 +60,31 @@ export function openSafetensors(pathOrPaths: string | readonly string[]): Weight
 }
 
 /** The weight files of a folder, in the order in which they are read. @throws Failure model-missing, model-corrupt. */
-export function safetensorsFilesOf(folder: string): readonly string[] {
-  const single = join(folder, 'model.safetensors');
-  if (existsSync(single)) return [single];
-  const indexPath = join(folder, 'model.safetensors.index.json');
-  if (!existsSync(indexPath))
+export function weightFilesOf(folder: string): readonly string[] {
+  const names = weightFilesAmong((name) => existsSync(join(folder, name)));
+  if (names === undefined)
     throw new Failure(
       'model-missing',
-      `${basename(folder)} has neither model.safetensors nor model.safetensors.index.json. ` +
-        'Give a folder that holds a model in safetensors, or a .gguf file.',
+      `${basename(folder)} has neither model.safetensors nor pytorch_model.bin, whole or in shards. ` +
+        'Give a folder that holds one of them, or a .gguf file.',
     );
+  if (existsSync(join(folder, names.whole))) return [join(folder, names.whole)];
+  const indexPath = join(folder, names.index);
   const index = indexSchema.safeParse(readSmallJson(indexPath));
   if (!index.success) throw corrupt(basename(indexPath), 'it has no weight_map of names');
   const shards = [...new Set(Object.values(index.data.weight_map))].sort();
   if (shards.length > LARGEST_SHARD_COUNT) throw corrupt(basename(indexPath), 'it names too many files');
   for (const shard of shards)
-    if (shard !== basename(shard) || !shard.endsWith('.safetensors'))
-      throw corrupt(basename(indexPath), `it names ${quote(shard)}, which is not a .safetensors file of this folder`);
+    if (shard !== basename(shard) || !shard.endsWith(names.ending))
+      throw corrupt(
+        basename(indexPath),
+        `it names ${quote(shard)}, which is not a ${names.ending} file of this folder`,
+      );
   return shards.map((shard) => join(folder, shard));
 }
 
 function addTensors(stored: Map<string, Stored>, source: ByteSource, hasInt8Rows: boolean): void {
-  const { entries } = readSafetensorsHeader(source);
+  const entries = source.name.endsWith('.bin') ? readTorchEntries(source) : readSafetensorsHeader(source).entries;
   for (const entry of entries.values()) {
     if (hasInt8Rows && isScale(entries, entry)) continue;
     const scale = hasInt8Rows && entry.dtype === 'I8' ? scaleOf(source, entries, entry) : null;
@@ -125,7 +130,7 @@ function makeStore(stored: ReadonlyMap<string, Stored>, close: () => void): Weig
     const format = formatOf(entry, scale);
     if (format === null) continue;
     // Whoever maps the file needs floats at multiples of their size.
-    const isMappable = format === 'F32' && entry.offset % 4 === 0;
+    const isMappable = format === 'F32' && entry.offset % 4 === 0 && entry.strides === undefined;
     const region = isMappable ? { path: source.path, offset: entry.offset, byteLength: entry.byteLength } : null;
     tensors.set(name, { name, shape: entry.shape, format, region });
   }
@@ -148,7 +153,11 @@ function makeStore(stored: ReadonlyMap<string, Stored>, close: () => void): Weig
 function readFloats(stored: Stored, shared: boolean): Float32Array {
   const { source, entry, scale } = stored;
   const values = allocateFloats(elementCount(entry.shape), shared);
-  if (entry.dtype === 'F32') filled(source, entry.offset, values);
+  if (entry.strides !== undefined) {
+    const { strides: _, ...plain } = entry;
+    const length = entry.byteLength / ({ F32: 4, F64: 8 }[entry.dtype] ?? 2);
+    gatherStrided(readFloats({ ...stored, entry: { ...plain, shape: [length] } }, false), entry, values);
+  } else if (entry.dtype === 'F32') filled(source, entry.offset, values);
   else if (entry.dtype === 'F64') values.set(filled(source, entry.offset, new Float64Array(values.length)));
   else if (scale === null) filledFromHalves(source, entry.offset, entry.dtype, values);
   else dequantiseRows(readInt8Rows(stored, scale), values);

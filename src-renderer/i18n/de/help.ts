@@ -172,7 +172,7 @@ export const help: Texts<typeof english> = {
     },
     files: {
       title: 'Fremde Dateien werden mit Vorsicht gelesen.',
-      text: 'Größen und Anzahlen werden geprüft, bevor Speicher belegt wird. Gepickelte Modelle, die Code ausführen könnten, werden nicht geöffnet.',
+      text: 'Größen und Anzahlen werden geprüft, bevor Speicher belegt wird. Code in den Dateien eines Modells wird nie ausgeführt.',
     },
     logs: {
       title: 'Protokolle enthalten keine Inhalte.',

@@ -66,10 +66,11 @@ export const models: Texts<typeof english> = {
   },
   adding: {
     title: 'Modell hinzufügen',
-    help: 'BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, GLM und GPT-2 als safetensors; die letzten fünf auch als GGUF. Dateien öffnet der isolierte Prozess, der keine Verbindung aufbaut.',
+    help: 'BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi, GLM und GPT-2; die schreibenden auch als GGUF. Dateien öffnet der isolierte Prozess, der keine Verbindung aufbaut.',
     way: 'Wo ist das Modell?',
     folder: 'Ein Ordner',
-    folderHelp: 'Mit config.json, Tokenizer und Gewichten als safetensors, wie Hugging Face sie anordnet.',
+    folderHelp:
+      'Mit config.json, Tokenizer und Gewichten (safetensors oder pytorch_model.bin), wie Hugging Face sie anordnet.',
     gguf: 'Eine GGUF-Datei',
     ggufHelp: 'Eine Datei, die alles enthält. F16, Q8_0, Q4_K_M und die meisten anderen Formate werden gelesen.',
     hub: 'Ein Modell-Hub',
@@ -115,7 +116,8 @@ export const models: Texts<typeof english> = {
     chooseFolderFirst: 'Wählen Sie zuerst den Ordner.',
     chooseFileFirst: 'Wählen Sie zuerst die Datei.',
     notAGguf: 'Der Name dieser Datei endet nicht auf .gguf. Ist sie dennoch eine, benennen Sie sie zuerst um.',
-    pickled: 'Gepickelte Formate (.bin, .pt, .ckpt) können Code ausführen und werden nicht geöffnet.',
+    pickled:
+      'Aus einer pytorch_model.bin werden nur die Gewichte gelesen; kein Code darin läuft. Andere Pickle-Formate werden nicht geöffnet.',
   },
   suggested: {
     label: 'Modelle für den Anfang',

@@ -170,7 +170,7 @@ export const help = defineTexts({
     },
     files: {
       title: 'Foreign files are read with care.',
-      text: 'Sizes and counts are checked before memory is used. Pickled models, which could run code, are not opened.',
+      text: 'Sizes and counts are checked before memory is used. No code in a model’s files is run.',
     },
     logs: {
       title: 'Logs hold no contents.',

@@ -65,10 +65,11 @@ export const models = defineTexts({
   },
   adding: {
     title: 'Add a model',
-    help: 'BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, GLM and GPT-2 as safetensors; the last five also as GGUF. Files are opened by the isolated process, which opens no connection.',
+    help: 'BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi, GLM and GPT-2; those that write also as GGUF. Files are opened by the isolated process, which opens no connection.',
     way: 'Where is the model?',
     folder: 'A folder',
-    folderHelp: 'With config.json, the tokenizer and weights as safetensors, as Hugging Face lays them out.',
+    folderHelp:
+      'With config.json, the tokenizer and weights (safetensors or pytorch_model.bin), as Hugging Face lays them out.',
     gguf: 'A GGUF file',
     ggufHelp: 'One file with everything in it. F16, Q8_0, Q4_K_M and most other formats are read.',
     hub: 'A model hub',
@@ -112,7 +113,8 @@ export const models = defineTexts({
     chooseFolderFirst: 'Choose the folder first.',
     chooseFileFirst: 'Choose the file first.',
     notAGguf: 'This file’s name does not end in .gguf. If it is one all the same, rename it first.',
-    pickled: 'Pickled formats (.bin, .pt, .ckpt) can run code and are not opened.',
+    pickled:
+      'Of a pytorch_model.bin only the weights are read; no code in it runs. Other pickled formats are not opened.',
   },
   suggested: {
     label: 'Models to begin with',

@@ -19,6 +19,13 @@ const failing = (code: string, message: RegExp): unknown =>
 const bert = ['config.json', 'tokenizer.json', 'model.safetensors'];
 
 describe('of a repository in the format of transformers', () => {
+  it('pytorch_model.bin is taken where there is nothing else', () => {
+    const old = ['config.json', 'vocab.txt', 'pytorch_model.bin', 'tf_model.h5'];
+    const namesOf = (paths: readonly string[]) => choose(paths).weights.map(({ name }) => name);
+    expect(namesOf(old)).toEqual(['pytorch_model.bin']);
+    expect(namesOf([...old, 'model.safetensors'])).toEqual(['model.safetensors']);
+  });
+
   it('the model, its tokenizer and its licence are taken, and nothing else', () => {
     const { kind, small, weights } = choose([
       ...bert,
@@ -51,10 +58,10 @@ describe('of a repository in the format of transformers', () => {
     expect(shardFiles(index, files, 'org/name').map(({ name }) => name)).toEqual(names.slice(0, 2));
   });
 
-  it.each(['{', '{}', '{"weight_map":{}}', '{"weight_map":{"a":"../x.safetensors"}}', '{"weight_map":{"a":"x.bin"}}'])(
+  it.each(['{', '{}', '{"weight_map":{}}', '{"weight_map":{"a":"../x.safetensors"}}', '{"weight_map":{"a":"x.pt"}}'])(
     'the index %j is refused',
     (index) => {
-      expect(() => shardFiles(index, [file('../x.safetensors'), file('x.bin')], 'org/name')).toThrow(
+      expect(() => shardFiles(index, [file('../x.safetensors'), file('x.pt')], 'org/name')).toThrow(
         failing('model-corrupt', /Choose another model/),
       );
     },
@@ -99,7 +106,7 @@ describe('of a repository with GGUF files', () => {
 });
 
 it.each([
-  [['config.json', 'pytorch_model.bin'], 'model-pickled', /Pickled formats can run code and are not opened\./],
+  [['config.json', 'model.ckpt'], 'model-pickled', /in a pickled format only/],
   [['README.md', 'tf_model.h5'], 'model-unsupported', /neither model\.safetensors nor a GGUF file/],
   [[], 'model-unsupported', /neither/],
 ] as const)('nothing is taken of %j', (files, code, message) => {
