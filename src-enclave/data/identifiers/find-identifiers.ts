@@ -3,6 +3,7 @@
 // compliance; what it misses is measured and shown (docs/identifiers.md).
 
 import { expectFraction } from '../../base/expect.ts';
+import { withinTurns } from '../conversation.ts';
 import { findAges } from './detectors/ages.ts';
 import { birthYearsIn } from './detectors/births.ts';
 import { datesIn } from './detectors/dates.ts';
@@ -75,7 +76,7 @@ export function findIdentifiers(given: string, options: FindOptions = {}): reado
   for (const detect of [...detectors, datesIn(year), birthYearsIn(year)]) detect(subject, add);
   for (const pattern of options.sitePatterns ?? []) for (const finding of pattern.find(text)) add(finding);
   if (subject.hasHan) findChinesePlaces(subject, add);
-  const settled = inGiven(joinAddresses(text, joinNames(text, settleOverlaps(text, candidates))));
+  const settled = withinTurns(given, inGiven(joinAddresses(text, joinNames(text, settleOverlaps(text, candidates)))));
   const { classes } = options;
   return classes === undefined ? settled : settled.filter((finding) => classes.has(finding.class));
 }

@@ -1,6 +1,7 @@
 // A language model as second detector: what it says of words, as findings. The lists take out again what they know to be a disease, a
 // drug or an ordinary word: models for names take many an eponym for a person.
 
+import { withinTurns } from '../conversation.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 import { inList, isEponymBit, isTermBit } from './tagger/lexicon.ts';
 import { listsOf } from './detectors/tagged.ts';
@@ -40,7 +41,7 @@ export function withLabels(text: string, found: readonly Finding[], labels: Word
   }
   const added = more.filter((finding) => /\p{L}{2}|\d/u.test(text.slice(finding.start, finding.end)));
   // Below every rule: a model only adds.
-  return added.length === 0 ? found : settleOverlaps(text, [...found, ...added]);
+  return added.length === 0 ? found : withinTurns(text, settleOverlaps(text, [...found, ...added]));
 }
 
 function isKnownWord(word: string): boolean {

@@ -1,48 +1,151 @@
-// The `messages` of instruction data: checked, and given as prompt and completion beside their own JSON.
+// Instruction data, in the forms that trainers read: `messages` (OpenAI, TRL), `conversations` (ShareGPT), `prompt` and `completion`
+// as lists of messages (TRL, "Dataset formats"), and `instruction`, `input`, `output` (Alpaca), with LLaMA-Factory's `system` and
+// `history`. All become the same columns.
 
-import { isObject, listOf, member, textAt } from './json-value.ts';
+import { conversationText, holdsRoleLine, type Message, type Role } from '../conversation.ts';
+import { isObject, listOf, member, parseJson, textAt } from './json-value.ts';
 import { maximumMessages } from './limits.ts';
+import type { ReadContext } from './read-context.ts';
+import { formatCount } from './source-failure.ts';
 
-type Message = { readonly role: string; readonly content: string };
+const roles: ReadonlyMap<string, Role> = new Map([
+  ['system', 'system'],
+  ['developer', 'system'],
+  ['user', 'user'],
+  ['human', 'user'],
+  ['assistant', 'assistant'],
+  ['gpt', 'assistant'],
+  ['model', 'assistant'],
+]);
+const toolRoles = new Set(['tool', 'function', 'function_call', 'observation', 'ipython']);
 
-const roles = new Set(['system', 'developer', 'user', 'assistant', 'tool']);
+/** Members that hold lists of messages. */
+export const listsOfMessages = ['messages', 'conversations', 'conversation', 'prompt', 'completion'];
+const madeColumns = new Set([...listsOfMessages, 'system']);
+const sources = new Set([...madeColumns, 'instruction', 'input', 'output', 'history']);
+
+/** Whether a column of the file is needed for those that are wanted. */
+export const isSourceOfChat = (column: string, wanted: readonly string[]): boolean =>
+  sources.has(column) && wanted.some((name) => madeColumns.has(name));
+
+export const mayHoldChat = (fields: ReadonlyMap<string, string>): boolean =>
+  fields.has('instruction') || listsOfMessages.some((name) => fields.has(name));
+
+type Chat = {
+  /**
+   * `conversation`: all turns before the last answer (../conversation.ts). `completion`: that answer. Of lists also `messages` (JSON of
+   * role and content), `system`, and `prompt`: the turns as one question.
+   */
+  readonly fields: ReadonlyMap<string, string>;
+  /** Members of the row that were read as messages. */
+  readonly from: readonly string[];
+  /** It has more than `prompt` says. */
+  readonly isFlattened: boolean;
+};
 
 /**
- * Fields `messages` (JSON of role and content only), `system`, `prompt` (what stands before the last answer; with its
- * speakers when there is more than one turn) and `completion` (the last answer). A string says what is wrong.
+ * The conversation of a row; null where it has none. A string says what is wrong with it, to whoever asks for its columns: the others
+ * of the row can be read without.
  */
-export function fieldsOfMessages(value: unknown): ReadonlyMap<string, string> | string {
-  if (!Array.isArray(value) || value.length === 0) return 'its messages are no list with something in it.';
-  if (value.length > maximumMessages) return `it has more than ${maximumMessages} messages. Cut the conversation.`;
+export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options' | 'log'>): Chat | string | null {
+  const asked = options.named ?? options.columns ?? [];
+  const chat = read(row, options.isToAnswer ?? false);
+  if (typeof chat === 'string')
+    return typeof member(row, 'messages') === 'object' || asked.some((name) => madeColumns.has(name)) ? chat : null;
+  if (chat?.isFlattened && asked.includes('prompt'))
+    log.note(
+      'conversations-flattened',
+      (count) =>
+        `${formatCount(count)} conversations have a system prompt or several turns, and the column "prompt" makes one question of each. --task chat keeps them as they are.`,
+    );
+  return chat;
+}
+
+/** The row's own columns stay, but for `conversation`. */
+export function addChat(fields: Map<string, string>, chat: Chat): Map<string, string> {
+  for (const [name, text] of chat.fields) if (name === 'conversation' || !fields.has(name)) fields.set(name, text);
+  return fields;
+}
+
+function read(row: object, isToAnswer: boolean): Chat | string | null {
+  const from = listsIn(row);
+  const entries = from.length > 0 ? from.flatMap((name) => entriesOf(row, name)) : alpacaEntries(row);
+  if (entries === null) return null;
+  if (from.length === 1 && (entries.length === 0 || !Array.isArray(listAt(row, from[0] ?? ''))))
+    return 'its messages are no list with something in it.';
+  if (entries.length > maximumMessages) return `it has more than ${maximumMessages} messages. Cut the conversation.`;
   const messages: Message[] = [];
-  for (const entry of listOf(value)) {
-    const role = textAt(entry, 'role');
-    const content = contentOf(member(entry, 'content'));
-    if (!roles.has(role)) return 'a message has no role among system, user, assistant and tool.';
-    if (content === null) return 'a message has content that is no text. Images and sounds are not read.';
-    messages.push({ role, content });
+  for (const entry of entries) {
+    const message = messageOf(entry);
+    if (typeof message === 'string') return message;
+    messages.push(message);
   }
-  const last = messages.findLastIndex(({ role }) => role === 'assistant');
-  if (last === -1) return 'no message is from the assistant, so there is no answer to learn.';
-  const isSystem = ({ role }: Message): boolean => role === 'system' || role === 'developer';
-  const turns = messages.slice(0, last).filter((message) => !isSystem(message));
-  return new Map([
-    ['messages', JSON.stringify(messages)],
-    [
-      'system',
-      messages
-        .filter(isSystem)
-        .map(({ content }) => content)
-        .join('\n'),
-    ],
-    [
-      'prompt',
-      turns.length === 1
-        ? (turns[0]?.content ?? '')
-        : turns.map(({ role, content }) => `${role}: ${content}`).join('\n'),
-    ],
+  const ofRow = textAt(row, 'system');
+  if (ofRow !== '' && messages[0]?.role !== 'system') messages.unshift({ role: 'system', content: ofRow });
+  if (messages.some(({ content }) => holdsRoleLine(content)))
+    return 'a message has a line such as ⟦user⟧, with which Cloister itself tells turns apart. Reword it.';
+  const isOpen = isToAnswer && messages.at(-1)?.role === 'user';
+  const last = isOpen ? -1 : messages.findLastIndex(({ role, isContext }) => role === 'assistant' && !isContext);
+  const asked = last === -1 ? messages : messages.slice(0, last);
+  const turns = asked.filter(({ role }) => role !== 'system');
+  const fields = new Map([
+    ['conversation', conversationText(asked)],
     ['completion', messages[last]?.content ?? ''],
   ]);
+  if (from.length === 0) return { fields, from, isFlattened: false };
+  const systems = messages.filter(({ role }) => role === 'system');
+  fields
+    .set('messages', JSON.stringify(messages.map(({ role, content }) => ({ role, content }))))
+    .set('system', systems.map(({ content }) => content).join('\n'))
+    .set('prompt', turns.map(({ role, content }) => (turns.length === 1 ? content : `${role}: ${content}`)).join('\n'));
+  return { fields, from, isFlattened: asked.length > 1 };
+}
+
+/** A table has a list as JSON in a cell. */
+function listAt(row: object, name: string): unknown {
+  const value = member(row, name);
+  if (typeof value !== 'string' || !/^\s*\[\s*\{/.test(value)) return value;
+  const parsed = parseJson(value);
+  return parsed.kind === 'value' && areMessages(parsed.value) ? parsed.value : value;
+}
+
+const areMessages = (value: unknown): boolean =>
+  Array.isArray(value) && (member(value[0], 'role') ?? member(value[0], 'from')) !== undefined;
+
+function listsIn(row: object): readonly string[] {
+  const messages = listAt(row, 'messages');
+  if (typeof messages === 'object' && messages !== null) return ['messages'];
+  const whole = ['conversations', 'conversation'].find((name) => areMessages(listAt(row, name)));
+  if (whole !== undefined) return [whole];
+  return areMessages(listAt(row, 'prompt')) ? ['prompt', 'completion'] : [];
+}
+
+function entriesOf(row: object, name: string): readonly unknown[] {
+  const value = listAt(row, name);
+  return typeof value === 'string' ? [{ role: 'assistant', content: value }] : listOf(value);
+}
+
+function alpacaEntries(row: object): readonly unknown[] | null {
+  const [instruction, output] = [member(row, 'instruction'), member(row, 'output') ?? ''];
+  if (typeof instruction !== 'string' || typeof output !== 'string') return null;
+  if (member(row, 'output') === undefined && member(row, 'input') === undefined) return null;
+  const asked = [instruction, textAt(row, 'input')].filter((part) => part.trim() !== '').join('\n\n');
+  const history = member(row, 'history');
+  return [...(Array.isArray(history) ? listOf(history) : []), [asked, output]].flatMap((exchange) =>
+    listOf(exchange).map((content, turn) => ({ role: turn % 2 === 0 ? 'user' : 'assistant', content })),
+  );
+}
+
+function messageOf(entry: unknown): Message | string {
+  const speaker = (textAt(entry, 'role') || textAt(entry, 'from')).toLowerCase();
+  const calls = [member(entry, 'tool_calls'), member(entry, 'function_call')].flatMap(listOf);
+  if (toolRoles.has(speaker) || calls.length > 0)
+    return 'it has a tool call or the result of one, and Cloister does not train on tools. Leave such conversations out.';
+  const role = roles.get(speaker);
+  if (role === undefined) return 'a message has no role among system, user (human) and assistant (gpt).';
+  const content = contentOf(member(entry, 'content') ?? member(entry, 'value'));
+  if (content === null) return 'a message has content that is no text. Images and sounds are not read.';
+  return { role, content, ...(role === 'assistant' && member(entry, 'weight') === 0 && { isContext: true }) };
 }
 
 // Plain text, or parts of which each is text.

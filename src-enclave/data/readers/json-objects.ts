@@ -2,7 +2,7 @@
 // text; an object within one gives columns such as `report.text`; a list stays JSON, for the tasks that read lists.
 
 import { annotatedObjects } from './annotations/tool-exports.ts';
-import { fieldsOfMessages } from './chat-messages.ts';
+import { addChat, chatOf } from './chat-messages.ts';
 import { isObject, parseJson } from './json-value.ts';
 import { splitJsonList } from './json-list.ts';
 import { listUnder } from './json-under.ts';
@@ -55,7 +55,7 @@ export async function* readJsonObjects(
 
 export async function* readJsonTable(file: SourceFile, form: JsonForm, context: ReadContext): Records {
   for await (const { line, value } of annotatedObjects((given) => readJsonObjects(file, form, given), context)) {
-    const fields = fieldsOfObject(value);
+    const fields = fieldsOfObject(value, context);
     if (fields instanceof Map) yield { file: file.name, line, fields };
     else context.log.reject(file.name, line, fields.kind, fields.message);
   }
@@ -64,17 +64,16 @@ export async function* readJsonTable(file: SourceFile, form: JsonForm, context: 
 type Refused = { readonly kind: RowErrorKind; readonly message: string };
 
 /** Shared with Parquet, whose rows are objects too. */
-export function fieldsOfObject(value: object): Map<string, string> | Refused {
+export function fieldsOfObject(value: object, context: ReadContext): Map<string, string> | Refused {
+  const chat = chatOf(value, context);
+  if (typeof chat === 'string') return { kind: 'messages', message: chat };
   const fields = new Map<string, string>();
   const add = (members: object, within: string): Refused | null => {
     for (const [name, entry] of Object.entries(members)) {
       const text = textOf(entry);
       if (text !== null) fields.set(within + name, text);
-      else if (name === 'messages' && within === '') {
-        const messages = fieldsOfMessages(entry);
-        if (typeof messages === 'string') return { kind: 'messages', message: messages };
-        for (const [key, said] of messages) if (!fields.has(key)) fields.set(key, said);
-      } else if (isObject(entry)) {
+      else if (chat?.from.includes(within + name)) continue;
+      else if (isObject(entry)) {
         const refused = add(entry, `${within}${name}.`);
         if (refused !== null) return refused;
       } else fields.set(within + name, JSON.stringify(entry, withoutBigInts) ?? '');
@@ -88,6 +87,7 @@ export function fieldsOfObject(value: object): Map<string, string> | Refused {
   };
   const refused = add(value, '');
   if (refused !== null) return refused;
+  if (chat !== null) addChat(fields, chat);
   return holdsNul(fields) ? { kind: 'nul', message: nulRow } : fields;
 }
 

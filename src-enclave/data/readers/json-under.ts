@@ -1,5 +1,7 @@
 // Rows that stand in a list within one object, as servers answer and databases export: {"total": 2, "data": {"reports": [{…}, {…}]}}.
 
+import { listsOfMessages } from './chat-messages.ts';
+
 type Place = { readonly path: string; readonly depth: number };
 
 /** Goes over the text of one object, and knows where it is: strings are passed over, whatever they hold. */
@@ -55,7 +57,9 @@ export function listsWithin(text: string, isCut: boolean): readonly string[] | n
   const start = text.indexOf('{');
   for (let at = start; at !== -1 && at < text.length; at++) {
     const found = scanner.next(text, at);
-    if (found !== null && found.path !== 'messages' && /^\[\s*\{/.test(text.slice(at, at + 200)))
+    const ahead = found === null ? '' : text.slice(at, at + 200);
+    const isOfTurns = found?.path === 'messages' || /^\[\s*\{\s*"(?:role|from|content|value)"/.test(ahead);
+    if (found !== null && /^\[\s*\{/.test(ahead) && !(isOfTurns && listsOfMessages.includes(found.path)))
       lists.push(found.path);
     if (scanner.depth > 0) continue;
     if (text.slice(at + 1).trim() !== '') return null;

@@ -9,6 +9,7 @@ import { parquetHeader } from 'hyparquet/src/column.js';
 
 import { Failure } from '../../base/failure.ts';
 import { isLineColumn } from './column-names.ts';
+import { isSourceOfChat, listsOfMessages } from './chat-messages.ts';
 import { fieldsOfObject } from './json-objects.ts';
 import { maximumColumns, maximumParquetFooterBytes, maximumRowGroupBytes, maximumRowGroups } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -91,7 +92,9 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
   const isJoined = table.columns.some(isLineColumn) || isOfRedcap(table.columns);
   const wanted = isJoined ? undefined : context.options.columns;
   const isWanted = (column: string): boolean =>
-    wanted === undefined || wanted.some((name) => name === column || name.startsWith(`${column}.`));
+    wanted === undefined ||
+    isSourceOfChat(column, wanted) ||
+    wanted.some((name) => name === column || name.startsWith(`${column}.`));
   const columns = table.columns.filter(isWanted);
   if (columns.length === 0)
     throw invalid(`${file.name} has none of the columns that were chosen. Choose among its own.`);
@@ -110,7 +113,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
         line++;
         for (const [name, scale] of table.decimals)
           if (name in row) Reflect.set(row, name, decimalText(Reflect.get(row, name), scale));
-        const fields = fieldsOfObject(row);
+        const fields = fieldsOfObject(row, context);
         if (fields instanceof Map) yield { file: file.name, line, fields };
         else context.log.reject(file.name, line, fields.kind, fields.message);
       }
@@ -156,7 +159,7 @@ async function* byPages(
   context: ReadContext,
 ): Batches {
   const flat = flatColumns(metadata, columns);
-  if (flat.length === 0 || columns.includes('messages'))
+  if (flat.length === 0 || columns.some((name) => listsOfMessages.includes(name) && !flat.includes(name)))
     throw invalid(
       `${file.name} holds lists in row groups of more than ${formatBytes(maximumRowGroupBytes)}. Write it with smaller ones (10,000 rows, say).`,
     );

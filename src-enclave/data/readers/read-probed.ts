@@ -2,6 +2,7 @@
 
 import { assertNever } from '../../base/expect.ts';
 import { readConll } from './annotations/conll.ts';
+import { addChat, chatOf, mayHoldChat } from './chat-messages.ts';
 import { readDelimited } from './delimited.ts';
 import { readFhir } from './fhir.ts';
 import { readJsonTable } from './json-objects.ts';
@@ -13,18 +14,26 @@ import { readWorkbook } from './workbook.ts';
 export async function* readProbed({ file, form }: ProbedFile, context: ReadContext): Records {
   switch (form.kind) {
     case 'csv':
-      return yield* readDelimited(file, form, context);
+      return yield* withChats(readDelimited(file, form, context), context);
     case 'json-lines':
       return yield* readJsonTable(file, form, context);
     case 'fhir-ndjson':
       return yield* readFhir({ files: [{ file, form }], root: null }, context);
     case 'workbook':
-      return yield* readWorkbook(file, form, context);
+      return yield* withChats(readWorkbook(file, form, context), context);
     case 'parquet':
       return yield* readParquet(await openParquet(file), context);
     case 'conll':
       return yield* readConll(file, form.encoding, context);
     default:
       assertNever(form);
+  }
+}
+
+async function* withChats(records: Records, context: ReadContext): Records {
+  for await (const record of records) {
+    const chat = mayHoldChat(record.fields) ? chatOf(Object.fromEntries(record.fields), context) : null;
+    if (typeof chat === 'string') context.log.reject(record.file, record.line, 'messages', chat);
+    else yield chat === null ? record : { ...record, fields: addChat(new Map(record.fields), chat) };
   }
 }

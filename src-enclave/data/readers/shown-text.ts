@@ -5,6 +5,7 @@ import { isUtf8 } from 'node:buffer';
 
 import { encode } from 'iconv-lite';
 
+import { conversationText, isConversation, messagesIn } from '../conversation.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';
 import { noteRemarks } from './documents/remark-notes.ts';
 import type { ReadContext, Records } from './read-context.ts';
@@ -49,10 +50,18 @@ export async function* shownRecords(
     for (const [name, value] of record.fields)
       fields.set(
         nameOf(name),
-        options.isVerbatim === true && !nothing.test(value) ? value : shownText(value, log, name === read),
+        options.isVerbatim === true && !nothing.test(value) ? value : shownCell(value, log, name === read),
       );
     yield { ...record, fields };
   }
+}
+
+/** Of a conversation each turn by itself: markup in one is not that of all. */
+function shownCell(value: string, log: RowLog, isRead: boolean): string {
+  if (!isConversation(value)) return shownText(value, log, isRead);
+  return conversationText(
+    messagesIn(value).map((turn) => ({ ...turn, content: shownText(turn.content, log, isRead) })),
+  );
 }
 
 function shownText(value: string, log: RowLog, isRead: boolean): string {

@@ -21,6 +21,8 @@ export type ReadOptions = {
   readonly named?: readonly string[] | undefined;
   /** Offsets count the characters of these texts: they are given as they are written, with their markup, escapes and accents. */
   readonly isVerbatim?: boolean | undefined;
+  /** A conversation that ends with the user's turn is to be answered; else what follows its last answer is left out. */
+  readonly isToAnswer?: boolean;
   /** A row that cannot be read stops the import, or is counted and left out (the default; over 1 % still stop it). */
   readonly onRowError?: 'stop' | 'skip' | undefined;
 };
@@ -89,6 +91,7 @@ export const sourceNoteCodes = [
   'file-table',
   'extension',
   'formula-cells',
+  'conversations-flattened',
   'nested-left-out',
   'several-kinds',
   'more-pages',

@@ -5,6 +5,7 @@
 import { isUtf8 } from 'node:buffer';
 import { gunzipSync } from 'node:zlib';
 
+import { isConversation } from '../conversation.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { RowLog } from './row-log.ts';
 import { formatCount } from './source-failure.ts';
@@ -46,6 +47,11 @@ export class WrittenCells {
   async read(record: SourceRecord): Promise<SourceRecord> {
     const fields = new Map<string, string>();
     for (const [name, value] of record.fields) {
+      // In the JSON of a conversation, and of an answer in one, a backslash is JSON's own.
+      if (isConversation(record.fields.get('conversation') ?? '') && /^\s*[[{]\s*[{"]/.test(value)) {
+        fields.set(name, value);
+        continue;
+      }
       const blob = mayBeEncoded(value) ? await this.#as('encoded', name, value) : null;
       fields.set(name, blob ?? (mayBeEscaped(value) ? await this.#as('escaped', name, value) : null) ?? value);
     }

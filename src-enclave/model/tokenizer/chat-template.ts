@@ -19,6 +19,18 @@ type TemplateVariables = {
   readonly tools?: unknown;
 };
 
+/** The template itself said no, with `raise_exception`. */
+export class TemplateRefusal extends Failure {
+  readonly reason: string;
+  constructor(reason: string) {
+    super('model-unsupported', `The chat template of the model cannot be used: ${reason}.`);
+    this.reason = reason;
+  }
+}
+
+/** Every row of a dataset goes through the same template. */
+const parsed = new Map<string, ReturnType<typeof parse>>();
+
 /**
  * Writes a conversation down as a template says. There is no clock in it (`strftime_now`): the same conversation gives
  * the same text on every day.
@@ -36,17 +48,18 @@ export function renderChat(template: string, variables: TemplateVariables): stri
     None: null,
     range: boundedRange,
     raise_exception: (message: unknown) => {
-      throw new RangeError(String(message));
+      throw new TemplateRefusal(String(message).slice(0, 120));
     },
     ...variables,
   };
   for (const [name, value] of Object.entries(values)) environment.set(name, value);
   try {
-    const result = new Interpreter(environment).run(
-      parse(tokenize(template, { lstrip_blocks: true, trim_blocks: true })),
-    );
-    return String(result.value);
+    const program = parsed.get(template) ?? parse(tokenize(template, { lstrip_blocks: true, trim_blocks: true }));
+    parsed.clear();
+    parsed.set(template, program);
+    return String(new Interpreter(environment).run(program).value);
   } catch (error) {
+    if (error instanceof TemplateRefusal) throw error;
     // The library throws plain errors of every kind for what it cannot render.
     throw unusable(error instanceof Error ? error.message.slice(0, 120) : 'it fails', error);
   }

@@ -2,6 +2,8 @@
 // does them, so that a caller never cuts ids on its own.
 
 import { Failure } from '../../base/failure.ts';
+import type { Message } from '../../data/conversation.ts';
+import { templateOf, writeConversation, type WrittenConversation } from './chat-conversation.ts';
 import { chatFormat, type ChatFormat, type ChatSource } from './chat-format.ts';
 import { specialCount, type SpecialTemplate, type TemplatePiece } from './template.ts';
 
@@ -48,6 +50,8 @@ export interface TextTokenizer {
    * @throws Failure model-unsupported when its chat template cannot be used.
    */
   chat(): Chat;
+  /** All turns through the model's own template. @throws Failure as `writeConversation`. */
+  conversation(messages: readonly Message[]): WrittenConversation;
   /** Text of ids, special tokens included when `keepSpecial`; ids that are no tokens are left out. */
   decode(ids: readonly number[], options?: { readonly keepSpecial?: boolean }): string;
 }
@@ -64,9 +68,10 @@ export type TokenizerCore = {
 
 export function makeTextTokenizer(core: TokenizerCore, chatSource: ChatSource): TextTokenizer {
   const { template } = core;
+  const hasToken = (token: string): boolean => core.tokenId(token) !== null;
   let chat: Chat | null = null;
   const readChat = (): Chat => {
-    const format = chatFormat(chatSource, (token) => core.tokenId(token) !== null);
+    const format = chatFormat(chatSource, hasToken);
     const special = new Set(core.specialIds);
     const endId = core.plainIds(format.after).find((id) => special.has(id)) ?? core.tokenId(chatSource.eosToken);
     return { ...format, endId };
@@ -94,6 +99,8 @@ export function makeTextTokenizer(core: TokenizerCore, chatSource: ChatSource): 
     encodePair: (first, second, options) => join(core.plainIds(first), core.plainIds(second), options),
     join,
     chat: () => (chat ??= readChat()),
+    conversation: (messages) =>
+      writeConversation({ ...chatSource, template: templateOf(chatSource, hasToken) }, messages),
     decode: (ids, options) => (ids.length === 0 ? '' : core.plainText(ids, options?.keepSpecial ?? false)),
   };
 }

@@ -103,6 +103,10 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
     ],
     'more-pages':
       '{file} is one page of what the server found. Save the next ones into the same folder, and choose that.',
+    'conversations-flattened': [
+      '{count} conversation has a system prompt or several turns, and the column “prompt” makes one question of it. The task for conversations keeps it as it is.',
+      '{count} conversations have a system prompt or several turns, and the column “prompt” makes one question of each. The task for conversations keeps them as they are.',
+    ],
     'nested-left-out': [
       '{count} list within a row is left out. To learn from what it holds, export a row for each entry.',
       '{count} lists within rows are left out. To learn from what they hold, export a row for each entry.',
@@ -226,6 +230,10 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
     ],
     'more-pages':
       '{file} ist eine Seite von dem, was der Server fand. Speichern Sie die nächsten in denselben Ordner und wählen Sie diesen.',
+    'conversations-flattened': [
+      '{count} Gespräch hat eine Systemanweisung oder mehrere Wortwechsel, und die Spalte „prompt“ macht daraus eine einzige Frage. Die Aufgabe für Gespräche lässt es, wie es ist.',
+      '{count} Gespräche haben eine Systemanweisung oder mehrere Wortwechsel, und die Spalte „prompt“ macht aus jedem eine einzige Frage. Die Aufgabe für Gespräche lässt sie, wie sie sind.',
+    ],
     'nested-left-out': [
       '{count} Liste innerhalb einer Zeile wird weggelassen. Um aus ihrem Inhalt zu lernen, exportieren Sie eine Zeile je Eintrag.',
       '{count} Listen innerhalb von Zeilen werden weggelassen. Um aus ihrem Inhalt zu lernen, exportieren Sie eine Zeile je Eintrag.',

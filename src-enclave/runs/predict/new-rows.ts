@@ -41,6 +41,7 @@ export async function* newRows(
     sheet: sheet ?? undefined,
     hiddenRows: hiddenRows ?? undefined,
     named,
+    isToAnswer: true,
   };
   for await (const { fields, row } of readRecords(path, options, controls)) {
     const cell = (name: string | null): string | null =>

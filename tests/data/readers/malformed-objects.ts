@@ -102,11 +102,11 @@ export const json: readonly Case[] = [
     message: /content that is no text/,
   },
   {
-    name: 'messages without an answer',
-    make: file('a.jsonl', lines({ messages: [{ role: 'user', content: secret }] })),
+    name: 'a tool call',
+    make: file('a.jsonl', lines({ messages: [{ role: 'assistant', content: '', tool_calls: [{ id: secret }] }] })),
     options: { onRowError: 'stop' },
     code: invalid,
-    message: /no message is from the assistant/,
+    message: /it has a tool call/,
   },
   {
     name: 'too many messages',

@@ -1,0 +1,80 @@
+// A whole conversation as the model's own chat template writes it, and where in that text each answer stands. Templates do not say
+// so themselves: an answer is what changes when it is replaced by a mark.
+
+import { Failure } from '../../base/failure.ts';
+import type { Message } from '../../data/conversation.ts';
+import type { ChatSource } from './chat-format.ts';
+import { renderChat, TemplateRefusal } from './chat-template.ts';
+
+export type WrittenConversation = {
+  readonly text: string;
+  /** Of each assistant's turn that is learned, in order: its first letter and the one after its last. */
+  readonly answers: Iterable<readonly [start: number, end: number]>;
+};
+
+const CHAT_ML = String.raw`{% for message in messages %}{{ '<|im_start|>' + message.role + '\n' + message.content + '<|im_end|>\n' }}{% endfor %}{% if add_generation_prompt %}{{ '<|im_start|>assistant\n' }}{% endif %}`;
+
+const PLAIN = String.raw`{% for message in messages %}{% if message.role == 'system' %}{{ message.content + '\n\n' }}{% elif message.role == 'user' %}{{ 'Question: ' + message.content + '\n' }}{% else %}{{ 'Answer: ' + message.content + eos_token + '\n' }}{% endif %}{% endfor %}{% if add_generation_prompt %}{{ 'Answer:' }}{% endif %}`;
+
+/** The model's own; for one that has none, ChatML where it has the tokens, else plain words. */
+export function templateOf({ template }: ChatSource, hasToken: (token: string) => boolean): string {
+  return template ?? (hasToken('<|im_start|>') && hasToken('<|im_end|>') ? CHAT_ML : PLAIN);
+}
+
+const markOf = (turn: number): string => `TURN7f3a${turn}END`;
+
+/**
+ * @throws Failure data-invalid where the template refuses these turns or leaves one out, in words that hold none of their text;
+ * model-unsupported where it cannot be used at all.
+ */
+export function writeConversation(
+  source: ChatSource & { readonly template: string },
+  messages: readonly Message[],
+): WrittenConversation {
+  const render = (isMarked: (turn: number) => boolean): string =>
+    renderChat(source.template, {
+      messages: messages.map(({ role, content }, turn) => ({ role, content: isMarked(turn) ? markOf(turn) : content })),
+      add_generation_prompt: false,
+      bos_token: source.bosToken,
+      eos_token: source.eosToken,
+    });
+  // Marks first: what a template says when it refuses may quote what it was given.
+  const marked = orRefused(() => render(() => true), true);
+  const lost = messages.find((_, turn) => !marked.includes(markOf(turn)));
+  if (lost !== undefined) throw refused(`it would leave out a ${lost.role} message`);
+  const text = orRefused(() => render(() => false), false);
+  function* answers(): Generator<readonly [number, number], void, void> {
+    for (const [turn, { role, isContext }] of messages.entries()) {
+      if (role !== 'assistant' || isContext) continue;
+      const [before = '', after = ''] = orRefused(() => render((other) => other === turn), false).split(markOf(turn));
+      const start = sharedStart(before, text);
+      let end = text.length;
+      while (end > start && text[end - 1] === after[after.length - 1 - (text.length - end)]) end--;
+      yield [start, end];
+    }
+  }
+  return { text, answers: answers() };
+}
+
+/** How many items two lists or texts begin with alike. */
+export function sharedStart<T>(one: ArrayLike<T>, other: ArrayLike<T>): number {
+  let length = 0;
+  while (length < one.length && one[length] === other[length]) length++;
+  return length;
+}
+
+function orRefused(render: () => string, isMarked: boolean): string {
+  try {
+    return render();
+  } catch (error) {
+    if (!isMarked) throw refused('it cannot write the text of a message');
+    throw error instanceof TemplateRefusal ? refused(`"${error.reason}"`) : error;
+  }
+}
+
+function refused(reason: string): Failure {
+  return new Failure(
+    'data-invalid',
+    `The chat template of the model refuses this conversation: ${reason}. Change its turns or its system prompt, or choose another model.`,
+  );
+}
