@@ -40,10 +40,11 @@ const caseColumns: readonly Column[] = [
 const columns: readonly Column[] = [
   { title: 'accuracy', cell: (metrics) => optional(metrics.accuracy, formatPercent) },
   { title: 'macro-F1', cell: (metrics) => optional(metrics.macroF1, formatPercent) },
-  { title: 'perplexity', cell: (metrics) => optional(metrics.perplexity, formatPerplexity) },
+  { title: 'ROUGE-1', cell: (metrics) => optional(metrics.rouge1, formatPercent) },
   { title: 'ROUGE-L', cell: (metrics) => optional(metrics.rougeL, formatPercent) },
   { title: 'exact match', cell: (metrics) => optional(metrics.exactMatch, formatPercent) },
   { title: 'answers', cell: (metrics) => optional(metrics.answers, formatCount) },
+  { title: 'perplexity', cell: (metrics) => optional(metrics.perplexity, formatPerplexity) },
   { title: 'loss', cell: (metrics) => optional(metrics.loss, formatScore) },
   { title: 'examples', cell: (metrics) => optional(metrics.examples, formatCount) },
 ];
@@ -58,6 +59,7 @@ export function closingTable(result: RunResult): string {
     ...settings,
     [main?.folds === undefined ? 'Test' : 'Cross-validated', result.test] as const,
     ['Counting words', words] as const,
+    ['Before training', main?.untrained && { ...main.untrained, answers: main.answers }] as const,
   ].flatMap(([title, metrics]) => (metrics ? [{ title, metrics }] : []));
   const isRare = rareFinding(main) !== null;
   const shown = (isRare ? [...caseColumns, ...columns.slice(2)] : columns).filter((column) =>
@@ -67,8 +69,17 @@ export function closingTable(result: RunResult): string {
     ['', ...shown.map((column) => column.title)],
     ...models.map((row) => [row.title, ...shown.map((column) => column.cell(row.metrics) ?? '–')]),
   ];
-  const tables = [...alignColumns(cells), ...(isRare && main !== null ? ['', ...figureLines(main)] : [])];
+  const tables = [
+    ...alignColumns(cells),
+    ...(isRare && main !== null ? ['', ...figureLines(main)] : []),
+    ...fieldLines(main),
+  ];
   return ['', ...tables.map((line) => `  ${line}`.trimEnd()), '', ...closingLines(result), ''].join('\n');
+}
+
+function fieldLines(metrics: Metrics | null): readonly string[] {
+  const fields = (metrics?.json?.fields ?? []).map(({ field, f1 }) => [printable(field), formatPercent(f1)]);
+  return fields.length === 0 ? [] : ['', ...alignColumns([['JSON field', 'F1'], ...fields])];
 }
 
 function figureLines(metrics: Metrics): readonly string[] {

@@ -16,6 +16,7 @@ import { sayCases } from '../protocol/words/case-words.ts';
 import { areTooFewToTell } from '../protocol/results/certainty.ts';
 import { combiningNames } from '../protocol/wire/aggregation-rule.ts';
 import { findingOf, isGuessing, onlyLabelOf } from '../protocol/results/run-finding.ts';
+import { writtenFigures } from '../protocol/words/written-words.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
 import { en } from '../report/words/en.ts';
 import { toldLoss } from '../protocol/dp/dp-plan.ts';
@@ -74,7 +75,9 @@ export function describeMetrics(metrics: Metrics): string {
     const finding = findingOf({ test: metrics });
     const vain =
       finding.kind === 'unlearned' ? `, no better than before training (${formatPerplexity(finding.untrained)})` : '';
-    return `perplexity ${formatPerplexity(metrics.perplexity)}, loss ${formatScore(metrics.loss)}${vain}`;
+    const [written] = writtenFigures(metrics, 'en') ?? [];
+    const overlap = written === undefined ? '' : `ROUGE-1 ${written.figure} (${written.detail}), `;
+    return `${overlap}perplexity ${formatPerplexity(metrics.perplexity)}, loss ${formatScore(metrics.loss)}${vain}`;
   }
   const parts = [`loss ${formatScore(metrics.loss)}`];
   const only = onlyLabelOf(metrics);

@@ -36,6 +36,10 @@ export function meanMetrics(all: readonly Metrics[]): Metrics {
     'expectedCalibrationError',
     'brier',
     'perplexity',
+    'exactMatch',
+    'rouge1',
+    'rouge2',
+    'rougeL',
     'unread',
   ] as const;
   const means = names.flatMap((name) => {

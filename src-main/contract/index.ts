@@ -45,6 +45,8 @@ export { isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 export * from '../../src-enclave/protocol/words/finding-words.ts';
 export * from '../../src-enclave/protocol/words/hospital-names.ts';
 export * from '../../src-enclave/protocol/words/mistake-words.ts';
+export { partsOf, type ShownAnswer } from '../../src-enclave/protocol/results/written.ts';
+export { writtenRows, writtenWords } from '../../src-enclave/protocol/words/written-words.ts';
 export { noteInWords, type DataNote } from '../../src-enclave/protocol/words/note-words.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/protocol/words/number-format.ts';
 export { usualGuesses } from '../../src-enclave/protocol/dp/gaussian-noise.ts';

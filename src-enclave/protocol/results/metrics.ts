@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { operatingPointSchema, toFindSchema } from './decision.ts';
+import { unsupportedCountsSchema, writtenScoresSchema } from './written.ts';
 
 const count = z.int().nonnegative();
 /** Of a mean over hospitals a fraction. */
@@ -95,12 +96,12 @@ export const metricsSchema = z.object({
   besideShared: z.object({ onlyThis: rows, onlyShared: rows, paired: pairedSchema.optional() }).optional(),
   /** Perplexities on some of these rows: of this model, and of the one that training began with. Absent in runs of older versions. */
   besideUntrained: z.object({ trained: z.number(), untrained: z.number() }).optional(),
-  /** Answers that were written and compared with the wanted ones: their number and mean scores from 0 to 1. */
+  /** Answers that were written and compared with the wanted ones. */
   answers: z.int().nonnegative().optional(),
-  exactMatch: z.number().optional(),
-  rouge1: z.number().optional(),
-  rouge2: z.number().optional(),
-  rougeL: z.number().optional(),
+  ...writtenScoresSchema.partial().shape,
+  /** Of the model that training began with, on the same rows. */
+  untrained: writtenScoresSchema.optional(),
+  unsupportedInWanted: unsupportedCountsSchema.optional(),
 });
 export type Metrics = z.infer<typeof metricsSchema>;
 

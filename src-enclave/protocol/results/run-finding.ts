@@ -86,6 +86,8 @@ type Beside = Pick<Metrics, 'folds' | 'unread'> & {
   readonly cases?: CaseFigures;
   readonly baseline?: { readonly paired: Paired; readonly examples: number };
   readonly movedToFind?: number;
+  /** Where answers were written, which are the headline then; `alone`: ROUGE-1 of a model that was trained alone. */
+  readonly written?: { readonly metrics: Metrics; readonly alone: number | null };
 };
 
 export type Finding = Verdict & Beside;
@@ -179,7 +181,7 @@ function rankedBy({ auroc, examples, commonest = 0 }: Metrics): number | null {
   return isClearArea(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
 }
 
-function besideOf(metrics: Metrics | null): Beside {
+function besideOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): Beside {
   if (metrics === null) return {};
   const { folds, unread, baseline, finding, examples } = metrics;
   const cases = rareFinding(metrics);
@@ -187,6 +189,7 @@ function besideOf(metrics: Metrics | null): Beside {
     ...(cases === null ? {} : { cases }),
     ...(baseline === undefined ? {} : { baseline: { paired: baseline.paired, examples } }),
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
+    ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
     ...(folds === undefined ? {} : { folds }),
     ...(unread === undefined ? {} : { unread }),
   };
@@ -198,7 +201,7 @@ export function onlyLabelOf({ mostGiven, examples, commonest }: Metrics): string
 }
 
 export function findingOf(run: RunMetrics): Finding {
-  const found = { ...findingWithout(run), ...besideOf(mainMetrics(run)) };
+  const found = { ...findingWithout(run), ...besideOf(mainMetrics(run), run.localOnly) };
   const hasNoise = run.hiding !== undefined && run.hiding !== null;
   if (!hasNoise || found.kind === 'none' || found.kind === 'few' || found.kind === 'measured') return found;
   return { ...found, isNoisy: true };

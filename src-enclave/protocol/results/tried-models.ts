@@ -8,6 +8,7 @@ import type { Reading } from '../options/reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from '../words/result-numbers.ts';
 import { runIdSchema } from './run-record.ts';
+import { shownAnswerSchema } from './written.ts';
 import { studyIdSchema } from '../study/study-record.ts';
 
 const count = z.int().nonnegative();
@@ -75,6 +76,8 @@ const mistakesSchema = z.object({
       }),
     )
     .max(mostMistakes),
+  /** Of a model that writes, in place of `rows`: some of its answers beside the wanted ones. */
+  written: z.array(shownAnswerSchema).max(mostMistakes).readonly().optional(),
 });
 export type Mistakes = z.infer<typeof mistakesSchema>;
 

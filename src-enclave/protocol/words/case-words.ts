@@ -6,6 +6,7 @@ import { areTooFewToTell, intervalOf } from '../results/certainty.ts';
 import type { CaseFigures, Measure, Metrics } from '../results/metrics.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
+import { writtenFigures } from './written-words.ts';
 
 const one = (value: number, singular: string, plural: string): string => (value === 1 ? singular : plural);
 
@@ -112,7 +113,7 @@ export type LargeFigure = {
 
 /** What stands in large type instead of accuracy, wherever the commonest label would give that. Null: accuracy may stand. */
 export function largeFigures(metrics: Metrics | null, language: ResultLanguage): readonly LargeFigure[] | null {
-  if (metrics?.accuracy === undefined) return null;
+  if (metrics?.accuracy === undefined) return metrics && writtenFigures(metrics, language);
   const { count, percent, interval, testRows } = resultNumbers(language);
   const words = caseWords[language];
   const finding = rareFinding(metrics);

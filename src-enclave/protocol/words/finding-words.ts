@@ -4,8 +4,9 @@
 import { sayScore } from './case-words.ts';
 import { areTooFewToTell, intervalOf } from '../results/certainty.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
-import { hasLearnedNothing, type Comparison, type Finding } from '../results/run-finding.ts';
+import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../results/run-finding.ts';
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
+import { writtenLines } from './written-words.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -237,10 +238,15 @@ export function findingLines(
   ];
 }
 
-/** Cases found and false alarms, or the one label that all rows got, take the place of how many rows were right. */
+/** Cases found and false alarms, or the one label that all rows got, stand for how many rows were right; answers for a perplexity. */
 function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows: Rows): readonly string[] {
   const words = verdictWords[language];
-  const { cases } = finding;
+  const { cases, written } = finding;
+  if (written !== undefined) {
+    const [overlap = '', ...more] = writtenLines(written.metrics, written.alone, language);
+    if (isNoSuccess(finding)) return [`${said.sentence} ${overlap}`, said.detail, ...more];
+    return [overlap, ...more, `${said.sentence} ${said.detail}`];
+  }
   const found = cases === undefined ? null : sayFound(cases, language);
   if (finding.kind === 'guessing') {
     const { only, measured, ranked } = finding;

@@ -1,5 +1,5 @@
 // How close a written answer is to the wanted ones: exact match as in SQuAD, ROUGE-1, -2 and -L as in
-// the rouge-score package without stemmer. Pure functions of texts; nothing of them is kept.
+// the rouge-score package without stemmer, but with the letters of all scripts. Pure functions of texts; nothing of them is kept.
 
 import { expectPositiveInteger } from '../../base/expect.ts';
 
@@ -35,8 +35,10 @@ function scoreOverlap(common: number, own: readonly string[], wanted: readonly s
   return { precision, recall, f1: (2 * precision * recall) / (precision + recall) };
 }
 
+/** rouge-score knows a to z only: it breaks "Übelkeit" and sees nothing of Chinese, whose characters are words here. */
 function rougeWords(text: string): string[] {
-  return splitWords(text.toLowerCase().replaceAll(/[^a-z0-9]+/g, ' '));
+  const apart = text.toLowerCase().replaceAll(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]/gu, ' $& ');
+  return splitWords(apart.replaceAll(/[^\p{L}\p{M}\p{Nd}]+/gu, ' '));
 }
 
 function splitWords(text: string): string[] {
@@ -48,7 +50,7 @@ function ngrams(words: readonly string[], size: number): string[] {
 }
 
 // Size of the intersection as multisets.
-function overlap(left: readonly string[], right: readonly string[]): number {
+export function overlap(left: readonly string[], right: readonly string[]): number {
   const counts = new Map<string, number>();
   for (const item of right) counts.set(item, (counts.get(item) ?? 0) + 1);
   let common = 0;

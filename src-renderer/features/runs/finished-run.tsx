@@ -32,6 +32,7 @@ import { RunNotes } from './run-notes.tsx';
 import { RunPageActions } from './run-page-actions.tsx';
 import { RunRecordCard } from './run-record-card.tsx';
 import { summaryFigures } from './summary-figures.ts';
+import { WrittenCard } from './written-card.tsx';
 
 type FinishedRunProps = {
   readonly record: RunRecord;
@@ -93,6 +94,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
       )}
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
       {isRare ? cases : null}
+      <WrittenCard metrics={metrics} tried={tried} />
       {plan.federation === null ? null : (
         <>
           <div className="split wide-side">

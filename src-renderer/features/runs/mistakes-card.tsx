@@ -102,7 +102,6 @@ function Groups({ groups }: { readonly groups: NonNullable<Metrics['groups']> })
   );
 }
 
-/** The texts are here as long as they are shown. */
 export function SurestMistakes({
   tried,
   wordOf = (label) => label,
@@ -111,6 +110,36 @@ export function SurestMistakes({
   readonly wordOf?: (label: string) => string;
 }): ReactElement {
   const { t, format } = useTexts();
+  return (
+    <TextsOnRequest tried={tried} read={t('results.wrong.read')} label={t('results.wrong.list')}>
+      {({ rows }) =>
+        rows.map(({ said, truth, sure, text, pair, isCut }, index) => (
+          <li key={index}>
+            <p className="med">
+              {t('results.wrong.said', { said: wordOf(said), truth: wordOf(truth), sure: format.percent(sure) })}
+            </p>
+            <p className="sm">{text}</p>
+            {pair === null ? null : <p className="sm">{pair}</p>}
+            {isCut ? <p className="xs t2">{t('results.wrong.cut')}</p> : null}
+          </li>
+        ))
+      }
+    </TextsOnRequest>
+  );
+}
+
+type TextsOnRequestProps = {
+  readonly tried: TriedModel;
+  /** On the button. */
+  readonly read: string;
+  readonly label: string;
+  /** The items of the list. */
+  readonly children: (mistakes: Mistakes) => ReactNode;
+};
+
+/** The texts are here as long as they are shown. */
+export function TextsOnRequest({ tried, read: button, label, children }: TextsOnRequestProps): ReactElement {
+  const { t } = useTexts();
   const [isReading, setReading] = useState(false);
   const [mistakes, setMistakes] = useState<Mistakes | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
@@ -129,30 +158,19 @@ export function SurestMistakes({
       <>
         <div className="row wrap">
           <Button isPending={isReading} onPress={() => void read()}>
-            {t('results.wrong.read')}
+            {button}
           </Button>
         </div>
         {failure === null ? null : failure.code === 'vault-locked' ? <VaultDoor /> : <FailureNote failure={failure} />}
       </>
     );
   return (
-    <section className="stack" aria-label={t('results.wrong.list')}>
+    <section className="stack" aria-label={label}>
       <div className="row wrap">
         <Button onPress={() => setMistakes(null)}>{t('results.wrong.hide')}</Button>
         <span className="t2 sm">{t('results.wrong.shown')}</span>
       </div>
-      <ol className="mistakes">
-        {mistakes.rows.map(({ said, truth, sure, text, pair, isCut }, index) => (
-          <li key={index}>
-            <p className="med">
-              {t('results.wrong.said', { said: wordOf(said), truth: wordOf(truth), sure: format.percent(sure) })}
-            </p>
-            <p className="sm">{text}</p>
-            {pair === null ? null : <p className="sm">{pair}</p>}
-            {isCut ? <p className="xs t2">{t('results.wrong.cut')}</p> : null}
-          </li>
-        ))}
-      </ol>
+      <ol className="mistakes">{children(mistakes)}</ol>
     </section>
   );
 }

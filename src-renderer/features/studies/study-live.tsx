@@ -26,6 +26,7 @@ import { FailurePanel } from '../frame/failure-panel.tsx';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
 import { CasesCards } from '../runs/cases-card.tsx';
 import { SurestMistakes, WrongCard } from '../runs/mistakes-card.tsx';
+import { WrittenCard } from '../runs/written-card.tsx';
 import { useChartView } from '../runs/use-chart-view.ts';
 import { ServerRefused } from '../trust/server-refused.tsx';
 import { JoiningCard } from './joining-card.tsx';
@@ -89,6 +90,7 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
         <>
           <Figures study={study} />
           <CasesCards metrics={progress.test} tried={{ id, from: 'study' }} isSimulated={study.terms.isSimulated} />
+          <WrittenCard metrics={progress.test} tried={hasOwnAdapter(study) ? { id, from: 'study' } : null} />
           <JoiningCard study={study} />
           <RoundsChart study={study} />
           {progress.test === null || progress.confusion === null ? null : (

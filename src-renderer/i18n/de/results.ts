@@ -20,6 +20,14 @@ export const results: Texts<typeof english> = {
     said: 'Es sagte „{{said}}“, zu {{sure}} sicher. Richtig ist „{{truth}}“.',
     cut: 'Der Text ist länger als das, was gezeigt wird.',
   },
+  written: {
+    read: 'Einige Antworten lesen',
+    list: 'Antworten neben den gewünschten',
+    input: 'Die Eingabe',
+    wanted: 'Gewünscht:',
+    wrote: 'Geschrieben:',
+    marked: 'Was markiert ist, steht nicht in der Eingabe.',
+  },
   threshold: {
     title: 'Schwelle',
     now: 'Es schlägt ab einer Wahrscheinlichkeit von {{threshold}} Alarm',

@@ -20,6 +20,14 @@ export const results = defineTexts({
     said: 'It said “{{said}}”, {{sure}} sure. Right is “{{truth}}”.',
     cut: 'The text is longer than what is shown.',
   },
+  written: {
+    read: 'Read some answers',
+    list: 'Answers beside the wanted ones',
+    input: 'What it was given',
+    wanted: 'Wanted:',
+    wrote: 'It wrote:',
+    marked: 'What is marked is not in its input.',
+  },
   threshold: {
     title: 'Threshold',
     now: 'It raises the alarm from a probability of {{threshold}} on',

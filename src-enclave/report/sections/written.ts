@@ -1,0 +1,27 @@
+// What a model that writes answered to test rows, in figures. The answers themselves are record text, and no part of a report.
+
+import { writtenRows, writtenWords } from '../../protocol/words/written-words.ts';
+import { resultNumbers } from '../../protocol/words/result-numbers.ts';
+import type { Html } from '../html-escape.ts';
+import { mainTest, type RunView } from '../run-view.ts';
+import { card, dataTable, numberColumn, textColumn } from '../tables.ts';
+
+export function writtenCard(view: RunView): Html | null {
+  const metrics = mainTest(view)?.metrics;
+  if (metrics?.answers === undefined) return null;
+  const { title, help, columns } = writtenWords[view.language];
+  return card({
+    id: 'written',
+    heading: title,
+    help: help(resultNumbers(view.language).testRows(metrics.answers)),
+    content: dataTable(
+      title,
+      [
+        textColumn(columns.figure),
+        ...[columns.model, columns.before, columns.wanted].map((name) => numberColumn(name)),
+      ],
+      writtenRows(metrics, view.language).map(({ figure, model, before, wanted }) => [figure, model, before, wanted]),
+    ),
+    className: 'card-table',
+  });
+}

@@ -1,0 +1,63 @@
+// Numbers, doses and names that an answer has and its input does not: where a summary begins to make things up. It compares words
+// and knows no medicine, so a sum or a brand name for a generic one counts too; wanted answers are therefore counted alike.
+
+import { findIdentifiers } from '../../data/identifiers/find-identifiers.ts';
+import { listsOf } from '../../data/identifiers/detectors/tagged.ts';
+import { isDrug } from '../../data/identifiers/gazetteer/medical-words.ts';
+import { inList } from '../../data/identifiers/tagger/lexicon.ts';
+import type { Unsupported } from '../../protocol/results/written.ts';
+import { numbersIn } from './number-words.ts';
+
+/** Each spelling of a unit, by its short one. */
+const units: readonly (readonly [string, RegExp])[] = [
+  ['mg', /^(?:mgs?|m g|milligram(?:m|me|s)?)(?!\p{L})/iu],
+  ['µg', /^(?:[µμu]g|mcg|mi[ck]rogram(?:m|me|s)?)(?!\p{L})/iu],
+  ['g', /^(?:gm?|gram(?:m|me|s)?)(?!\p{L})/iu],
+  ['ml', /^(?:ml|m l|cc|millilit(?:er|re)s?)(?!\p{L})/iu],
+  ['IU', /^(?:i\.?[ue]\.?|units?|einheiten)(?!\p{L})/iu],
+  ['mmol', /^(?:mmol|millimoles?)(?!\p{L})/iu],
+  ['mEq', /^(?:meq|mval|milliequivalents?)(?!\p{L})/iu],
+];
+
+/** With its unit, where it is a dose. */
+function amountsIn(text: string) {
+  return numbersIn(text).map((number) => {
+    const [gap = ''] = /^[ \u00A0-]?/u.exec(text.slice(number.end, number.end + 1)) ?? [];
+    const behind = text.slice(number.end + gap.length, number.end + 24);
+    const [unit, spelling] = units.find(([, pattern]) => pattern.test(behind)) ?? [];
+    const end =
+      spelling === undefined ? number.end : number.end + gap.length + (spelling.exec(behind)?.[0].length ?? 0);
+    return { ...number, end, unit };
+  });
+}
+
+const wordsIn = (text: string): readonly RegExpExecArray[] => [...text.matchAll(/\p{L}{2,}/gu)];
+
+function isMedicine(word: string): boolean {
+  return isDrug(word) || (listsOf({ key: word }) & (inList.drug | inList.ordinary | inList.noun)) === inList.drug;
+}
+
+/** In the order of the answer. Names are those of people, places and medicines. */
+export function unsupportedIn(answer: string, input: string): readonly Unsupported[] {
+  const given = amountsIn(input);
+  const amounts = amountsIn(answer)
+    .filter(({ isCounted }) => isCounted)
+    .filter(({ value, unit }) => !given.some((one) => one.value === value && (unit === undefined || one.unit === unit)))
+    .map(({ start, end, unit }): Unsupported => ({ kind: unit === undefined ? 'number' : 'dose', start, end }));
+  const known = new Set(wordsIn(input).map(([word]) => word.toLowerCase()));
+  const named = findIdentifiers(answer, { classes: new Set(['name', 'place']) }).filter(({ start, end }) =>
+    wordsIn(answer.slice(start, end)).some(([word]) => !known.has(word.toLowerCase())),
+  );
+  const medicines = wordsIn(answer)
+    .filter(([word]) => !known.has(word.toLowerCase()) && isMedicine(word.toLowerCase()))
+    .map(({ 0: word, index }) => ({ start: index, end: index + word.length }));
+  const names = [...named, ...medicines].map(({ start, end }): Unsupported => ({ kind: 'name', start, end }));
+  let end = 0;
+  return [...names, ...amounts]
+    .toSorted((a, b) => a.start - b.start)
+    .filter((one) => {
+      if (one.start < end) return false;
+      end = one.end;
+      return true;
+    });
+}

@@ -1,0 +1,75 @@
+// What a model that writes answered to test rows: in figures, and some answers beside the wanted ones, read in place.
+
+import type { ReactElement } from 'react';
+import {
+  partsOf,
+  resultNumbers,
+  writtenRows,
+  writtenWords,
+  type Metrics,
+  type ShownAnswer,
+  type TriedModel,
+} from '../../../src-main/contract/index.ts';
+import { Card } from '../../components/card.tsx';
+import { SimpleTable } from '../../components/simple-table.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { TextsOnRequest } from './mistakes-card.tsx';
+
+type WrittenCardProps = {
+  readonly metrics: Metrics | null;
+  /** Null where the model is not on this computer. */
+  readonly tried: TriedModel | null;
+};
+
+export function WrittenCard({ metrics, tried }: WrittenCardProps): ReactElement | null {
+  const { t, language } = useTexts();
+  if (metrics?.answers === undefined) return null;
+  const { title, help, columns } = writtenWords[language];
+  const rows = writtenRows(metrics, language);
+  return (
+    <Card title={title} help={help(resultNumbers(language).testRows(metrics.answers))}>
+      <div className="stack loose">
+        <SimpleTable
+          label={title}
+          rows={rows}
+          rowKey={({ figure }) => figure}
+          density="compact"
+          columns={[
+            { id: 'figure', header: columns.figure, isRowHeader: true, cell: ({ figure }) => figure },
+            ...(['model', 'before', 'wanted'] as const).map((id) => ({
+              id,
+              header: columns[id],
+              align: 'end' as const,
+              cell: (row: (typeof rows)[number]) => <span className="num">{row[id]}</span>,
+            })),
+          ]}
+        />
+        {tried === null ? null : (
+          <TextsOnRequest tried={tried} read={t('results.written.read')} label={t('results.written.list')}>
+            {({ written = [] }) => written.map((answer, index) => <Answer key={index} answer={answer} />)}
+          </TextsOnRequest>
+        )}
+      </div>
+    </Card>
+  );
+}
+
+function Answer({ answer }: { readonly answer: ShownAnswer }): ReactElement {
+  const { t } = useTexts();
+  return (
+    <li className="written">
+      <details>
+        <summary className="sm t2">{t('results.written.input')}</summary>
+        <p className="sm">{answer.input}</p>
+      </details>
+      <p className="sm">
+        <b>{t('results.written.wanted')}</b> {answer.wanted}
+      </p>
+      <p className="sm">
+        <b>{t('results.written.wrote')}</b>{' '}
+        {partsOf(answer).map(({ text, kind }, index) => (kind === undefined ? text : <mark key={index}>{text}</mark>))}
+      </p>
+      {answer.unsupported.length === 0 ? null : <p className="xs t2">{t('results.written.marked')}</p>}
+    </li>
+  );
+}
