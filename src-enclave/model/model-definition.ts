@@ -38,9 +38,17 @@ import {
 } from './heads/classification-head.ts';
 import type { WordHead } from './heads/word-head.ts';
 import { lossesInParts, withGradients, withoutPadding } from './program-parts.ts';
+import { objectives } from './objectives/index.ts';
+import type { Objective } from './objectives/objective.ts';
 
 export type AdapterConfig = LoraConfig | Ia3Config | PrefixConfig | PromptConfig | { readonly kind: 'head' };
 export type HeadConfig = ClassificationHead | { readonly kind: 'languageModel' };
+
+export const objectiveOf = (head: HeadConfig): Objective =>
+  objectives[head.kind === 'classification' ? 'class' : 'completion'];
+
+/** Logits in a row; 0 for a language model. */
+export const classesOf = (head: HeadConfig): number => (head.kind === 'classification' ? head.classes : 0);
 
 export type Bucket = {
   readonly batch: number;
@@ -254,7 +262,6 @@ export class ModelDefinition {
     const options = this.#options(graph, training);
     const inputs = withPromptTokens(graph, text, options.hooks);
     const last = this.#back(graph, inputs, options, cut);
-    const labels = graph.input('labels', [bucket.labelled], 'int32');
     const outputs = new Map<string, Tensor>();
     let rowLosses: Tensor;
     if (this.head.kind === 'classification') {
@@ -267,7 +274,7 @@ export class ModelDefinition {
       rowLosses =
         mode === 'train-slopes'
           ? op.reshape(op.reduceSum(op.mul(logits, graph.input('slopes', logits.shape)), 1), [bucket.labelled])
-          : op.softmaxCrossEntropy(adjusted, labels);
+          : objectives.class.rowLosses(graph, adjusted);
     } else {
       const { rows, head, bias } = vocabularyHead(
         graph,
@@ -275,7 +282,7 @@ export class ModelDefinition {
         options,
         op.gather(textRows(graph, last, inputs, text), graph.input('rows', [bucket.labelled], 'int32')),
       );
-      rowLosses = lossesInParts(graph, rows, head, labels, bias);
+      rowLosses = lossesInParts(graph, rows, head, graph.input('labels', [bucket.labelled], 'int32'), bias);
     }
     const loss = op.reshape(op.reduceSum(op.mul(rowLosses, graph.input('rowWeights', [bucket.labelled])), 0), []);
     outputs.set('loss', loss).set('rowLosses', rowLosses);

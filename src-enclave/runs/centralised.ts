@@ -4,7 +4,6 @@
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { bytesOfStates } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
-import { judgeLogits } from '../training/evaluation/evaluation.ts';
 import { learnHeadFirst, type Learned, type Tune } from '../training/head-first/head-first.ts';
 import type { TrainingNumbers } from '../training/recipe.ts';
 import { linearSchedule } from '../training/optimizer/schedule.ts';
@@ -92,20 +91,20 @@ export async function* learnInOnePlace(
   { tune, isOwn = false, ...toLearn }: InOnePlace,
 ): AsyncGenerator<RunEvent, Learned, void> {
   const { prepared, state, signal, onSign } = context;
-  const { plan, labels, frozen, definition } = prepared;
+  const { plan, evaluator, frozen, definition } = prepared;
   const { validation, isTuningAsked } = toLearn;
   const isHeadAll = definition.parameters.length === definition.headParameterNames.size;
   const onHead = async function* (logits: readonly Float64Array[]): AsyncGenerator<RunEvent, void, void> {
     // A run that goes on has told it.
     if (!isOwn || state.progress !== null) return;
-    const { metrics, confusion } = judgeLogits(logits, validation, labels, null);
+    const { metrics, confusion } = evaluator.judge(logits, validation, null);
     const place = { setting: 'train', hospital: null, round: null, split: 'validation' } as const;
     yield* context.emit({ kind: 'evaluation', ...place, metrics: briefly(metrics), confusion });
   };
   return yield* learnHeadFirst({
     ...toLearn,
     frozen: expectDefined(frozen ?? undefined, 'frozen model'),
-    labels,
+    evaluator,
     countsWords: plan.training.headFirst?.words === true,
     tune: isHeadAll && !isTuningAsked ? null : tune,
     onHead,

@@ -9,8 +9,9 @@ import type { Example, TaskDataset } from '../data/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../protocol/options/reading.ts';
-import { encodeExamples, type EncodedText } from '../training/batching/encode.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
 import { TokenPool } from '../training/batching/token-pool.ts';
+import { encodeExamples } from '../tasks/index.ts';
 import type { DataControls } from './run-data.ts';
 
 const together = 128;

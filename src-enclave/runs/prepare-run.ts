@@ -22,6 +22,8 @@ import { warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { writes, expectSupport } from '../protocol/tasks/index.ts';
+import type { Evaluator } from '../training/evaluation/evaluation.ts';
+import { evaluatorOf } from '../tasks/index.ts';
 import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
 import { chooseRecipe } from './plan/choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
@@ -50,6 +52,7 @@ export type PreparedRun = {
   readonly baseModel: string;
   readonly texts: Parts<readonly EncodedText[]>;
   readonly labels: readonly string[];
+  readonly evaluator: Evaluator;
   /** The texts of each hospital, by its id; null without a federation. */
   readonly hospitals: ReadonlyMap<string, readonly EncodedText[]> | null;
   /** The same as places in `texts.train`. */
@@ -276,6 +279,7 @@ async function prepareWith(
     baseModel: options.model,
     texts,
     labels: dataset.labels,
+    evaluator: evaluatorOf(dataset),
     hospitals:
       parts && hospitals
         ? new Map(

@@ -8,12 +8,12 @@ import type { Metrics, RunEvent, RunResult, Task } from '../protocol/results/run
 import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
-import type { Decision } from '../training/evaluation/decision.ts';
 import type { Evaluation } from '../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { Trainer, type TrainerOptions, type TrainingStep } from '../training/trainer.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { writes } from '../protocol/tasks/index.ts';
+import type { Decision } from '../protocol/results/decision.ts';
 import { besideUntrained } from './evaluation/beside-untrained.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';

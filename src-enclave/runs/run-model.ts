@@ -12,14 +12,13 @@ import { openCheckpoint, withInt4Weights, withInt8Weights, type Checkpoint } fro
 import { createModelStore } from '../model/store/model-store.ts';
 import { isEncoder, type ModelConfig } from '../model/config.ts';
 import { embeddingSite } from '../model/families/forward.ts';
-import { isPublishedForMean } from '../model/heads/published-classifier.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../model/model-definition.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Task } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions, WeightsChoice } from '../protocol/options/run-options.ts';
 import type { Recipe } from '../protocol/study/study.ts';
 import type { ModelSession } from '../training/model-session.ts';
-import { writes } from '../protocol/tasks/index.ts';
+import { kindOf } from '../tasks/index.ts';
 
 /** The models that come with the program, by name, with their folders. */
 export function embeddedModels(): Readonly<Record<string, string>> {
@@ -152,25 +151,6 @@ function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number
   }
 }
 
-/** An encoder that learned to say in the mean of its hidden states what a text means, and still has an older pooler. */
-export function hasMeanToRead(checkpoint: Checkpoint): boolean {
-  return hasPooler(checkpoint) && isPublishedForMean(checkpoint);
-}
-
-function hasPooler({ config, weights }: Checkpoint): boolean {
-  const pooler = config.architecture === 'encoder' ? config.names.pooler : null;
-  return pooler !== null && weights.tensors.has(`${pooler}.weight`);
-}
-
-/** Encoders are pooled as they were published (their pooler, else the mean); decoders by the last token. */
-function headConfig(task: Task, checkpoint: Checkpoint, classes: number, readsMean: boolean): HeadConfig {
-  if (writes(task)) return { kind: 'languageModel' };
-  const { config } = checkpoint;
-  if (!isEncoder(config)) return { kind: 'classification', pooling: 'last', classes, module: 'score', dropout: 0 };
-  const pooling = hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';
-  return { kind: 'classification', pooling, classes, module: 'classifier', dropout: config.hiddenDropout };
-}
-
 /** The model to be trained: a base with the chosen adapter, and a head for so many classes. */
 export function defineModel(
   checkpoint: Checkpoint,
@@ -187,7 +167,7 @@ export function defineModel(
   const { config, weights } = checkpoint;
   const cut = split?.cut ?? keptLayers ?? 0;
   const adapter = adapterConfig(choices, config, cut);
-  const head = published ?? headConfig(task, checkpoint, classes, choices.readsMean === true);
+  const head = published ?? kindOf(task).head(checkpoint, classes, choices.readsMean === true);
   const plain = new ModelDefinition(config, adapter, head);
   if (sparse === undefined) return plain;
   const behind = plain.linears.filter(({ path }) => (layerOf(path) ?? -1) >= cut);

@@ -14,6 +14,7 @@ import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
 import { evenlySpread } from '../training/evaluation/evaluation.ts';
+import { classOf } from '../model/objectives/objective.ts';
 import { eachAlone, inOnePlace } from './comparisons.ts';
 import { worseThanAlone } from './early-comparison.ts';
 import { meanMetrics } from './mean-metrics.ts';
@@ -98,7 +99,7 @@ class Simulation {
       this.#sharedSaid = (await this.#context.judge(together, 'test', aloneRows, state.decision)).said;
     return {
       labels: prepared.labels,
-      truth: evenlySpread(prepared.texts.test, aloneRows).map(({ label }) => label),
+      truth: evenlySpread(prepared.texts.test, aloneRows).map(classOf),
       said: this.#sharedSaid,
       metrics: expectDefined(state.results.federated, 'federated metrics'),
     };

@@ -22,7 +22,6 @@ import { tensorRates } from '../training/optimizer/tensor-rates.ts';
 import {
   defineModel,
   expectCut,
-  hasMeanToRead,
   initialParameters,
   openNamedModel,
   sparseOf,
@@ -37,6 +36,7 @@ import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { hasLinearHead } from '../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
 import { writes, expectSupport } from '../protocol/tasks/index.ts';
+import { hasMeanToRead } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;

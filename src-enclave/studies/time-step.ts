@@ -9,7 +9,7 @@ import type { StudyTerms } from '../protocol/study/study.ts';
 import { defineModel, initialParameters, openNamedModel } from '../runs/run-model.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { leastRows } from '../training/federated/stepping-plan.ts';
-import { writes } from '../protocol/tasks/index.ts';
+import { kindOf } from '../tasks/index.ts';
 
 /** Of a text, where the terms let it be as long: most letters and sentences have fewer. */
 const usualTokens = 64;
@@ -25,8 +25,7 @@ export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model'
     const definition = defineModel(checkpoint, recipe, { task, classes: labels.length });
     const length = Math.min(usualTokens, maxTokens);
     const ids = Array.from({ length }, (_, index) => index % 100);
-    const isWritten = writes(task);
-    const text = { ids, typeIds: ids.map(() => 0), label: isWritten ? -1 : 0, answerStart: isWritten ? length / 2 : 0 };
+    const text = { ids, typeIds: ids.map(() => 0), target: kindOf(task).anyTarget(length) };
     const texts = Array.from({ length: leastRows }, () => text);
     const session = new ModelSession(definition, executor);
     const initial = initialParameters(definition, seed, checkpoint);

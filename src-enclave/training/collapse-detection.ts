@@ -2,7 +2,7 @@
 // decisions over a small state, so that a run that is continued decides alike.
 
 import type { Metrics } from '../protocol/results/run-events.ts';
-import type { EncodedText } from './batching/encode.ts';
+import { classOf, type Targeted } from '../model/objectives/objective.ts';
 
 type Norms = {
   readonly firstNorm: number;
@@ -62,9 +62,9 @@ export function mixOnly(labelCounts: readonly number[], batch: number): MixOnly 
   return { loss, length: Math.sqrt((1 - squares) / batch / (squares - alike + (1 - alike) / batch)) };
 }
 
-export function countLabels(texts: readonly Pick<EncodedText, 'label'>[], classes: number): number[] {
+export function countLabels(texts: readonly Targeted[], classes: number): number[] {
   const counts = Array.from({ length: classes }, () => 0);
-  for (const { label } of texts) if (label >= 0) counts[label] = (counts[label] ?? 0) + 1;
+  for (const label of texts.map(classOf)) if (label >= 0) counts[label] = (counts[label] ?? 0) + 1;
   return counts;
 }
 

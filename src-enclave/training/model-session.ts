@@ -3,14 +3,15 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine/executor.ts';
-import { crossEntropy, poolWindows } from '../model/heads/window-pooling.ts';
+import { poolWindows } from '../model/heads/window-pooling.ts';
 import { plusWords } from '../model/heads/word-head.ts';
-import type { Bucket, ModelDefinition, ProgramMode } from '../model/model-definition.ts';
+import { classesOf, type Bucket, type ModelDefinition, type ProgramMode } from '../model/model-definition.ts';
 import { fittingTexts, inParts, longestOf, type StepResult } from './generation/answer-memory.ts';
 import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
 import type { EncodedText } from './batching/encode.ts';
 import { leadProgram } from '../model/lead-program.ts';
+import { textLoss } from '../model/objectives/index.ts';
 import { gradientNorm } from './optimizer/clip.ts';
 import { KeptPrograms } from './kept-programs.ts';
 import { TextGenerator } from './generation/generation.ts';
@@ -212,8 +213,7 @@ export class ModelSession {
   }
 
   get #classes(): number {
-    const { head } = this.definition;
-    return head.kind === 'classification' ? head.classes : 0;
+    return classesOf(this.definition.head);
   }
 
   /** Each person weighs 1, each of their texts the same share of it, and so each label of a text. */
@@ -273,7 +273,7 @@ export class ModelSession {
     );
     return {
       logits: joined(logits.map((row) => Float32Array.from(row))),
-      rowLosses: Float32Array.from(logits, (row, place) => crossEntropy(row, texts[place]?.label ?? 0).loss),
+      rowLosses: Float32Array.from(logits, (row, place) => textLoss(row, expectDefined(texts[place], 'text')).loss),
       batch: { labelled: texts.length },
       windowLogits,
     };

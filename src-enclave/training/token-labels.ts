@@ -12,6 +12,7 @@ import type { Executor } from '../engine/executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import { ModelDefinition } from '../model/model-definition.ts';
+import { classTarget } from '../model/objectives/objective.ts';
 import type { EncodedText } from './batching/encode.ts';
 import { ModelSession } from './model-session.ts';
 
@@ -123,7 +124,7 @@ export class TokenLabeller {
     const finish = (): void => {
       const all = [open, ...ids, close];
       if (words.length > 0)
-        parts.push({ encoded: { ids: all, typeIds: all.map(() => 0), label: 0, answerStart: 0 }, words });
+        parts.push({ encoded: { ids: all, typeIds: all.map(() => 0), target: classTarget(0) }, words });
       [ids, words] = [[], []];
     };
     for (const { 0: word, index } of text.matchAll(wordPattern)) {

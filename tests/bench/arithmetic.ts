@@ -15,6 +15,7 @@ import { defineModel, initialParameters, openNamedModel } from '../../src-enclav
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { greedy } from '../../src-enclave/training/generation/sampling.ts';
 import { loadSample } from '../../src-enclave/runs/run-data.ts';
+import { kindOf } from '../../src-enclave/tasks/index.ts';
 
 const [batch, tokens, warmUps, laps, threads] = [8, 64, 2, 5, 2];
 const storeRoot = dataFolders(dataRoot(process.env, process.platform, homedir())).models;
@@ -38,7 +39,11 @@ for (const name of process.argv.slice(2)) {
     .map(({ first }) => checkpoint.tokenizer().encode(first, { addSpecialTokens: true }).ids.slice(0, tokens))
     .filter(({ length }) => length === tokens)
     .slice(0, batch)
-    .map((ids, row) => ({ ids, typeIds: ids.map(() => 0), label: row % 2, answerStart: tokens / 2 }));
+    .map((ids) => ({
+      ids,
+      typeIds: ids.map(() => 0),
+      target: kindOf(isWriter ? 'generation' : 'pair').anyTarget(tokens),
+    }));
   const ways = arithmeticSchema.options.map((arithmetic) => {
     const executor = processorExecutor(arithmetic, weightSource(checkpoint.weights), { threads, restsAfterMs: 60_000 });
     const session = new ModelSession(definition, executor);

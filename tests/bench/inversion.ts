@@ -15,9 +15,11 @@ import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import { Graph } from '../../src-enclave/tensor/graph.ts';
 import { operators } from '../../src-enclave/tensor/operators.ts';
-import { encodeExamples, type EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { addNoise, decodeStates, encodeStates } from '../../src-enclave/training/activations/state-bytes.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { ridge } from './ridge.ts';
 import { publicRows } from './public-sets.ts';
 
@@ -136,8 +138,7 @@ async function vocabularyStates(layer: number): Promise<Float32Array> {
     const texts = Array.from({ length: Math.min(512, config.vocabSize - start) }, (_, index) => ({
       ids: [classId, start + index, separatorId],
       typeIds: [0, 0, 0],
-      label: 0,
-      answerStart: 0,
+      target: classTarget(0),
     }));
     for (const [index, states] of (await session.hiddenStates(texts, 512, layer, none)).entries())
       rows.set(states.subarray(width, 2 * width), (start + index) * width);

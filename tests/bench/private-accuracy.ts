@@ -16,12 +16,13 @@ import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
 import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
-import { encodeExamples } from '../../src-enclave/training/batching/encode.ts';
-import { softmax } from '../../src-enclave/training/evaluation/evaluation.ts';
 import { predictedClass } from '../../src-enclave/training/evaluation/metrics.ts';
 import { judgeAttack, type AttackResult } from '../../src-enclave/training/dp/membership.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { personalPasses } from '../../src-enclave/training/dp/dp-recipe.ts';
+import { softmax } from '../../src-enclave/tasks/single-label/decision.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { classOf } from '../../src-enclave/model/objectives/objective.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -69,7 +70,7 @@ async function statesOf(name: string): Promise<{ train: Known[]; test: Known[]; 
     for (let start = 0; start < sorted.length; start += 32) {
       const batch = sorted.slice(start, start + 32);
       const states = await session.hiddenStates(batch, 32, checkpoint.config.layers, none);
-      for (const [index, { label }] of batch.entries()) {
+      for (const [index, label] of batch.map(classOf).entries()) {
         const tokens = states[index] ?? new Float32Array();
         const state = new Float32Array(width);
         for (const [i, value] of tokens.entries())

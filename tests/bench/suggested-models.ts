@@ -14,6 +14,7 @@ import { suggestedModels } from '../../src-enclave/protocol/results/suggested-mo
 import { MemoryWatch } from '../../src-enclave/runs/compute/memory-watch.ts';
 import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 const { values: options } = parseArgs({
   options: { model: { type: 'string' } },
@@ -36,7 +37,11 @@ async function measure(name: string): Promise<void> {
   const session = new ModelSession(definition, executor);
   const parameters = initialParameters(definition, 1, checkpoint);
   const ids = Array.from({ length: tokens }, (_, index) => 5 + index);
-  const text = { ids, typeIds: ids.map(() => 0), label: isWriter ? -1 : 0, answerStart: isWriter ? tokens / 2 : 0 };
+  const text = {
+    ids,
+    typeIds: ids.map(() => 0),
+    target: isWriter ? ({ kind: 'completion', start: tokens / 2 } as const) : classTarget(0),
+  };
   const texts = Array.from({ length: batch }, () => text);
   // Its words take memory, too.
   checkpoint.tokenizer();

@@ -15,13 +15,14 @@ import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
 import { initialParameters } from '../../src-enclave/runs/run-model.ts';
-import { encodeExamples, type EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { PersonalGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { maskedView } from '../secagg/summing.ts';
 import { judgeWords, WordFinder } from '../support/words-in-span.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
 import { publicRows } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({

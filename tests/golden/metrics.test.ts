@@ -5,10 +5,11 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
 import { f1ByClass, macroF1OfOccurring } from '../../src-enclave/training/evaluation/confusion.ts';
-import { binaryAuroc, classificationMetrics, perplexity } from '../../src-enclave/training/evaluation/metrics.ts';
+import { binaryAuroc, classificationMetrics } from '../../src-enclave/training/evaluation/metrics.ts';
 import { exactMatch, normaliseAnswer, rougeL, rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
 import type { PrecisionRecall } from '../../src-enclave/training/evaluation/text-metrics.ts';
 import { goldenJson } from '../support/golden.ts';
+import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
 
 const tolerance = 1e-9;
 
@@ -155,6 +156,9 @@ describe('golden question answering', () => {
 const perplexityFile = z
   .object({ cases: z.array(z.object({ nll_per_token: z.array(z.array(z.number())), token_perplexity: z.number() })) })
   .parse(goldenJson('metrics', 'perplexity.json'));
+
+const perplexity = (total: number, tokens: number): number =>
+  evaluatorOf({ task: 'generation', labels: [] }).judge([], [], null, total / tokens).metrics.perplexity ?? 0;
 
 describe('golden perplexity', () => {
   it.each(perplexityFile.cases.map((item, index) => ({ ...item, index })))('case $index', (item) => {

@@ -14,13 +14,14 @@ import { openAdapter } from '../../src-enclave/runs/open-adapter.ts';
 import { saveTrainedAdapter } from '../../src-enclave/runs/folder/run-adapter.ts';
 import { defineModel, initialParameters } from '../../src-enclave/runs/run-model.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { decide, fitDecision } from '../../src-enclave/training/evaluation/decision.ts';
-import { encodeExamples } from '../../src-enclave/training/batching/encode.ts';
+import { decide, fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { cutIntoWindows } from '../../src-enclave/training/batching/windows.ts';
 import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
 import { longLetters } from '../support/long-letters.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
 
 const root = join(import.meta.dirname, '../..');
 const base = join(root, 'assets/models/minilm-med');
@@ -46,7 +47,10 @@ const awkward = `${one.replaceAll('. ', ',\n')}\n\nÜber 3.5 µg_x; 发热。 ${
 const cases = [['No fever.'], [one], [awkward], ['Did she fall?', one], [one, 'A fall?'], [one, other + other]];
 const textsOf = ([first = '', second]: readonly string[]) => ({ first, second: second ?? null });
 const labels = ['no', 'yes'];
-const counted = letters.map(({ letter, fell }) => ({ words: wordsOf(letter + awkward), label: labels.indexOf(fell) }));
+const counted = letters.map(({ letter, fell }) => ({
+  words: wordsOf(letter + awkward),
+  target: classTarget(labels.indexOf(fell)),
+}));
 
 function opened() {
   const checkpoint = openCheckpoint(base);
@@ -89,11 +93,7 @@ const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z
 it.runIf(hasPython)('counts the same words, and decides alike', async () => {
   const model = await fitWordModel(counted, 2);
   const { terms, idf, weight, bias } = model.head;
-  const decision = fitDecision(
-    await model.outOfFold(),
-    counted.map(({ label }) => label),
-    labels,
-  );
+  const decision = fitDecision(await model.outOfFold(), counted.map(classOf), labels);
   const rows = Array.from(terms, (_, term) => [...weight.subarray(2 * term, 2 * term + 2)]);
   const tensors = { terms: [...terms], idf: [...idf], weight: rows, bias: [...bias] };
   const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';

@@ -33,7 +33,7 @@ const plain = async (dataset: TaskDataset): Promise<unknown> => {
   const encoded = await encodeRows(dataset, tokenizer, config, { maxTokens: 16 });
   return Object.values(encoded).map(({ texts, truncated }) => ({
     truncated,
-    texts: texts.map(({ ids, typeIds, label }) => [[...ids], [...typeIds], label]),
+    texts: texts.map(({ ids, typeIds, target }) => [[...ids], [...typeIds], target]),
   }));
 };
 

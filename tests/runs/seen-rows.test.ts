@@ -2,12 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { countOfKnownPeople, countRepeated, seenWarnings } from '../../src-enclave/runs/plan/seen-rows.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 const text = (ids: readonly number[], person?: string) => ({
   ids: [...ids],
   typeIds: ids.map(() => 0),
-  label: 0,
-  answerStart: 0,
+  target: classTarget(0),
   ...(person === undefined ? {} : { person }),
 });
 

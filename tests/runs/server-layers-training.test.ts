@@ -13,6 +13,7 @@ import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { meanHead, tinyTexts } from '../training/tiny-models.ts';
+import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
 
 it('ends with the same adapter whether it was stopped or not', async () => {
   const folder = temporaryFolder();
@@ -24,7 +25,7 @@ it('ends with the same adapter whether it was stopped or not', async () => {
   });
   const file = readSafetensorsFile(`${study}/${studyFiles.initialAdapter}`);
   const initial: NamedTensors = new Map([...file.tensors.keys()].map((name) => [name, floatTensor(file, name)]));
-  const texts = tinyTexts(meanHead(), 50).map((text) => ({ ...text, label: text.label % 2 }));
+  const texts = tinyTexts(meanHead(), 50).map((text) => ({ ...text, target: classTarget(classOf(text) % 2) }));
   const states = texts.map((text, index) => {
     const random = createRandom(index, 'states');
     return Float32Array.from({ length: text.ids.length * 32 }, () => random.normal());

@@ -29,6 +29,8 @@ import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
 
 const changed = (tensors: NamedTensors, change: (value: number, name: string, index: number) => number): NamedTensors =>
   new Map(
@@ -52,7 +54,7 @@ const attacks: Readonly<Record<string, Attack>> = {
 
 type Ready = { readonly prepared: PreparedRun; readonly options: SimulateOptions };
 const wronged = (rows: readonly EncodedText[]): readonly EncodedText[] =>
-  rows.map((row) => ({ ...row, label: 1 - row.label }));
+  rows.map((row) => ({ ...row, target: classTarget(1 - classOf(row)) }));
 
 async function inSteps({ prepared }: Ready, attack: string | null): Promise<NamedTensors> {
   const { definition, session, plan } = prepared;
@@ -121,7 +123,7 @@ async function accuracyUnder(ready: Ready, attack: string | null): Promise<numbe
   const { session, definition, texts, labels } = ready.prepared;
   const adapter = ready.options.together === 'steps' ? await inSteps(ready, attack) : await inRounds(ready, attack);
   const parameters = flatParameters(definition.layout, adapter);
-  const { metrics } = await evaluateModel(session, texts.test, labels, parameters, 16);
+  const { metrics } = await evaluateModel(session, texts.test, singleLabelEvaluator(labels), parameters, 16);
   return 100 * (metrics.accuracy ?? 0);
 }
 

@@ -7,9 +7,9 @@ import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enc
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { meanMetrics } from '../../src-enclave/simulation/mean-metrics.ts';
 import { besideWords } from '../../src-enclave/training/evaluation/baseline.ts';
-import { fitDecision } from '../../src-enclave/training/evaluation/decision.ts';
-import { judgeLogits } from '../../src-enclave/training/evaluation/evaluation.ts';
+import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { besideShared } from '../../src-enclave/training/evaluation/paired.ts';
+import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { simulateEvents } from './run-events.ts';
 import { scoredRows } from './scored-rows.ts';
@@ -34,7 +34,10 @@ function saysNo(cases: number, others: number) {
 /** A whole simulation of three rounds. */
 export function rareFindingEvents(): readonly RunEvent[] {
   const shared = judged(3, 1);
-  const federated = besideWords(shared, judged(2.2, 2), { test: shared.texts, labels });
+  const federated = besideWords(shared, judged(2.2, 2), {
+    test: shared.texts,
+    evaluator: singleLabelEvaluator(labels),
+  });
   const alone = [3, 4, 5, 6].map((seed) => {
     const { metrics, said } = judged(seed / 3, seed);
     return { ...metrics, ...besideShared(said, { ...shared, labels }) };

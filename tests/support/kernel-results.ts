@@ -10,6 +10,7 @@ import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { defineModel } from '../../src-enclave/runs/run-model.ts';
 import { batchInputs } from '../../src-enclave/training/batching/collate.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { operatorCases } from './operator-cases.ts';
 import { noise, operatorProgram } from './programs.ts';
 import { randomGraph, wideSizes } from './random-graphs.ts';
@@ -31,7 +32,11 @@ for (const adapter of ['lora', 'prefix']) {
   const task = checkpoint.config.modelType === 'llama' ? 'generation' : 'pair';
   const definition = defineModel(checkpoint, options, { task, classes: 3 });
   const { head, virtualTokens, layout } = definition;
-  const text = { ids: [7, 50, 9, 120, 33], typeIds: [0, 0, 0, 1, 1], label: 1, answerStart: 2 };
+  const text = {
+    ids: [7, 50, 9, 120, 33],
+    typeIds: [0, 0, 0, 1, 1],
+    target: task === 'pair' ? classTarget(1) : ({ kind: 'completion', start: 2 } as const),
+  };
   const { bucket, inputs } = batchInputs([text], { batchSize: 1, virtualTokens, padTokenId: 0, head }, 1);
   const parameters = new Float32Array(layout.length).map((_, i) => (noise(i) - 0.5) / 10);
   await print(adapter, {

@@ -1,6 +1,7 @@
 // Logits of a made-up classifier of two labels: its scores are unit normals, those of cases `apart` higher.
 
 import { createRandom } from '../../src-enclave/base/random.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 type Wanted = {
   readonly cases: number;
@@ -15,6 +16,6 @@ export function scoredRows({ cases, others, apart, seed, logit = (score) => scor
   const random = createRandom(seed, 'scored rows');
   const truth = Array.from({ length: cases + others }, (_, row) => Number(row < cases));
   const logits = truth.map((label) => [0, logit(random.normal() + apart * label)]);
-  const texts = truth.map((label) => ({ ids: [1], typeIds: [0], label, answerStart: 0 }));
+  const texts = truth.map((label) => ({ ids: [1], typeIds: [0], target: classTarget(label) }));
   return { logits, truth, texts };
 }

@@ -7,6 +7,7 @@ import type { ParameterLayout } from '../../src-enclave/engine/parameter-layout.
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { binaryAuroc } from '../../src-enclave/training/evaluation/metrics.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 /** What of a row is left of rounding is no direction. */
 const rounding = 1e-4;
@@ -89,7 +90,7 @@ export class WordFinder {
     const typeIds = Array.from({ length: places }, () => 0);
     for (let first = 0; first < words.length; first += together) {
       const asked = words.slice(first, first + together);
-      const texts = asked.map((word) => ({ ids: typeIds.map(() => word), typeIds, label: 0, answerStart: 0 }));
+      const texts = asked.map((word) => ({ ids: typeIds.map(() => word), typeIds, target: classTarget(0) }));
       for (const [index, ofWord] of (await session.hiddenStates(texts, together, 0, nothing)).entries())
         states.set(
           expectDefined(asked[index], 'word'),

@@ -3,6 +3,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { batchInputs, labelledCount, type BatchInputs } from '../../src-enclave/training/batching/collate.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { executorKinds, largestDifference } from '../support/golden-models.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { languageModel, lora, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 
 const shape = { batchSize: 4, virtualTokens: 0, padTokenId: 9, head: meanHead() };
@@ -13,8 +14,8 @@ function input(batch: BatchInputs, name: string): number[] {
 
 describe('batchInputs', () => {
   const texts = [
-    { ids: [11, 12, 13], typeIds: [0, 0, 1], label: 2, answerStart: 0 },
-    { ids: [14], typeIds: [1], label: 1, answerStart: 0 },
+    { ids: [11, 12, 13], typeIds: [0, 0, 1], target: classTarget(2) },
+    { ids: [14], typeIds: [1], target: classTarget(1) },
   ];
 
   it('pads to a coarse grid of tokens and rows, and says which rows are real', () => {
@@ -44,8 +45,8 @@ describe('batchInputs', () => {
 
   it('labels the answer of a language model: each token is expected one row earlier', () => {
     const answers = [
-      { ids: [11, 12, 13, 14], typeIds: [0, 0, 0, 0], label: -1, answerStart: 2 },
-      { ids: [15, 16], typeIds: [0, 0], label: -1, answerStart: 0 },
+      { ids: [11, 12, 13, 14], typeIds: [0, 0, 0, 0], target: { kind: 'completion', start: 2 } as const },
+      { ids: [15, 16], typeIds: [0, 0], target: classTarget(0) },
     ];
     const batch = batchInputs(answers, { ...shape, head: languageModel }, 3);
     expect(batch.bucket).toMatchObject({ batch: 4, tokens: 32, labelled: 64 });

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import { mostPartBytes, planParts, type PartAbout } from '../../src-enclave/training/activations/cut-parts.ts';
 import { bytesPerToken } from '../../src-enclave/training/activations/state-bytes.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 const width = 256;
 const maxTokens = 512;
@@ -13,14 +14,14 @@ describe('a part', () => {
     ['of the shortest texts', 'int8', 1],
     ['of the longest texts', 'fp32', maxTokens],
   ] as const)('%s, with all that is said of them, is no longer than the server takes', (_, format, tokens) => {
-    const text = { ids: Array.from({ length: tokens }, () => 49_151), typeIds: [], label: -1, answerStart: 0 };
+    const text = { ids: Array.from({ length: tokens }, () => 49_151), typeIds: [], target: classTarget(0) };
     const texts = Array.from({ length: 100_000 / tokens }, () => text);
     const [from = 0, to = 0] = planParts(texts, width, format)[0] ?? [];
     const about: PartAbout = {
       width,
       format,
       isHeldOut: false,
-      texts: texts.slice(from, to).map(({ ids, label }) => ({ tokens, label, answer: ids })),
+      texts: texts.slice(from, to).map(({ ids }) => ({ tokens, label: 0, answer: ids })),
     };
     const states = new Uint8Array(tokens * bytesPerToken(format, width));
     const sealed = sealRecords(

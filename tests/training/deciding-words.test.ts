@@ -4,12 +4,12 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
-import { encodeExamples } from '../../src-enclave/training/batching/encode.ts';
 import { contrastOf, tokenShares } from '../../src-enclave/training/attribution/attribution.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { wordsIn } from '../../src-enclave/training/attribution/text-words.ts';
 import { goldenJson } from '../support/golden.ts';
 import { makeExecutor } from '../support/golden-models.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
 import { lora, meanHead, someParameters } from './tiny-models.ts';
 
 const builtIn = join(import.meta.dirname, '../../assets/models/minilm-med');

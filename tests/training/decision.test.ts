@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decisionSchema, findingLabel } from '../../src-enclave/protocol/results/decision.ts';
-import { decide, fitDecision, softmax } from '../../src-enclave/training/evaluation/decision.ts';
+import { decide, fitDecision, softmax } from '../../src-enclave/tasks/single-label/decision.ts';
 import { scoredRows } from '../support/scored-rows.ts';
 
 const labels = ['no', 'yes'];

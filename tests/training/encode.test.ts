@@ -4,8 +4,10 @@ import type { Example } from '../../src-enclave/data/task-data.ts';
 import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
 import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
 import type { TextTokenizer } from '../../src-enclave/model/tokenizer/text-tokenizer.ts';
-import { encodeExamples } from '../../src-enclave/training/batching/encode.ts';
 import { goldenJson } from '../support/golden.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { completionStart } from '../../src-enclave/model/objectives/next-token.ts';
 
 function goldenTokenizer(name: string): TextTokenizer {
   const { vocab_size: vocabSize } = z
@@ -32,7 +34,7 @@ describe('encodeExamples for an encoder', () => {
       maxTokens: 16,
     });
     expect(wordPiece.decode(texts[0]?.ids ?? [], { keepSpecial: true })).toMatch(/^\[CLS\] chest pain \[SEP\]$/);
-    expect(texts[0]).toMatchObject({ label: 1, answerStart: 0 });
+    expect(texts[0]).toMatchObject({ target: classTarget(1) });
     expect(texts[0]?.typeIds).toEqual(texts[0]?.ids.map(() => 0));
     expect(truncated).toBe(0);
   });
@@ -96,17 +98,17 @@ describe('encodeExamples for a decoder', () => {
     expect(chat.decode(text?.ids ?? [], { keepSpecial: true })).toBe(
       `<|im_start|>user\nWhat is asthma?<|im_end|>\n<|im_start|>assistant\nA disease of the airways.<|im_end|>`,
     );
-    expect(chat.decode(text?.ids.slice(text.answerStart) ?? [], { keepSpecial: true })).toBe(
+    expect(chat.decode(text?.ids.slice(completionStart(text)) ?? [], { keepSpecial: true })).toBe(
       'A disease of the airways.<|im_end|>',
     );
-    expect(text?.label).toBe(-1);
+    expect(text?.target.kind).toBe('completion');
     expect(truncated).toBe(0);
   });
 
   it('cuts a long answer to half of the tokens, and then does not say that it ended', () => {
     const { texts, truncated } = ask('What is asthma?', words(60));
     const [text] = texts;
-    expect((text?.ids.length ?? 0) - (text?.answerStart ?? 0)).toBe(24);
+    expect((text?.ids.length ?? 0) - (text ? completionStart(text) : 0)).toBe(24);
     expect(text?.ids.at(-1)).not.toBe(chat.tokenId('<|im_end|>'));
     expect(truncated).toBe(1);
   });
@@ -114,8 +116,8 @@ describe('encodeExamples for a decoder', () => {
   it('cuts the end of a long question and keeps the markers that end the turn', () => {
     const { texts, truncated } = ask(`First ${words(60)} last`, 'Yes.');
     const [text] = texts;
-    const prompt = chat.decode(text?.ids.slice(0, text.answerStart) ?? [], { keepSpecial: true });
-    expect(text?.answerStart).toBe(24);
+    const prompt = chat.decode(text?.ids.slice(0, completionStart(text)) ?? [], { keepSpecial: true });
+    expect(text && completionStart(text)).toBe(24);
     expect(prompt).toMatch(/^<\|im_start\|>user\nFirst pain.*pain<\|im_end\|>\n<\|im_start\|>assistant\n$/s);
     expect(prompt).not.toContain('last');
     expect(chat.decode(text?.ids.slice(24) ?? [], { keepSpecial: true })).toBe('Yes.<|im_end|>');
@@ -133,7 +135,8 @@ describe('encodeExamples for a decoder', () => {
       const config = { ...llama, maxPositions: 2048 };
       const reading = { ...generation, maxTokens, whole: true } as const;
       const { texts, truncated } = encodeExamples([example(question, { answer })], chat, config, reading);
-      const { ids = [], answerStart = 0, unread = 0 } = texts[0] ?? {};
+      const { ids = [], unread = 0 } = texts[0] ?? {};
+      const [answerStart = 0] = texts.map(completionStart);
       return { question: answerStart, answer: ids.length - answerStart, unread, truncated };
     };
     const [long, short] = [whole(words(101), words(19), 2048), whole(words(11), words(109), 2048)];
@@ -177,7 +180,7 @@ describe('encodeExamples for a decoder', () => {
     );
     const decoded = texts.slice(0, 2).map(({ ids }) => chat.decode(ids));
     expect(decoded).toEqual(['chest pain', 'chest pain\ncough']);
-    expect(texts.map(({ label }) => label)).toEqual([2, 1, 1]);
+    expect(texts.map(classOf)).toEqual([2, 1, 1]);
     expect(texts.every(({ typeIds }) => typeIds.every((id) => id === 0))).toBe(true);
     expect(texts[2]?.ids).toHaveLength(10);
     expect(truncated).toBe(1);

@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { evaluateModel } from '../../src-enclave/training/evaluation/evaluation.ts';
+import { classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
+import { singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
 
 const labels = ['benign', 'malign', 'unclear'];
@@ -17,7 +20,7 @@ describe('evaluateModel', () => {
   it('measures a model that always says the same', async () => {
     const { session, parameters } = fixedHead([2, 0, 0]);
     const texts = tinyTexts(meanHead(), 9);
-    const { metrics, confusion } = await evaluateModel(session, texts, labels, parameters, 4);
+    const { metrics, confusion } = await evaluateModel(session, texts, singleLabelEvaluator(labels), parameters, 4);
     const total = Math.exp(2) + 2;
     const [sure, other] = [Math.exp(2) / total, 1 / total];
     expect(metrics.examples).toBe(9);
@@ -55,12 +58,18 @@ describe('evaluateModel', () => {
     const best = alone.map((logits) => logits.indexOf(Math.max(...logits)));
     expect(new Set(best).size).toBeGreaterThan(1);
     const expected = labels.map((_, truth) =>
-      labels.map((__, guess) => texts.filter((text, row) => text.label === truth && best[row] === guess).length),
+      labels.map((__, guess) => texts.filter((text, row) => classOf(text) === truth && best[row] === guess).length),
     );
     for (const batchSize of [1, 4, 32]) {
-      const { confusion, metrics } = await evaluateModel(session, texts, labels, parameters, batchSize);
+      const { confusion, metrics } = await evaluateModel(
+        session,
+        texts,
+        singleLabelEvaluator(labels),
+        parameters,
+        batchSize,
+      );
       expect(confusion?.counts).toEqual(expected);
-      const right = texts.filter((text, row) => text.label === best[row]).length;
+      const right = texts.filter((text, row) => classOf(text) === best[row]).length;
       expect(metrics.accuracy).toBeCloseTo(right / 11, 10);
     }
   });
@@ -77,7 +86,13 @@ describe('evaluateModel', () => {
       tokens += batch.labelled;
     }
     for (const batchSize of [1, 3, 16]) {
-      const { metrics, confusion } = await evaluateModel(session, texts, [], parameters, batchSize);
+      const { metrics, confusion } = await evaluateModel(
+        session,
+        texts,
+        evaluatorOf({ task: 'generation', labels: [] }),
+        parameters,
+        batchSize,
+      );
       expect(metrics.loss).toBeCloseTo(sum / tokens, 4);
       expect((metrics.perplexity ?? 0) / Math.exp(sum / tokens)).toBeCloseTo(1, 4);
       expect(metrics).toMatchObject({ examples: 7 });
@@ -88,14 +103,18 @@ describe('evaluateModel', () => {
 
   it('refuses to measure nothing', async () => {
     const { session, parameters } = fixedHead([0, 0, 0]);
-    await expect(evaluateModel(session, [], labels, parameters, 4)).rejects.toMatchObject({ code: 'data-empty' });
+    await expect(evaluateModel(session, [], singleLabelEvaluator(labels), parameters, 4)).rejects.toMatchObject({
+      code: 'data-empty',
+    });
   });
 
   it('ends as cancelled, whatever the reason', async () => {
     const { session, parameters } = fixedHead([0, 0, 0]);
     const texts = tinyTexts(meanHead(), 3);
     for (const signal of [AbortSignal.abort(), AbortSignal.abort('a string')])
-      await expect(evaluateModel(session, texts, labels, parameters, 4, signal)).rejects.toMatchObject({
+      await expect(
+        evaluateModel(session, texts, singleLabelEvaluator(labels), parameters, 4, signal),
+      ).rejects.toMatchObject({
         name: 'Failure',
         code: 'cancelled',
       });

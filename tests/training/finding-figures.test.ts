@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
 import { withBaseline } from '../../src-enclave/training/evaluation/baseline.ts';
-import { fitDecision } from '../../src-enclave/training/evaluation/decision.ts';
-import { judgeLogits } from '../../src-enclave/training/evaluation/evaluation.ts';
+import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { besideShared, pairedWith } from '../../src-enclave/training/evaluation/paired.ts';
 import { scoredRows } from '../support/scored-rows.ts';
+import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
+import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
 
 const labels = ['no', 'yes'];
 const near = (value: number): unknown => expect.closeTo(value, 9);
@@ -37,7 +38,7 @@ describe('the figures of a finding', () => {
 
   it('are the same where the finding is the first label', () => {
     const { logits, texts } = scoredRows(rows);
-    const turned = texts.map((text) => ({ ...text, label: 1 - text.label }));
+    const turned = texts.map((text) => ({ ...text, target: classTarget(1 - classOf(text)) }));
     const first = judgeLogits(
       logits.map((row) => row.toReversed()),
       turned,
@@ -104,10 +105,10 @@ describe('the baseline', () => {
     const { logits, texts } = scoredRows({ ...rows, apart: 0, logit: () => -1 });
     const test = texts.map((text, row) => ({
       ...text,
-      words: wordsOf(`seen on ward ${row % 7} and ${text.label === 1 ? 'delirious' : 'calm'}`, ''),
+      words: wordsOf(`seen on ward ${row % 7} and ${classOf(text) === 1 ? 'delirious' : 'calm'}`, ''),
     }));
     const tested = judgeLogits(logits, test, labels, null);
-    const { baseline } = await withBaseline(tested, { train: test, test, labels }, {});
+    const { baseline } = await withBaseline(tested, { train: test, test, evaluator: singleLabelEvaluator(labels) }, {});
     expect(baseline).toMatchObject({
       auroc: 1,
       finding: { found: 37, falseAlarms: 0 },

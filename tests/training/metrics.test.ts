@@ -9,12 +9,7 @@ import {
   macroF1OfOccurring,
   matthewsCorrelation,
 } from '../../src-enclave/training/evaluation/confusion.ts';
-import {
-  binaryAuroc,
-  classificationMetrics,
-  perplexity,
-  predictedClass,
-} from '../../src-enclave/training/evaluation/metrics.ts';
+import { binaryAuroc, classificationMetrics, predictedClass } from '../../src-enclave/training/evaluation/metrics.ts';
 import { exactMatch, rougeL, rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
 
 const rowsArbitrary = fc.array(
@@ -118,13 +113,6 @@ describe('binaryAuroc', () => {
         expect(area ?? 0).toBeCloseTo(expected ?? 0, 12);
       }),
     );
-  });
-});
-
-describe('perplexity', () => {
-  it('of a uniform guess over n is n', () => {
-    expect(perplexity(10 * Math.log(7), 10)).toBeCloseTo(7, 12);
-    expect(() => perplexity(0, 0)).toThrow(RangeError);
   });
 });
 

@@ -6,6 +6,7 @@ import type { EncodedText } from '../../src-enclave/training/batching/encode.ts'
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
 import type { AdapterConfig } from '../../src-enclave/model/model-definition.ts';
 import { largestDifference } from '../support/golden-models.ts';
+import { completionStart } from '../../src-enclave/model/objectives/next-token.ts';
 import {
   languageModel,
   lora,
@@ -35,7 +36,7 @@ const settings: readonly { readonly name: string; readonly model: TinyModel; rea
 
 const alone = async (session: ModelSession, text: EncodedText, parameters: Float32Array): Promise<Float32Array> => {
   const { head } = session.definition;
-  const labels = head.kind === 'classification' ? 1 : text.ids.length - text.answerStart;
+  const labels = head.kind === 'classification' ? 1 : text.ids.length - completionStart(text);
   return (await session.step([text], 8, labels, parameters, dropout)).gradients.slice();
 };
 

@@ -9,6 +9,7 @@ import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../../src-
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { makeExecutor, openGolden, type ExecutorKind } from '../support/golden-models.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
 export type TinyModel = 'bert' | 'llama_tied';
 
@@ -77,8 +78,7 @@ export function tinyTexts(head: HeadConfig, count: number, seed = 3): EncodedTex
     return {
       ids,
       typeIds: ids.map((__, position) => (position > 2 ? 1 : 0)),
-      label: isLanguageModel ? -1 : index % 3,
-      answerStart: isLanguageModel ? 2 : 0,
+      target: isLanguageModel ? { kind: 'completion', start: 2 } : classTarget(index % 3),
     };
   });
 }

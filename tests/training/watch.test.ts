@@ -11,8 +11,9 @@ import {
   scoreOf,
   withNorm,
 } from '../../src-enclave/training/collapse-detection.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 
-const labelled = (labels: readonly number[]) => labels.map((label) => ({ label }));
+const labelled = (labels: readonly number[]) => labels.map((label) => ({ target: classTarget(label) }));
 
 describe('the loss of the mix of answers', () => {
   it('is the entropy of the labels, and unknown for texts without', () => {

@@ -9,6 +9,7 @@ import type { EncodedText } from '../../src-enclave/training/batching/encode.ts'
 import { openSession } from '../../src-enclave/training/activations/activation-cache.ts';
 import { windowsOf } from '../../src-enclave/training/batching/windows.ts';
 import { makeExecutor, openGolden } from '../support/golden-models.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { lora, meanHead, someParameters, tinyTexts } from './tiny-models.ts';
 
 const head = meanHead();
@@ -19,8 +20,7 @@ function inWindows(parts: readonly EncodedText[], label: number): EncodedText {
     ids: parts.flatMap(({ ids }) => [...ids]),
     typeIds: parts.flatMap(({ typeIds }) => [...typeIds]),
     windows: parts.map(({ ids }) => ids.length),
-    label,
-    answerStart: 0,
+    target: classTarget(label),
   };
 }
 
@@ -84,7 +84,7 @@ it('clips all windows of all texts of a person as one', async () => {
 
 it('are taken by a server only where the terms have windows, and none is too long', () => {
   const { definition } = opened().session;
-  const about = texts.slice(0, 2).map((text) => withoutWords(text, head));
+  const about = texts.slice(0, 2).map(withoutWords);
   const isTaken = (window?: number): boolean => areWithin(about, cutLimits(definition, { maxTokens: 9000, window }));
   expect([isTaken(64), isTaken(2), isTaken()]).toEqual([true, false, false]);
 });

@@ -5,10 +5,11 @@ import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { encodeExamples, type EncodeOptions } from '../../src-enclave/training/batching/encode.ts';
+import type { EncodeOptions } from '../../src-enclave/training/batching/encode.ts';
 import { passagesOf } from '../../src-enclave/training/batching/passages.ts';
 import { windowsOf } from '../../src-enclave/training/batching/windows.ts';
 import { longLetters } from '../support/long-letters.ts';
+import { encodeExamples } from '../../src-enclave/tasks/index.ts';
 
 const checkpoint = openCheckpoint(join(import.meta.dirname, '../../assets/models/minilm-med'));
 afterAll(() => checkpoint.close());

@@ -16,6 +16,7 @@ import { leastRows } from '../../src-enclave/training/federated/stepping-plan.ts
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { maskedView } from '../secagg/summing.ts';
 import { judgeWords, WordFinder, type FoundWords } from '../support/words-in-span.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { lora, meanHead, someParameters, tinySession } from './tiny-models.ts';
 
 const [places, words, hospitals] = [12, 140, 10];
@@ -25,7 +26,7 @@ const groups = Array.from({ length: hospitals }, (_, seed) => {
   const random = createRandom(seed, 'texts');
   return Array.from({ length: leastRows }, (__, index): EncodedText => {
     const ids = Array.from({ length: 4 + random.integer(places - 3) }, () => 5 + random.integer(words));
-    return { ids, typeIds: ids.map(() => 0), label: index % 3, answerStart: 0 };
+    return { ids, typeIds: ids.map(() => 0), target: classTarget(index % 3) };
   });
 });
 

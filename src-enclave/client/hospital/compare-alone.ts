@@ -19,7 +19,7 @@ import { usualNumbers } from '../../protocol/options/usual-numbers.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
 import { roundTrainer } from '../../runs/plan/trainer-options.ts';
-import { judgeLogits, judgeModel, type Judgement } from '../../training/evaluation/evaluation.ts';
+import { judgeModel, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { learnHeadFirst, type Tune } from '../../training/head-first/head-first.ts';
@@ -29,6 +29,7 @@ import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { besideShared } from '../../training/evaluation/paired.ts';
 import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
 import { areLong } from '../../training/batching/windows.ts';
+import { classOf } from '../../model/objectives/objective.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledTraining } from './round-training.ts';
@@ -69,7 +70,7 @@ async function* triedAlone(
   journal: Journal,
   signal: AbortSignal,
 ): AsyncGenerator<HospitalEvent, Judgement, void> {
-  const { definition, train, validation, test, labels, inputsSha256 } = model;
+  const { definition, train, validation, test, inputsSha256 } = model;
   const { layout } = definition;
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
   const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets) {
@@ -99,14 +100,14 @@ async function* triedAlone(
   if (!isHeadFirst) {
     const values = yield* tune(train, initial, null);
     const judge: Judge = (parameters, texts, decision) =>
-      judgeModel(model.session(), texts, labels, parameters, evaluationBatch, signal, undefined, decision);
+      judgeModel(model.session(), texts, model.evaluator, parameters, evaluationBatch, signal, undefined, decision);
     return await judge(values, test, await ownDecision(model, judge, values));
   }
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
-  const rows = { labels, train, validation };
+  const rows = { evaluator: model.evaluator, train, validation };
   const learned = yield* learnHeadFirst({ ...rows, frozen, tune, countsWords: true, isTuningAsked: false, signal });
-  return judgeLogits(await learned.logits(test), test, labels, learned.decision);
+  return model.evaluator.judge(await learned.logits(test), test, learned.decision);
 }
 
 /** The study's adapter on the rows that neither model has learned from. */
@@ -125,7 +126,7 @@ async function judgeTogether(
       return await judgeModel(
         session,
         test.test,
-        test.labels,
+        test.evaluator,
         values,
         evaluationBatch,
         signal,
@@ -170,7 +171,7 @@ export async function compareAlone(
       // Two engines at once would need twice the memory.
       await model.releaseEngine();
       const together = await judgeTogether(job, { adapter, model: terms.model.name, test: model }, signal);
-      const beside = besideShared(alone.said, { ...together, labels, truth: test.map(({ label }) => label) });
+      const beside = besideShared(alone.said, { ...together, labels, truth: test.map(classOf) });
       const compared: HospitalEvent = {
         kind: 'compared',
         together: briefly(together.metrics),

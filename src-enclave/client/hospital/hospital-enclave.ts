@@ -22,10 +22,10 @@ import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
 import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
-import type { Decision } from '../../training/evaluation/decision.ts';
 import { evaluateModel, evenlySpread, judgeModel } from '../../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { toldLabels } from '../../training/federated/round-rules.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { whilePermitted, type DataQuestions } from './data-questions.ts';
 import { hiddenStatesFolder, type HospitalFolder } from './hospital-folder.ts';
@@ -286,11 +286,11 @@ class HospitalRun {
     session: ModelSession,
     parameters: Float32Array,
   ): AsyncGenerator<LocalEvent, void, void> {
-    const { validation, labels } = this.#model;
+    const { validation, evaluator } = this.#model;
     const texts = evenlySpread(validation, this.#job.ownRows);
     if (this.#job.ownRows === 0 || texts.length === 0) return;
     const { signal } = this.#surroundings;
-    const evaluation = await evaluateModel(session, texts, labels, parameters, evaluationBatch, signal);
+    const evaluation = await evaluateModel(session, texts, evaluator, parameters, evaluationBatch, signal);
     yield { kind: 'evaluation', round, isShared: false, split: 'validation', ...evaluation };
   }
 
@@ -302,8 +302,8 @@ class HospitalRun {
     const { takeTurn, signal } = this.#surroundings;
     const endTurn = await takeTurn();
     try {
-      const { labels, session } = this.#model;
-      return await judgeModel(session(), texts, labels, parameters, evaluationBatch, signal, undefined, decision);
+      const { evaluator, session } = this.#model;
+      return await judgeModel(session(), texts, evaluator, parameters, evaluationBatch, signal, undefined, decision);
     } finally {
       endTurn();
     }

@@ -17,9 +17,11 @@ import { expectRoom } from '../../runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
 import { cutTexts } from '../../runs/plan/run-warnings.ts';
-import { encodeExamples, textsSha256, type EncodedText } from '../../training/batching/encode.ts';
+import { textsSha256, type EncodedText } from '../../training/batching/encode.ts';
 import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
+import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
+import type { Evaluator } from '../../training/evaluation/evaluation.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { KeptRows } from './kept-rows.ts';
 
@@ -29,6 +31,7 @@ export type HospitalModel = {
   readonly validation: readonly EncodedText[];
   readonly test: readonly EncodedText[];
   readonly labels: readonly string[];
+  readonly evaluator: Evaluator;
   readonly inputsSha256: string;
   readonly masking: TaskDataset['masking'];
   /** What was noticed while the rows were read, in sentences: counts, never a value. */
@@ -161,7 +164,9 @@ async function rowsFor(
   checkpoint: Checkpoint,
   { recipe, steps }: StudyTerms,
   { job, data, kept }: { job: HospitalJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
-): Promise<Pick<HospitalModel, 'notes' | 'train' | 'validation' | 'test' | 'labels' | 'inputsSha256' | 'masking'>> {
+): Promise<
+  Pick<HospitalModel, 'notes' | 'train' | 'validation' | 'test' | 'labels' | 'evaluator' | 'inputsSha256' | 'masking'>
+> {
   const { labels: asked } = recipe;
   const dataset = await rowsOf(job, kept, recipe, data);
   await kept?.save();
@@ -184,6 +189,7 @@ async function rowsFor(
     validation: isFollowed ? encode(examples.validation) : [],
     test: job.evaluatesShared ? encode(examples.test) : [],
     labels: dataset.labels,
+    evaluator: evaluatorOf(dataset),
     inputsSha256,
     masking: dataset.masking,
     notes: [

@@ -4,9 +4,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
 import { withBaseline } from '../../training/evaluation/baseline.ts';
-import { fitDecision, type Decision } from '../../training/evaluation/decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
 import type { HospitalModel } from './hospital-model.ts';
 
 export type Judge = (
@@ -17,15 +17,14 @@ export type Judge = (
 
 /** @param saved Of an earlier end of this study: a threshold that a person has moved since stays. */
 export async function ownDecision(
-  { validation, labels }: HospitalModel,
+  { validation, labels, evaluator }: HospitalModel,
   judge: Judge,
   parameters: Float32Array,
   saved: Decision | null = null,
 ): Promise<Decision | null> {
   if (labels.length === 0 || validation.length === 0) return null;
   const { logits } = await judge(parameters, validation, null);
-  const truth = validation.map(({ label }) => label);
-  const fitted = fitDecision(logits, truth, labels);
+  const fitted = evaluator.fitDecision(logits, validation);
   return saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
 }
 

@@ -6,12 +6,13 @@ import { Failure } from '../../base/failure.ts';
 import { plusWords, wordLogits, wordsOf } from '../../model/heads/word-head.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/results/tried-models.ts';
 import { formatCount } from '../../report/format.ts';
-import { predictTexts, type Case, type Prediction } from '../../runs/predict/predict-texts.ts';
+import { predictTexts, type Prediction } from '../../runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
-import { softmax } from '../../training/evaluation/decision.ts';
+import { softmax } from '../../tasks/single-label/decision.ts';
 import { contrastOf, tokenShares } from '../../training/attribution/attribution.ts';
 import { wordsIn } from '../../training/attribution/text-words.ts';
 import { windowsOf } from '../../training/batching/windows.ts';
+import type { Case } from '../../tasks/task-kind.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {

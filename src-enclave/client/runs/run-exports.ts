@@ -19,11 +19,11 @@ import { saveRunAdapter } from '../../runs/folder/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openChosenData } from '../../runs/run-data.ts';
 import { openStoredRun, type StoredRun } from '../../runs/folder/stored-run.ts';
-import { encodeExamples } from '../../training/batching/encode.ts';
 import { evaluateModel } from '../../training/evaluation/evaluation.ts';
 import { adapterCard } from './adapter-card.ts';
 import { optionsOf, type ChoiceSurroundings } from './choice-options.ts';
 import { savingFailure, underFreeName } from '../save-place.ts';
+import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
 import type { RunFiles } from './run-files.ts';
 import type { RunManager } from './run-manager.ts';
 
@@ -59,9 +59,11 @@ async function measureAgain(
   if (options.isOfFormerSample === true) return null;
   const reading = { labels: plan.data.labels, isForEvaluation: true };
   const { dataset } = await openChosenData(options, 'evaluate', openDataset, reading);
-  const { examples, labels } = dataset;
+  const { examples } = dataset;
   const { texts } = encodeExamples(examples.test, checkpoint.tokenizer(), checkpoint.config, plan.data);
-  return (await evaluateModel(session, texts, labels, flat, evaluationBatch, undefined, undefined, decision)).metrics;
+  return (
+    await evaluateModel(session, texts, evaluatorOf(dataset), flat, evaluationBatch, undefined, undefined, decision)
+  ).metrics;
 }
 
 export function createRunExports({ files, surroundings, runs, openDataset }: RunExportsOptions): RunExports {

@@ -12,6 +12,7 @@ import { computingFor } from '../../runs/compute/model-computing.ts';
 import { initialParameters, openNamedModel } from '../../runs/run-model.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
+import { classTarget } from '../../model/objectives/objective.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
 const probe = { texts: 16, tokens: 64, times: 3 };
@@ -44,7 +45,7 @@ async function measurePace({ cores, modelsFolder: storeRoot }: ChoiceSurrounding
       const session = new ModelSession(definition, executor);
       const parameters = initialParameters(definition, 0, checkpoint);
       const ids = Array.from({ length: probe.tokens }, (_, id) => id);
-      const text = { ids, typeIds: ids.map(() => 0), label: 0, answerStart: 0 };
+      const text = { ids, typeIds: ids.map(() => 0), target: classTarget(0) };
       const texts = Array.from({ length: probe.texts }, () => text);
       let since = 0;
       // The first time builds its program.

@@ -13,7 +13,7 @@ import { maskingOfEarlierRun, maskingSchema } from '../../protocol/datasets/mask
 import { readingFields } from '../../protocol/options/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules } from '../heads/classification-head.ts';
-import { isPromptMethod, ModelDefinition, type AdapterConfig } from '../model-definition.ts';
+import { isPromptMethod, ModelDefinition, classesOf, type AdapterConfig } from '../model-definition.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { taskSchema } from '../../protocol/tasks/index.ts';
@@ -255,7 +255,7 @@ export function loadAdapter(folder: string, config: ModelConfig, weights: Weight
   }
   const parameters = withHeadOfBase(tensors, definition, weights);
   checkTensors(expected, parameters);
-  const classes = head.kind === 'classification' ? head.classes : 0;
+  const classes = classesOf(head);
   const decision = readDecision(folder, classes);
   return {
     definition: sidecar?.words ? definition.withWords(readWordHead(folder, classes)) : definition,

@@ -79,3 +79,21 @@ export function inOrderOfClassifier(
   if (!isOwn || [...bySpelling.keys()].some((label) => !known.has(label))) return null;
   return labels.map((label) => bySpelling.get(label.toLowerCase()) ?? label);
 }
+
+/** An encoder that learned to say in the mean of its hidden states what a text means, and still has an older pooler. */
+export function hasMeanToRead(checkpoint: Checkpoint): boolean {
+  return hasPooler(checkpoint) && isPublishedForMean(checkpoint);
+}
+
+function hasPooler({ config, weights }: Checkpoint): boolean {
+  const pooler = config.architecture === 'encoder' ? config.names.pooler : null;
+  return pooler !== null && weights.tensors.has(`${pooler}.weight`);
+}
+
+/** Encoders are pooled as they were published (their pooler, else the mean); decoders by the last token. */
+export function newClassifier(checkpoint: Checkpoint, classes: number, readsMean: boolean): ClassificationHead {
+  const { config } = checkpoint;
+  if (!isEncoder(config)) return { kind: 'classification', pooling: 'last', classes, module: 'score', dropout: 0 };
+  const pooling = hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';
+  return { kind: 'classification', pooling, classes, module: 'classifier', dropout: config.hiddenDropout };
+}

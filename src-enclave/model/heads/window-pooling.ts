@@ -2,6 +2,9 @@
 // arXiv 1411.6228), a soft maximum. One sentence can so decide a long letter; a text of one window keeps that window's logits. It has
 // no parameters, so the classifier of a window stays what PEFT knows.
 
+import { textLoss } from '../objectives/index.ts';
+import type { Targeted } from '../objectives/objective.ts';
+
 /** Toward 0 it is the mean, toward infinity the maximum. Part of the format: docs/adapter-format.md. */
 const sharpness = 4;
 
@@ -27,30 +30,19 @@ export function poolWindows(windowLogits: Float32Array | Float64Array, classes: 
   return { logits, shares };
 }
 
-/** Cross-entropy of one text, and its derivative by the logits. */
-export function crossEntropy(logits: Float64Array, label: number): { loss: number; slopes: Float64Array } {
-  const largest = logits.reduce((most, logit) => Math.max(most, logit), -Infinity);
-  const logTotal = largest + Math.log(logits.reduce((sum, logit) => sum + Math.exp(logit - largest), 0));
-  return {
-    loss: logTotal - (logits[label] ?? 0),
-    slopes: logits.map((logit, own) => Math.exp(logit - logTotal) - (own === label ? 1 : 0)),
-  };
-}
-
 /**
- * The same of a text in windows, times `weight`: the derivative is by each window's logits, [windows, classes].
+ * The loss of a text in windows, times `weight`: the derivative is by each window's logits, [windows, classes].
  * @param offsets Added to the text's logits.
  */
 export function pooledCrossEntropy(
   windowLogits: Float32Array | Float64Array,
-  { classes, label, weight }: { readonly classes: number; readonly label: number; readonly weight: number },
+  { classes, target, weight }: Targeted & { readonly classes: number; readonly weight: number },
   offsets: Float32Array | null = null,
 ): { readonly loss: number; readonly slopes: Float64Array } {
   const { logits, shares } = poolWindows(windowLogits, classes);
-  const { loss, slopes } = crossEntropy(
-    offsets ? logits.map((logit, at) => logit + (offsets[at] ?? 0)) : logits,
-    label,
-  );
+  const { loss, slopes } = textLoss(offsets ? logits.map((logit, at) => logit + (offsets[at] ?? 0)) : logits, {
+    target,
+  });
   for (let at = 0; at < shares.length; at++) shares[at] = (shares[at] ?? 0) * weight * (slopes[at % classes] ?? 0);
   return { loss: weight * loss, slopes: shares };
 }

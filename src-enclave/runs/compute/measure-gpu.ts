@@ -13,6 +13,7 @@ import { weightSource } from '../../model/weights/weight-source.ts';
 import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { defineModel, embeddedModels, initialParameters } from '../run-model.ts';
+import { classTarget } from '../../model/objectives/objective.ts';
 
 /** The processor's other work goes on meanwhile, so a little faster is not faster. */
 const largestShare = 0.7;
@@ -33,7 +34,7 @@ async function timedStep(open: (weights: WeightSource) => Executor): Promise<Ste
     const initial = initialParameters(definition, 1, checkpoint);
     const texts = Array.from({ length: rows }, (_, row) => {
       const ids = Array.from({ length: tokens }, (__, position) => 5 + ((row * tokens + position) % 997));
-      return { ids, typeIds: ids.map(() => 0), label: row % 2, answerStart: 0 };
+      return { ids, typeIds: ids.map(() => 0), target: classTarget(row % 2) };
     });
     const step = async () => await session.step(texts, rows, rows, initial, { seed: 1, step: 0 });
     const gradients = (await step()).gradients.slice();

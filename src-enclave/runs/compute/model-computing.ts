@@ -10,9 +10,9 @@ import { isEncoder } from '../../model/config.ts';
 import { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { integersSchema, type Arithmetic, type Integers } from '../../protocol/results/run-events.ts';
-import { encodeExamples } from '../../training/batching/encode.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { embeddedModels, initialParameters } from '../run-model.ts';
+import { encodeExamples } from '../../tasks/index.ts';
 
 const texts = [
   'The patient was admitted with chest pain and shortness of breath.',

@@ -8,13 +8,13 @@ import type { TrainingTrial } from '../../protocol/datasets/import-facts.ts';
 import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
 import { computingFor } from './model-computing.ts';
-import { encodeExamples } from '../../training/batching/encode.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { chooseReading } from '../plan/choose-reading.ts';
 import { timeSteps } from '../plan/round-budget.ts';
 import { openPlainEngine } from './run-engine.ts';
 import { defineModel, embeddedModels, initialParameters, openNamedModel } from '../run-model.ts';
 import { writes } from '../../protocol/tasks/index.ts';
+import { encodeExamples } from '../../tasks/index.ts';
 
 /** Each is done twice: the first time its program is built. */
 const steps = 3;

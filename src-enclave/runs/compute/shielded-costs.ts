@@ -21,6 +21,7 @@ import { ModelSession } from '../../training/model-session.ts';
 import { expectRoom } from '../plan/choose-reading.ts';
 import { suitingArithmetic } from './model-computing.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
+import { kindOf } from '../../tasks/index.ts';
 
 /** `ready`: masks were prepared before the step, which is left out of its time and told apart. */
 export type CostKind = 'plain' | 'ready' | 'book' | 'two-accelerators';
@@ -86,11 +87,10 @@ export async function measureShieldedCosts(
   const two = second === undefined ? null : shielded(new Accelerator(first), new Accelerator(second));
   try {
     const random = createRandom(options.seed, 'costs');
-    const texts = Array.from({ length: batch }, (_, label) => ({
+    const texts = Array.from({ length: batch }, () => ({
       ids: Array.from({ length: tokens }, () => random.integer(checkpoint.config.vocabSize)),
       typeIds: Array.from({ length: tokens }, () => 0),
-      label: label % 2,
-      answerStart: Math.floor(tokens / 2),
+      target: kindOf(task).anyTarget(tokens),
     }));
     const { bucket, inputs } = batchInputs(texts, new ModelSession(definition, plain).shape(batch), batch);
     const program = definition.program(bucket, 'train');

@@ -5,9 +5,9 @@ import { expectDefined } from '../../base/expect.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { besideWords } from '../../training/evaluation/baseline.ts';
-import { decide, fitDecision, type Decision } from '../../training/evaluation/decision.ts';
+import { decide } from '../../tasks/single-label/decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
-import { judgeLogits, type Evaluation } from '../../training/evaluation/evaluation.ts';
+import type { Evaluation } from '../../training/evaluation/evaluation.ts';
 import { foldsOf } from '../../training/evaluation/folds.ts';
 import { rowsIn } from '../../training/batching/window-steps.ts';
 import { fitWordModel } from '../../training/linear/word-model.ts';
@@ -15,6 +15,7 @@ import { learnInOnePlace, plainTuning } from '../centralised.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
@@ -56,7 +57,7 @@ export async function* crossValidate(
   isTuningAsked: boolean,
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state, signal, onSign } = context;
-  const { labels } = prepared;
+  const { labels, evaluator } = prepared;
   const folds = dealt(prepared);
   for (const [fold, { train, test }] of folds.entries()) {
     if (fold < state.folds.length) continue;
@@ -69,8 +70,7 @@ export async function* crossValidate(
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
     const learned = yield* learnInOnePlace(context, { train, validation: [], tune, isTuningAsked });
     const words = await fitWordModel(train, labels.length, { signal, onSign });
-    const truth = train.map(({ label }) => label);
-    const ofWords = fitDecision(await words.outOfFold(), truth, labels);
+    const ofWords = evaluator.fitDecision(await words.outOfFold(), train);
     state.folds.push({
       model: Float32Array.from((await learned.logits(test)).flatMap((logits) => comparable(logits, learned.decision))),
       words: Float32Array.from(test.flatMap((text) => comparable(words.logits(text), ofWords))),
@@ -83,7 +83,7 @@ export async function* crossValidate(
 
 /** Of all folds together, at the threshold of the run's own model: the figures move with that. */
 export function crossValidated({ prepared, state }: RunContext): Evaluation {
-  const [{ labels }, { decision }] = [prepared, state];
+  const [{ labels, evaluator }, { decision }] = [prepared, state];
   const folds = dealt(prepared);
   const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
   const { finding = null } = decision ?? {};
@@ -93,7 +93,7 @@ export function crossValidated({ prepared, state }: RunContext): Evaluation {
     row.map((logit, label) => logit + (label === finding?.label ? logOdds(finding.threshold) : 0)),
   );
   const asPooled = decision && { ...decision, scale: 1, finding: finding && { ...finding, shift: 0 } };
-  const judgement = judgeLogits(logits, test, labels, asPooled);
-  const metrics = besideWords(judgement, judgeLogits(rowsOf('words'), test, labels, null), { test, labels });
+  const judgement = evaluator.judge(logits, test, asPooled);
+  const metrics = besideWords(judgement, evaluator.judge(rowsOf('words'), test, null), { test, evaluator });
   return { metrics: { ...metrics, folds: folds.length }, confusion: judgement.confusion };
 }

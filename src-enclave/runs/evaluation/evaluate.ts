@@ -23,6 +23,8 @@ import { encodeRows } from '../encode-rows.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
 import { cutTexts } from '../plan/run-warnings.ts';
 import { writes } from '../../protocol/tasks/index.ts';
+import { classesOf } from '../../model/model-definition.ts';
+import { evaluatorOf } from '../../tasks/index.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -61,7 +63,7 @@ export async function* evaluate(
     controls,
   );
   const dataset = published === null ? chosen : inPublishedOrder(chosen, published, options.labels !== null);
-  const classes = definition.head.kind === 'classification' ? definition.head.classes : 0;
+  const classes = classesOf(definition.head);
   if (classes !== dataset.labels.length) {
     throw new Failure(
       'adapter-mismatch',
@@ -104,7 +106,7 @@ export async function* evaluate(
     const evaluation = await judgeModel(
       session,
       texts,
-      dataset.labels,
+      evaluatorOf(dataset),
       flat,
       options.batch,
       signal,

@@ -3,17 +3,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { briefly } from '../../protocol/results/case-figures.ts';
 import { withBaseline } from '../../training/evaluation/baseline.ts';
-import { fitDecision, type Decision } from '../../training/evaluation/decision.ts';
-import {
-  evenlySpread,
-  judgeLogits,
-  judgeModel,
-  type Evaluation,
-  type Judgement,
-} from '../../training/evaluation/evaluation.ts';
+import { evenlySpread, judgeModel, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
 import type { Learned } from '../../training/head-first/head-first.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import type { PreparedRun } from '../prepare-run.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
 
 export type Split = 'validation' | 'test';
 
@@ -42,11 +36,11 @@ export class RunJudge {
     limit: number,
     decision: Decision | null,
   ): Promise<Judgement> {
-    const { session, texts, labels } = this.#prepared;
+    const { session, texts, labels, evaluator } = this.#prepared;
     const chosen = evenlySpread(texts[split], limit);
-    if (logits !== undefined) return judgeLogits(await logits(chosen), chosen, labels, decision);
+    if (logits !== undefined) return evaluator.judge(await logits(chosen), chosen, decision);
     const judging = [evaluationBatch, this.#signal, this.#onSign, decision] as const;
-    const judgement = await judgeModel(session, chosen, labels, parameters, ...judging);
+    const judgement = await judgeModel(session, chosen, evaluator, parameters, ...judging);
     if (chosen === texts.validation && labels.length > 0)
       this.#last = { parameters: parameters.slice(), logits: judgement.logits };
     return judgement;
@@ -60,25 +54,24 @@ export class RunJudge {
 
   /** On all test rows, with curves and the baseline. */
   async test(trained: Trained, decision: Decision | null): Promise<Judged> {
-    const { texts, labels } = this.#prepared;
+    const { texts, evaluator } = this.#prepared;
     const judgement = await this.#judgement(trained, 'test', Infinity, decision);
     const { confusion, said } = judgement;
     const patience = { signal: this.#signal, onSign: this.#onSign };
-    const metrics = await withBaseline(judgement, { ...texts, labels }, patience);
+    const metrics = await withBaseline(judgement, { ...texts, evaluator }, patience);
     return { evaluation: { metrics, confusion }, said };
   }
 
   /** Its own, else fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */
   async decisionOf({ parameters, decision }: Trained, limit = Infinity): Promise<Decision | null> {
     if (decision !== undefined) return decision;
-    const { texts, labels } = this.#prepared;
+    const { texts, labels, evaluator } = this.#prepared;
     if (labels.length === 0 || texts.validation.length === 0) return null;
     const last = limit >= texts.validation.length ? this.#last : null;
     const { logits } =
       last !== null && isDeepStrictEqual(last.parameters, parameters)
         ? last
         : await this.#judgement({ parameters }, 'validation', limit, null);
-    const truth = evenlySpread(texts.validation, limit).map(({ label }) => label);
-    return fitDecision(logits, truth, labels);
+    return evaluator.fitDecision(logits, evenlySpread(texts.validation, limit));
   }
 }

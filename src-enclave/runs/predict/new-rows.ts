@@ -11,7 +11,7 @@ import { labelOf, LabelSpelling } from '../../protocol/datasets/label-spelling.t
 import type { DataNote } from '../../protocol/words/note-words.ts';
 import type { PredictionRequest } from '../../protocol/results/predictions.ts';
 import type { HiddenRows } from '../../protocol/datasets/source-kinds.ts';
-import type { Case } from './predict-texts.ts';
+import type { Case } from '../../tasks/task-kind.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   readonly path: string;

@@ -3,9 +3,7 @@
 import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
-import type { Checkpoint } from '../../model/checkpoint.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
-import type { Decision } from '../../protocol/results/decision.ts';
 import type { Masking } from '../../protocol/datasets/masking.ts';
 import type { TextProfile } from '../../protocol/results/predictions.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
@@ -17,17 +15,14 @@ import { chooseReading, readingToAsk } from '../plan/choose-reading.ts';
 import { computingFor } from '../compute/model-computing.ts';
 import { adapterFolder, openAnswerer } from '../open-adapter.ts';
 import { hasPair, writes } from '../../protocol/tasks/index.ts';
+import { classesOf } from '../../model/model-definition.ts';
+import type { TrainedModel } from '../../tasks/task-kind.ts';
 import { readProfile } from './text-profile.ts';
 
-export type Predictor = ModelFacts & {
+export type Predictor = TrainedModel & {
   /** Null where it was trained on texts as they were. */
   readonly masking: Masking | null;
-  /** Calibration and threshold of `parameters`. */
-  readonly decision: Decision | null;
   readonly profile: TextProfile | null;
-  readonly checkpoint: Checkpoint;
-  readonly session: ModelSession;
-  readonly parameters: Float32Array;
   readonly dispose: () => Promise<void>;
 };
 
@@ -54,7 +49,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
   const { checkpoint, definition, parameters, sidecar, decision, published } = await openAnswerer(choice);
   try {
     const { head, layout } = definition;
-    const classes = head.kind === 'classification' ? head.classes : 0;
+    const classes = classesOf(head);
     // Versions that did not write their masking down had another style.
     const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');

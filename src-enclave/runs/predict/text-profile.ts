@@ -15,6 +15,7 @@ import {
 } from '../../protocol/results/predictions.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread } from '../../training/evaluation/evaluation.ts';
+import { completionStart } from '../../model/objectives/next-token.ts';
 
 /** A mean of fewer would say too much of each. */
 const leastProfiled = 50;
@@ -46,8 +47,8 @@ const dot = (a: readonly number[], b: readonly number[]): number =>
   a.reduce((sum, value, index) => sum + value * (b[index] ?? 0), 0);
 
 /** Of a question with its answer, only the question counts. */
-export function addText(sums: TextSums, { ids, answerStart }: EncodedText): void {
-  const read = Array.from(ids).slice(0, answerStart > 0 ? answerStart : undefined);
+export function addText(sums: TextSums, text: EncodedText): void {
+  const read = Array.from(text.ids).slice(0, completionStart(text) || undefined);
   const vector = new Float64Array(profileDimensions);
   for (const id of new Set(read))
     for (let start = 0; start < profileDimensions; start += 32) {

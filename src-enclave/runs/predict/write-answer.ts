@@ -7,13 +7,13 @@ import { weightSource } from '../../model/weights/weight-source.ts';
 import { formatPercent } from '../../report/format.ts';
 import type { GenerateOptions } from '../../protocol/options/run-options.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
-import { decide } from '../../training/evaluation/decision.ts';
-import { encodeExamples } from '../../training/batching/encode.ts';
+import { decide } from '../../tasks/single-label/decision.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { readingToAsk } from '../plan/choose-reading.ts';
 import { openAnswerer, type Answerer } from '../open-adapter.ts';
 import { cutQuestion } from '../plan/run-warnings.ts';
 import { hasPair } from '../../protocol/tasks/index.ts';
+import { encodeExamples } from '../../tasks/index.ts';
 
 /** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
 export async function* writeAnswer(

@@ -23,6 +23,7 @@ import { readTrainingPosition, writeTrainingPosition } from '../../training/trai
 import { roundTrainer } from '../plan/trainer-options.ts';
 import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
+import { evaluatorOf } from '../../tasks/index.ts';
 
 const journalEvery = 20;
 
@@ -46,7 +47,7 @@ export async function openServerLayers(
   const { layout } = definition;
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
   const journal = await openJournal(folder, 'back-half');
-  const { epochs, seed, learningRate, headLearningRate, labels, split } = recipe;
+  const { epochs, seed, learningRate, headLearningRate, split } = recipe;
   let open: {
     readonly examples: CutExamples;
     readonly trainer: Trainer;
@@ -121,7 +122,14 @@ export async function openServerLayers(
         evaluation:
           examples.heldOut.length === 0
             ? null
-            : await evaluateModel(session, examples.heldOut, labels, trainer.parameters, evaluationBatch, signal),
+            : await evaluateModel(
+                session,
+                examples.heldOut,
+                evaluatorOf(recipe),
+                trainer.parameters,
+                evaluationBatch,
+                signal,
+              ),
       };
     },
     model: (adapter) => new BackModel(definition, executor, split?.cut ?? 0, flatParameters(layout, adapter), limits),

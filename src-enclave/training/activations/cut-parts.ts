@@ -6,9 +6,10 @@ import { expectDefined } from '../../base/expect.ts';
 import { splitSchema } from '../../protocol/results/run-events.ts';
 import { cutTextSchema, type CutText } from '../../protocol/wire/split-messages.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import type { HeadConfig, ModelDefinition } from '../../model/model-definition.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { ModelSession } from '../model-session.ts';
+import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
 import { addNoise, bytesPerToken, encodeStates, type StateFormat } from './state-bytes.ts';
 
 /** A part ends with the text that reaches this. */
@@ -56,7 +57,7 @@ export function areWithin(texts: readonly CutText[], { maxTokens, window, vocabu
     ({ tokens, windows, label, answer }) =>
       tokens <= maxTokens &&
       (window === undefined ? windows === undefined : (windows ?? [tokens]).every((length) => length <= window)) &&
-      (classes === 0 || (label >= 0 && label < classes)) &&
+      (classes === 0 ? label < 0 : label >= 0 && label < classes) &&
       answer.every((id) => id < vocabulary),
   );
 }
@@ -99,7 +100,7 @@ export async function computePart(
   { cut, format, noise, batchSize, isHeldOut = false }: CutOptions & { readonly isHeldOut?: boolean },
   signal?: AbortSignal,
 ): Promise<{ readonly about: PartAbout; readonly records: readonly Uint8Array[] }> {
-  const { head, config } = session.definition;
+  const { config } = session.definition;
   const width = config.hiddenSize;
   const records = new Map<EncodedText, Uint8Array>();
   // Like lengths together: less padding.
@@ -113,21 +114,22 @@ export async function computePart(
       records.set(text, encodeStates(own, width, format));
     }
   }
-  const about = { width, format, isHeldOut, texts: texts.map((text) => withoutWords(text, head)) };
+  const about = { width, format, isHeldOut, texts: texts.map(withoutWords) };
   return { about, records: texts.map((text) => expectDefined(records.get(text), 'record')) };
 }
 
 /** What the later layers are told of a text. */
-export function withoutWords({ ids, label, answerStart, windows }: EncodedText, head: HeadConfig): CutText {
-  const answer = head.kind === 'languageModel' ? Array.from(ids).slice(answerStart) : [];
-  return { tokens: ids.length, label, answer, ...(windows && { windows: [...windows] }) };
+export function withoutWords(text: EncodedText): CutText {
+  const { ids, target, windows } = text;
+  const answer = target.kind === 'completion' ? Array.from(ids).slice(target.start) : [];
+  return { tokens: ids.length, label: classOf(text), answer, ...(windows && { windows: [...windows] }) };
 }
 
 /** Such texts as a model takes them: where there were words, there are zeros. */
 export function textsBehindCut(texts: readonly CutText[]): readonly EncodedText[] {
   return texts.map(({ tokens, label, answer, windows }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);
-    const answerStart = answer.length > 0 ? words.length : 0;
-    return { ids: [...words, ...answer], typeIds: [], label, answerStart, ...(windows && { windows }) };
+    const target: Target = label < 0 ? { kind: 'completion', start: words.length } : classTarget(label);
+    return { ids: [...words, ...answer], typeIds: [], target, ...(windows && { windows }) };
   });
 }

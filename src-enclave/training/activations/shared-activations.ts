@@ -5,6 +5,7 @@ import { expectDefined } from '../../base/expect.ts';
 import type { Executor, RunInputs } from '../../engine/executor.ts';
 import { StateBatches, textCountInput, type CutStates } from './cut-states.ts';
 import type { EncodedText } from '../batching/encode.ts';
+import { classTarget } from '../../model/objectives/objective.ts';
 
 const wordsOf = ({ ids, typeIds }: EncodedText): string => `${[...ids].join()} ${[...typeIds].join()}`;
 
@@ -14,7 +15,7 @@ function textAt(inputs: RunInputs['inputs'], row: number, tokens: number): Encod
     ...expectDefined(inputs.get(name), name).subarray(row * tokens, (row + 1) * tokens),
   ];
   const length = ofRow('mask').lastIndexOf(1) + 1;
-  return { ids: ofRow('ids').slice(0, length), typeIds: ofRow('typeIds').slice(0, length), label: -1, answerStart: 0 };
+  return { ids: ofRow('ids').slice(0, length), typeIds: ofRow('typeIds').slice(0, length), target: classTarget(0) };
 }
 
 /** The executor, for sessions that leave their states to it. @param texts As `states` knows them; others are computed each time. */

@@ -42,7 +42,7 @@ export function frontModel(
     definition,
     predict: async (texts, batchSize, _, signal) => {
       const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
-      const question = { kind: 'predict', texts: texts.map((text) => withoutWords(text, definition.head)) } as const;
+      const question = { kind: 'predict', texts: texts.map(withoutWords) } as const;
       const { tensors } = await ask(question, asHidden(joined(states), hiddenSize), signal);
       return {
         logits: tensors?.get('logits')?.values ?? new Float32Array(),

@@ -1,9 +1,8 @@
 // A batch of encoded texts as the inputs of a program: padded to a bucket of shapes, so that few programs serve all
 // batches. Rows that only fill the bucket weigh nothing.
 
-import { expectDefined } from '../../base/expect.ts';
 import { roundUp } from '../../base/round-up.ts';
-import type { Bucket, HeadConfig } from '../../model/model-definition.ts';
+import { classesOf, objectiveOf, type Bucket, type HeadConfig } from '../../model/model-definition.ts';
 import type { EncodedText } from './encode.ts';
 
 export type BatchShape = {
@@ -26,7 +25,6 @@ export type BatchInputs = {
 /** Coarse, so that few programs are made: nearly all that a longer grid adds is packed away. */
 const tokenStep = 32;
 const rowStep = 4;
-const labelledStep = 64;
 
 /** Positions that a text of so many tokens gets in a batch by itself. */
 export const gridLength = (tokens: number): number => roundUp(tokens, tokenStep);
@@ -34,25 +32,6 @@ export const gridLength = (tokens: number): number => roundUp(tokens, tokenStep)
 /** Eight sizes between a power of two and the next. */
 function packedSize(real: number): number {
   return roundUp(real + 1, Math.max(16, 2 ** Math.floor(Math.log2(real + 1)) / 8));
-}
-
-/** Each labelled position of a language model: the row before an answer token, and that token. */
-function answerTargets(texts: readonly EncodedText[], tokens: number): { rows: number[]; labels: number[] } {
-  const rows: number[] = [];
-  const labels: number[] = [];
-  for (const [row, text] of texts.entries()) {
-    for (let position = Math.max(1, text.answerStart); position < text.ids.length; position++) {
-      rows.push(row * tokens + position - 1);
-      labels.push(expectDefined(text.ids[position], 'id'));
-    }
-  }
-  return { rows, labels };
-}
-
-function padded(values: readonly number[], length: number): Int32Array {
-  const array = new Int32Array(length);
-  array.set(values);
-  return array;
 }
 
 /**
@@ -80,7 +59,7 @@ function packing(lengths: readonly number[], batch: number, tokens: number) {
  * optimiser step, of which this batch may be a part.
  */
 export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, divisor: number): BatchInputs {
-  const { batchSize, virtualTokens } = shape;
+  const { batchSize, virtualTokens, head } = shape;
   if (texts.length < 1 || texts.length > batchSize)
     throw new RangeError(`${texts.length} texts do not make a batch of at most ${batchSize}`);
   const batch = Math.min(batchSize, roundUp(texts.length, rowStep));
@@ -106,24 +85,14 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
     ['typeIds', typeIds],
     ['positions', positions],
   ]);
-  const targets = shape.head.kind === 'classification' ? null : answerTargets(texts, tokens);
-  const counted = targets?.rows.length ?? texts.length;
-  const labelled = targets ? Math.min(roundUp(Math.max(counted, 1), labelledStep), batch * tokens) : batch;
-  if (targets) {
-    inputs.set('labels', padded(targets.labels, labelled)).set('rows', padded(targets.rows, labelled));
-  } else {
-    inputs.set(
-      'labels',
-      padded(
-        texts.map((text) => text.label),
-        batch,
-      ),
-    );
+  const { labelled, inputs: targets } = objectiveOf(head).collate(texts, { batch, tokens, classes: classesOf(head) });
+  for (const [name, values] of Object.entries(targets)) inputs.set(name, values);
+  const counted = labelledCount(texts, head);
+  if (head.kind === 'classification')
     inputs.set(
       'lastRows',
       Int32Array.from({ length: batch }, (_, row) => row * tokens + (texts[row]?.ids.length ?? 1) - 1),
     );
-  }
   inputs.set('rowWeights', new Float32Array(labelled).fill(1 / divisor, 0, counted));
   const rows = packing(
     texts.map((text) => text.ids.length),
@@ -141,6 +110,6 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
 
 /** Rows that the loss of these texts is a mean over. */
 export function labelledCount(texts: readonly EncodedText[], head: HeadConfig): number {
-  if (head.kind === 'classification') return texts.length;
-  return texts.reduce((sum, text) => sum + Math.max(0, text.ids.length - Math.max(1, text.answerStart)), 0);
+  const { count } = objectiveOf(head);
+  return texts.reduce((sum, text) => sum + count(text), 0);
 }

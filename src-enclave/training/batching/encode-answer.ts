@@ -58,6 +58,6 @@ export function encodeAnswer(
   const question = cutQuestion(asked, tokenizer, room.question);
   const ids = [...question, ...ended.slice(0, room.answer)];
   const unread = asked.length - question.length + (answer === null ? 0 : Math.max(0, said.length - room.answer));
-  const text = { ids, typeIds: ids.map(() => 0), label: -1, answerStart: question.length };
+  const text = { ids, typeIds: ids.map(() => 0), target: { kind: 'completion', start: question.length } as const };
   return { text: unread === 0 ? text : { ...text, unread }, truncated: unread > 0 };
 }

@@ -71,8 +71,8 @@ export async function addWindowGradients(
 ): Promise<number> {
   const { classes } = model;
   const logits = await model.logits(texts);
-  const losses = texts.map(({ label }, place) =>
-    pooledCrossEntropy(expectDefined(logits[place], 'logits'), { classes, label, weight }, offsets),
+  const losses = texts.map(({ target }, place) =>
+    pooledCrossEntropy(expectDefined(logits[place], 'logits'), { classes, target, weight }, offsets),
   );
   const sloped = texts.flatMap((text, place) =>
     windowsOf(text).map((window, row) => {

@@ -88,7 +88,7 @@ const part = (ids: EncodedText['ids'], start: number, end: number): EncodedText[
 
 /** What goes through the model: the text itself, or each of its windows. The same objects each time, so that they can be keys. */
 export function windowsOf(text: EncodedText): readonly EncodedText[] {
-  const { ids, typeIds, label, windows: lengths } = text;
+  const { ids, typeIds, target, windows: lengths } = text;
   if (lengths === undefined) return [text];
   let end = 0;
   const windows =
@@ -97,7 +97,7 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
       const within = { text, start: end };
       end += length;
       const [own, types] = [part(ids, within.start, end), part(typeIds, within.start, end)];
-      return { ids: own, typeIds: types, label, answerStart: 0, within };
+      return { ids: own, typeIds: types, target, within };
     });
   known.set(text, windows);
   return windows;

@@ -2,31 +2,31 @@
 
 import { briefly, casesIn, rareFinding } from '../../protocol/results/case-figures.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
-import { fitDecision } from './decision.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import { judgeLogits, type Judgement } from './evaluation.ts';
+import type { Judgement, Evaluator } from './evaluation.ts';
 import type { Patience } from '../linear/lbfgs.ts';
 import { pairedWith } from './paired.ts';
 import { fitWordModel } from '../linear/word-model.ts';
+import { classOf } from '../../model/objectives/objective.ts';
 
 type Tested = Pick<Judgement, 'metrics' | 'said'>;
 type Rows = {
   readonly train: readonly EncodedText[];
   readonly test: readonly EncodedText[];
-  readonly labels: readonly string[];
+  readonly evaluator: Evaluator;
 };
 
 /** The model's metrics with those of the word-count model, as that was judged on the same rows. */
 export function besideWords(
   { metrics, said }: Tested,
   words: Judgement,
-  { test, labels }: Omit<Rows, 'train'>,
+  { test, evaluator: { labels } }: Omit<Rows, 'train'>,
 ): Metrics {
   const { accuracy = 0, macroF1 = 0, auroc = null, finding: own } = briefly(words.metrics);
   const sought = metrics.finding?.label;
   const isSame = sought === undefined || sought === own?.label || words.confusion === null;
   const finding = isSame ? own : casesIn(words.confusion, labels.indexOf(sought));
-  const paired = pairedWith({ labels, truth: test.map(({ label }) => label), said, metrics }, words.said);
+  const paired = pairedWith({ labels, truth: test.map(classOf), said, metrics }, words.said);
   return { ...metrics, baseline: { accuracy, macroF1, auroc, ...(finding && { finding }), paired } };
 }
 
@@ -35,11 +35,10 @@ export function besideWords(
  * @throws Failure cancelled.
  */
 export async function withBaseline(tested: Tested, rows: Rows, patience: Patience): Promise<Metrics> {
-  const { train, test, labels } = rows;
-  if (labels.length < 2 || train.length === 0) return tested.metrics;
-  const model = await fitWordModel(train, labels.length, patience);
+  const { train, test, evaluator } = rows;
+  if (evaluator.labels.length < 2 || train[0]?.words === undefined) return tested.metrics;
+  const model = await fitWordModel(train, evaluator.labels.length, patience);
   // Calibration changes the labels that are given only where a finding is rare.
-  const truth = train.map(({ label }) => label);
-  const decision = rareFinding(tested.metrics) === null ? null : fitDecision(await model.outOfFold(), truth, labels);
-  return besideWords(tested, judgeLogits(test.map(model.logits), test, labels, decision), rows);
+  const decision = rareFinding(tested.metrics) === null ? null : evaluator.fitDecision(await model.outOfFold(), train);
+  return besideWords(tested, evaluator.judge(test.map(model.logits), test, decision), rows);
 }

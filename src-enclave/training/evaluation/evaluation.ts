@@ -1,20 +1,16 @@
-// How good a model is on held-out rows: classification metrics with the confusion matrix, or perplexity.
+// How good a model is on held-out rows: it is run on them here, and the evaluator of its task makes metrics of that.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
-import { briefly, casesIn, withConfusion } from '../../protocol/results/case-figures.ts';
-import type { CaseFigures, Confusion, Metrics } from '../../protocol/results/metrics.ts';
+import { briefly } from '../../protocol/results/case-figures.ts';
+import type { Confusion, Metrics } from '../../protocol/results/metrics.ts';
 import { fittingTexts, longestOf } from '../generation/answer-memory.ts';
 import { planEvaluation } from '../batching/batches.ts';
-import { macroF1OfOccurring } from './confusion.ts';
-import { decide, softmax, type Decision } from './decision.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import { findingCurves } from './finding-curves.ts';
-import { classificationMetrics, perplexity } from './metrics.ts';
 import type { AnsweringModel } from '../model-session.ts';
-import { byGroup, sureAnswers, type Answered } from './slice-metrics.ts';
-
-export { softmax };
+import type { Decision } from '../../protocol/results/decision.ts';
+import type { Targeted } from '../../model/objectives/objective.ts';
+import { classesOf } from '../../model/model-definition.ts';
 
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 
@@ -23,6 +19,25 @@ export type Judgement = Evaluation & {
   readonly logits: readonly ArrayLike<number>[];
   readonly probabilities: readonly Float64Array[];
   readonly said: readonly number[];
+};
+
+type Logits = readonly ArrayLike<number>[];
+
+/** How a task with these labels is measured. */
+export type Evaluator = {
+  readonly labels: readonly string[];
+  /**
+   * @param logits Of each text; empty ones where text is written.
+   * @param loss The mean, where a model has told it.
+   */
+  readonly judge: (
+    logits: Logits,
+    texts: readonly EncodedText[],
+    decision: Decision | null,
+    loss?: number,
+  ) => Judgement;
+  /** Calibration and thresholds, from rows that the model did not learn from. Null where there is nothing to fit. */
+  readonly fitDecision: (logits: Logits, texts: readonly Targeted[]) => Decision | null;
 };
 
 /** At most so many, evenly spread. */
@@ -34,7 +49,7 @@ export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] 
 }
 
 /** The share of tokens that were cut off; nothing where all were read. */
-function unreadOf(texts: readonly EncodedText[]): Pick<Metrics, 'unread'> {
+export function unreadOf(texts: readonly EncodedText[]): Pick<Metrics, 'unread'> {
   const unread = texts.reduce((sum, text) => sum + (text.unread ?? 0), 0);
   return unread === 0 ? {} : { unread: unread / texts.reduce((sum, { ids }) => sum + ids.length, unread) };
 }
@@ -57,7 +72,7 @@ export async function evaluateModel(...given: Parameters<typeof judgeModel>): Pr
 export async function judgeModel(
   session: AnsweringModel,
   texts: readonly EncodedText[],
-  labels: readonly string[],
+  evaluator: Evaluator,
   parameters: Float32Array,
   batchSize: number,
   signal?: AbortSignal,
@@ -67,7 +82,7 @@ export async function judgeModel(
   if (texts.length === 0)
     throw new Failure('data-empty', 'There are no rows to evaluate on. Give a split with test rows.');
   const all = texts.map(() => new Float32Array(0));
-  const classes = labels.length;
+  const classes = classesOf(session.definition.head);
   let [totalLoss, counted] = [0, 0];
   const atOnce = Math.min(batchSize, fittingTexts(session.definition, longestOf(texts)));
   for (const indices of planEvaluation(
@@ -84,73 +99,5 @@ export async function judgeModel(
       for (const [row, index] of indices.entries()) all[index] = logits.slice(row * classes, (row + 1) * classes);
   }
   const loss = totalLoss / Math.max(1, counted);
-  if (session.definition.head.kind !== 'classification') {
-    const metrics = { examples: texts.length, loss, perplexity: perplexity(totalLoss, counted), ...unreadOf(texts) };
-    return { metrics, confusion: null, logits: [], probabilities: [], said: [] };
-  }
-  const judgement = judgeLogits(all, texts, labels, decision);
-  return { ...judgement, metrics: { ...judgement.metrics, loss } };
-}
-
-function crossEntropy(logits: ArrayLike<number>, label: number): number {
-  return -Math.log(Math.max(Number.MIN_VALUE, softmax(logits)[label] ?? 0));
-}
-
-function findingIn(
-  confusion: Confusion,
-  probabilities: readonly Float64Array[],
-  truth: readonly number[],
-  decision: Decision | null,
-): CaseFigures {
-  const figures = casesIn(confusion, decision?.finding?.label);
-  const label = confusion.labels.indexOf(figures.label);
-  const rows = probabilities.map((ofText, row) => ({ probability: ofText[label] ?? 0, isCase: truth[row] === label }));
-  return { ...figures, ...findingCurves(rows, decision) };
-}
-
-/** The same of logits that are there already, one list for each text. Throws RangeError without texts. */
-export function judgeLogits(
-  logits: readonly ArrayLike<number>[],
-  texts: readonly EncodedText[],
-  labels: readonly string[],
-  decision: Decision | null,
-): Judgement {
-  const decided = logits.map((row) => decide(row, decision));
-  const probabilities = decided.map((one) => one.probabilities);
-  const said = decided.map((one) => one.label);
-  const truth = texts.map((text) => text.label);
-  const { accuracy, matthews, auroc, expectedCalibrationError, brier, confusion } = classificationMetrics(
-    probabilities,
-    truth,
-    labels.length,
-    said,
-  );
-  const loss = logits.reduce((sum, row, index) => sum + crossEntropy(row, truth[index] ?? 0), 0) / texts.length;
-  const answered = decided.map(({ label, probabilities: ofText }, index): Answered => ({
-    isRight: label === truth[index],
-    sure: ofText[label] ?? 0,
-    group: texts[index]?.group,
-  }));
-  const matrix = { labels: [...labels], counts: confusion.map((row) => [...row]) };
-  const metrics = {
-    examples: texts.length,
-    loss,
-    accuracy,
-    macroF1: macroF1OfOccurring(confusion),
-    matthews,
-    auroc,
-    expectedCalibrationError,
-    brier,
-    ...sureAnswers(answered),
-    ...byGroup(answered),
-    ...(labels.length === 2 ? { finding: findingIn(matrix, probabilities, truth, decision) } : {}),
-    ...unreadOf(texts),
-  };
-  return {
-    metrics: withConfusion(metrics, matrix),
-    confusion: matrix,
-    logits,
-    probabilities,
-    said,
-  };
+  return evaluator.judge(all, texts, decision, loss);
 }

@@ -5,15 +5,16 @@ import { createRandom } from '../../base/random.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { textsByPerson } from '../dp/dp-sgd.ts';
 import { countLabels } from '../collapse-detection.ts';
+import { classOf } from '../../model/objectives/objective.ts';
 
-type Dealt = Pick<EncodedText, 'label' | 'person'>;
+type Dealt = Pick<EncodedText, 'target' | 'person'>;
 
 /** The fold of each text, from 0. */
 export function foldsOf(texts: readonly Dealt[], folds: number, seed = 0): readonly number[] {
-  const counts = countLabels(texts, texts.reduce((most, { label }) => Math.max(most, label), 0) + 1);
+  const counts = countLabels(texts, texts.reduce((most, text) => Math.max(most, classOf(text)), 0) + 1);
   const rarest = (places: readonly number[]): number =>
     places
-      .map((place) => expectDefined(texts[place], 'text').label)
+      .map((place) => classOf(expectDefined(texts[place], 'text')))
       .reduce((rare, label) => ((counts[label] ?? 0) < (counts[rare] ?? 0) ? label : rare));
   const people = createRandom(seed, 'folds')
     .shuffle([...textsByPerson(texts)])

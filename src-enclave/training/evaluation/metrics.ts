@@ -1,4 +1,4 @@
-// How good predictions are: of classes from their probabilities, and of token sequences from their loss.
+// How good predictions are: of classes, from their probabilities.
 // Conventions are scikit-learn's where it has the figure; they are written at each function.
 
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
@@ -119,11 +119,6 @@ function brierScore(probabilities: readonly ArrayLike<number>[], truth: readonly
       Array.from(row).reduce((sum, value, label) => sum + (value - (label === truth[index] ? 1 : 0)) ** 2, 0),
     ),
   );
-}
-
-/** exp of the mean loss per token (natural logarithm). Throws RangeError without tokens. */
-export function perplexity(totalLoss: number, tokens: number): number {
-  return Math.exp(totalLoss / expectPositiveInteger(tokens, 'tokens'));
 }
 
 function at(values: ArrayLike<number>, index: number): number {

@@ -13,6 +13,7 @@ import { encodeAnswer, questionIds, usualAnswerTokens } from '../batching/encode
 import type { AnsweringModel } from '../model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
 import { exactMatch, rougeL, rougeN } from '../evaluation/text-metrics.ts';
+import { completionStart } from '../../model/objectives/next-token.ts';
 
 type WritingModel = {
   readonly session: AnsweringModel;
@@ -100,8 +101,8 @@ async function answersTo(
   const { session, tokenizer, parameters } = writer;
   const { config, virtualTokens } = session.definition;
   const prompts = asked.map((one) => {
-    const { ids, answerStart } = encodeAnswer(one, tokenizer, config, writer).text;
-    return ids.slice(0, answerStart);
+    const { text } = encodeAnswer(one, tokenizer, config, writer);
+    return text.ids.slice(0, completionStart(text));
   });
   const wanted = answerRoom(writer, asked);
   const lengths = prompts.map(({ length }) => length);

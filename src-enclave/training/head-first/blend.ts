@@ -2,11 +2,11 @@
 // worth their one more number by Akaike's criterion; the model always does, if only a little.
 
 import { expectDefined } from '../../base/expect.ts';
-import { crossEntropy } from '../../model/heads/window-pooling.ts';
 import { minimise } from '../linear/lbfgs.ts';
+import { textLoss } from '../../model/objectives/index.ts';
+import type { Targeted } from '../../model/objectives/objective.ts';
 
-export type HeldOut = {
-  readonly label: number;
+export type HeldOut = Targeted & {
   readonly model: ArrayLike<number>;
   /** Null where words are not counted. */
   readonly words: ArrayLike<number> | null;
@@ -42,7 +42,7 @@ function blended({ model, words }: HeldOut, blend: Blend, prior: Float64Array): 
 
 /** Cross-entropy, summed. */
 export function lossOf(rows: readonly HeldOut[], blend: Blend, prior: Float64Array): number {
-  return rows.reduce((sum, row) => sum + crossEntropy(blended(row, blend, prior), row.label).loss, 0);
+  return rows.reduce((sum, row) => sum + textLoss(blended(row, blend, prior), row).loss, 0);
 }
 
 /** The weights of model and words are fitted as logarithms: neither counts against its own labels. */
@@ -56,7 +56,7 @@ async function fitNumbers(rows: readonly HeldOut[], prior: Float64Array, hasWord
     const blend = blendAt(point);
     let [sum, ofModel, ofWords, ofPrior] = [0, 0, 0, 0];
     for (const row of rows) {
-      const { loss, slopes } = crossEntropy(blended(row, blend, prior), row.label);
+      const { loss, slopes } = textLoss(blended(row, blend, prior), row);
       sum += loss;
       for (const [label, slope] of slopes.entries()) {
         ofModel += slope * blend.scale * (row.model[label] ?? 0);

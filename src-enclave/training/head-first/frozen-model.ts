@@ -115,7 +115,7 @@ export class FrozenModel {
   headStep(texts: readonly EncodedText[], weights: readonly number[], offsets: Float32Array, parameters: Float32Array) {
     const head = shifted(this.headOf(parameters), offsets);
     const sum = new Float64Array(head.length);
-    const rows = texts.map((text) => ({ row: this.vectorsOf(text), label: text.label }));
+    const rows = texts.map((text) => ({ row: this.vectorsOf(text), target: text.target }));
     const loss = addLossGradient(this.features, rows, weights, head, sum) / texts.length;
     const mean = sum.map((slope) => slope / texts.length);
     return { loss, gradients: this.withHead(mean, new Float32Array(parameters.length)) };

@@ -5,12 +5,13 @@
 import { expectDefined } from '../../base/expect.ts';
 import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
 import { planEvaluation } from '../batching/batches.ts';
-import { fitDecision, type Decision } from '../evaluation/decision.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { foldsOf } from '../evaluation/folds.ts';
 import type { Patience } from '../linear/lbfgs.ts';
 import { countLabels, lossOfMix } from '../collapse-detection.ts';
 import { fitWordModel, type WordModel } from '../linear/word-model.ts';
+import type { Evaluator } from '../evaluation/evaluation.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
 import {
   costOfNumber,
   fitBlend,
@@ -45,7 +46,7 @@ export type Tune<Event> = (
 type ToLearn<Event> = Patience & {
   /** It has read both parts. */
   readonly frozen: FrozenModel;
-  readonly labels: readonly string[];
+  readonly evaluator: Evaluator;
   readonly train: readonly EncodedText[];
   /** Without any, an eighth of the training rows stands in while the adapter is tried. */
   readonly validation: readonly EncodedText[];
@@ -91,32 +92,31 @@ function assemble(
 }
 
 async function fitFrozen<Event>(toLearn: ToLearn<Event>) {
-  const { frozen, labels, train, validation, countsWords } = toLearn;
-  const counts = countLabels(train, labels.length);
+  const { frozen, evaluator, train, validation, countsWords } = toLearn;
+  const counts = countLabels(train, frozen.features.classes);
   const prior = logPrior(counts);
   const { head, outOfFold } = await fitHead(frozen, train, toLearn);
   const headOutOfFold = await outOfFold();
-  const wordModel = countsWords ? await fitWordModel(train, labels.length, toLearn) : null;
+  const wordModel = countsWords ? await fitWordModel(train, frozen.features.classes, toLearn) : null;
   const wordsOutOfFold = await wordModel?.outOfFold();
-  const folded = train.map(({ label }, place) => ({
-    label,
+  const folded = train.map(({ target }, place) => ({
+    target,
     model: expectDefined(headOutOfFold[place], 'logits'),
     words: wordsOutOfFold?.[place] ?? null,
   }));
   const blends = await fitBlend(folded, prior);
   const { parameters, words, logitsOf } = assemble(frozen, frozen.withHead(head), blends, { prior, wordModel });
   const heldOut = validation.map((text) => ({
-    label: text.label,
+    target: text.target,
     model: frozen.logits(text, head),
     words: wordModel?.logits(text) ?? null,
   }));
   const all = [...folded, ...heldOut];
-  const truth = all.map(({ label }) => label);
   const own = frozen.headOf(parameters);
   const learned: Learned = {
     parameters,
     words,
-    decision: fitDecision(all.map(logitsOf), truth, labels),
+    decision: evaluator.fitDecision(all.map(logitsOf), all),
     isTuned: false,
     logits: (texts) => Promise.resolve(texts.map((text) => plusWords(frozen.logits(text, own), words, text.words))),
   };
@@ -162,25 +162,24 @@ async function* tuned<Event>(
   tune: Tune<Event>,
   { learned, prior, wordModel, validationLoss, isStart, isOfUse }: Awaited<ReturnType<typeof fitFrozen>>,
 ): AsyncGenerator<Event, Learned | null, void> {
-  const { frozen, labels, train, validation, isTuningAsked } = toLearn;
-  const canGain = validationLoss >= 2 * margin && !hasFewCases(validation, labels.length);
+  const { frozen, evaluator, train, validation, isTuningAsked } = toLearn;
+  const canGain = validationLoss >= 2 * margin && !hasFewCases(validation, frozen.features.classes);
   if (isOfUse && !canGain && !isTuningAsked) return null;
   const offsets = priorOffsets(prior, 'plain');
   const trained = yield* tune(train, isStart ? learned.parameters : frozen.initial, offsets);
   const logits = await logitsOfModel(frozen, trained, validation, toLearn);
   const heldOut = validation.map((text, place) => ({
-    label: text.label,
+    target: text.target,
     model: expectDefined(logits[place], 'logits'),
     words: wordModel?.logits(text) ?? null,
   }));
   const blends = await fitBlend(heldOut, prior);
   if (isOfUse && lossOf(heldOut, blends.best, prior) + margin >= validationLoss) return null;
   const { parameters, words, logitsOf } = assemble(frozen, trained, blends, { prior, wordModel });
-  const truth = heldOut.map(({ label }) => label);
   return {
     parameters,
     words,
-    decision: fitDecision(heldOut.map(logitsOf), truth, labels),
+    decision: evaluator.fitDecision(heldOut.map(logitsOf), heldOut),
     isTuned: true,
     logits: async (texts) =>
       (await logitsOfModel(frozen, parameters, texts, toLearn)).map((row, at) =>

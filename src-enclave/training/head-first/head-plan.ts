@@ -3,6 +3,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { HeadSteps } from '../../protocol/results/run-events.ts';
 import type { ModelSession } from '../model-session.ts';
+import { classTarget } from '../../model/objectives/objective.ts';
 
 const steps = 60;
 /** Adam moves every weight by about its rate, and so a logit by the rate times the L1 norm of a vector: by this much. */
@@ -16,7 +17,7 @@ export async function planHeadSteps(session: ModelSession, initial: Float32Array
   const { config, head, headParameterNames, virtualTokens } = session.definition;
   const length = Math.min(sampleTokens, config.maxPositions - virtualTokens);
   const ids = Array.from({ length }, (_, place) => Math.floor(((place + 0.5) * config.vocabSize) / length));
-  const [vector] = await session.vectors([{ ids, typeIds: [], label: 0, answerStart: 0 }], initial);
+  const [vector] = await session.vectors([{ ids, typeIds: [], target: classTarget(0) }], initial);
   const norm = expectDefined(vector, 'vector').reduce((sum, value) => sum + Math.abs(value), 0);
   const rate = Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm)));
   const classes = head.kind === 'classification' ? head.classes : 1;

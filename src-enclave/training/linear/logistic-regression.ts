@@ -3,6 +3,7 @@
 
 import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
 import { countLabels } from '../collapse-detection.ts';
+import { classOf, type Targeted } from '../../model/objectives/objective.ts';
 import { minimise, type Patience } from './lbfgs.ts';
 
 /** How a kind of row meets a model. */
@@ -15,7 +16,7 @@ export type Features<Row> = {
   readonly addGradient: (row: Row, slopes: Float64Array, gradient: Float64Array) => void;
 };
 
-export type Labelled<Row> = { readonly row: Row; readonly label: number };
+export type Labelled<Row> = Targeted & { readonly row: Row };
 
 /** On half the squared weights, beside a loss that is summed over rows, for features of length 1: scikit-learn's C = 10. */
 const penalty = 0.1;
@@ -38,8 +39,8 @@ export function addLossGradient<Row>(
 ): number {
   const { width, classes } = features;
   let sum = 0;
-  for (const { row, label } of rows) {
-    const about = { classes, label, weight: weights[label] ?? 0 };
+  for (const { row, target } of rows) {
+    const about = { classes, target, weight: weights[classOf({ target })] ?? 1 };
     const { loss, slopes } = pooledCrossEntropy(windowLogits(features, row, model), about);
     features.addGradient(row, slopes, gradient);
     for (let at = 0; at < slopes.length; at++) {

@@ -12,7 +12,7 @@ import type { Patience } from './lbfgs.ts';
 import { fitLogistic, windowLogits, type Features } from './logistic-regression.ts';
 import { textsByPerson } from '../dp/dp-sgd.ts';
 
-type Counted = Pick<EncodedText, 'words' | 'label' | 'person'>;
+type Counted = Pick<EncodedText, 'words' | 'target' | 'person'>;
 
 export type WordModel = {
   readonly head: WordHead;

@@ -10,9 +10,7 @@ import {
   type Decision,
   type OperatingPoint,
 } from '../../protocol/results/decision.ts';
-import { binaryAuroc, predictedClass } from './metrics.ts';
-
-export type { Decision };
+import { binaryAuroc, predictedClass } from '../../training/evaluation/metrics.ts';
 
 export type Decided = { readonly probabilities: Float64Array; readonly label: number };
 

@@ -1,0 +1,41 @@
+// The code of each task: the one place where it is looked up.
+
+import type { Example } from '../data/task-data.ts';
+import type { ModelConfig } from '../model/config.ts';
+import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { Task } from '../protocol/tasks/index.ts';
+import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
+import type { Evaluator } from '../training/evaluation/evaluation.ts';
+import { generation } from './generation/index.ts';
+import { singleLabel } from './single-label/index.ts';
+import type { TaskKind } from './task-kind.ts';
+
+const kinds: Readonly<Record<Task, TaskKind>> = {
+  classification: singleLabel,
+  pair: singleLabel,
+  context: singleLabel,
+  generation,
+};
+
+export const kindOf = (task: Task): TaskKind => kinds[task];
+
+export const evaluatorOf = ({ task, labels }: { readonly task: Task; readonly labels: readonly string[] }): Evaluator =>
+  kinds[task].evaluator(labels);
+
+/** With the number of texts that lost their end. @throws Failure data-invalid, model-unsupported. */
+export function encodeExamples(
+  examples: readonly Example[],
+  tokenizer: TextTokenizer,
+  config: ModelConfig,
+  options: EncodeOptions,
+): { readonly texts: readonly FreshText[]; readonly truncated: number } {
+  const texts = examples.map((example): FreshText => {
+    const { person, group } = example;
+    return {
+      ...kinds[options.task].encode(example, tokenizer, config, options),
+      ...(person === undefined ? {} : { person }),
+      ...(group === undefined ? {} : { group }),
+    };
+  });
+  return { texts, truncated: texts.filter(({ unread }) => unread !== undefined).length };
+}
