@@ -41,6 +41,8 @@ export type SteppingPlan = {
   readonly restarts?: number | undefined;
   /** None unless given. */
   readonly head?: HeadSteps | undefined;
+  /** Under masks: sums are of clipped gradients and noise, and their number is the same whatever the rows. */
+  readonly hasNoise?: boolean | undefined;
   /** How long the first step waits for hospitals that have not joined; left out: as any other. */
   readonly startMs?: number | undefined;
 };

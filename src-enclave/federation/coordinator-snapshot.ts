@@ -45,7 +45,8 @@ const completedRoundSchema = z.object({
   round: z.int().positive(),
   adapterHash: hashSchema,
   hospitals: z.int().positive(),
-  examples: z.int().positive(),
+  /** 0: nobody told. */
+  examples: z.int().nonnegative(),
   loss: z.number(),
   receipts: z.array(receiptSchema),
 });
@@ -59,6 +60,20 @@ const labelsSchema = z.object({
   all: z.array(z.int().nonnegative()).nullable(),
 });
 export type KnownLabels = z.infer<typeof labelsSchema>;
+
+/** What a server knows of hospitals whose gradients it sees only in their sum. */
+const poolSchema = z.object({
+  /** Those who have joined, in the order of ids. */
+  members: z.array(shareSchema.pick({ participant: true, isAway: true })),
+  /** Of all, and by label; none before they are counted, and under noise. */
+  rows: z.int().nonnegative(),
+  labels: z.array(z.int().nonnegative()),
+  /** Of the open round: who was in a sum, how many there were, and their losses. */
+  counted: z.array(z.string()),
+  sums: z.int().nonnegative(),
+  lossSum: z.number(),
+});
+export type Pool = z.infer<typeof poolSchema>;
 
 const steppingSchema = z.object({
   /** Of a round, as the plan has it; 0 until all hospitals have said how many rows they have. */
@@ -87,6 +102,8 @@ const steppingSchema = z.object({
   asked: z.array(z.string()),
   /** In the order of `participants`; those who have joined. */
   shares: z.array(shareSchema),
+  /** Under masks, in place of `shares`. */
+  pool: poolSchema.optional(),
 });
 export type Stepping = z.infer<typeof steppingSchema>;
 

@@ -3,6 +3,7 @@
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf } from './steering.ts';
+import { membersOf } from './step-course.ts';
 
 const namedAtMost = 5;
 
@@ -99,26 +100,28 @@ export function describeSums(
   });
 }
 
-/** Of steps that all take together. `answered`: those of the open step whose gradient is here. */
-export function describeSteps(state: CoordinatorState, answered: ReadonlySet<string>, nowMs: number): string {
+/** Of steps that all take together. `hasAnswered`: the open step. */
+export function describeSteps(state: CoordinatorState, hasAnswered: (id: string) => boolean, nowMs: number): string {
   return describe(state, nowMs, ({ place, since, patience }) => {
     const { round, stepping, participants, steering, isStarted } = state;
-    const { steps = 0, step = 1, asked = [], shares = [], begunAfter = 0 } = stepping ?? {};
+    const { steps = 0, step = 1, asked = [], begunAfter = 0 } = stepping ?? {};
+    const members = stepping === undefined ? [] : membersOf(stepping);
+    const unanswered = asked.filter((id) => !hasAnswered(id));
     if (steering.isPaused)
       return `${place}: paused by the study office${steps === 0 ? '' : ` at step ${step} of ${steps}`}; it goes on when the office says so.`;
     if (steps === 0) {
-      const missing = awaitedIn(state).filter((id) => !shares.some(({ participant }) => participant === id));
+      const unknown = awaitedIn(state).filter((id) => !members.some(({ participant }) => participant === id));
+      const missing = asked.length > 0 ? unanswered : unknown;
       const whom = `${namesOf(missing)} ${missing.length === 1 ? 'has' : 'have'}`;
       if (!isStarted) return `Nobody has joined yet: training together begins when ${whom}; waiting since ${since}.`;
       return `Training together begins when ${whom} joined; waiting since ${since}; ${patience}.`;
     }
-    const missing = asked.filter((id) => !answered.has(id));
-    const away = new Set(shares.flatMap(({ participant, isAway }) => (isAway ? [participant] : [])));
+    const away = new Set(members.flatMap(({ participant, isAway }) => (isAway ? [participant] : [])));
     const absent = participants.filter((id) => away.has(id));
     return [
       `${place}: training together, step ${step} of ${steps}`,
       ...(round === 1 && begunAfter > 0 ? [`begun again more gently after ${begunAfter}, which taught nothing`] : []),
-      ...(missing.length > 0 ? [`waiting for ${listOf(missing)} since ${since}`, patience] : []),
+      ...(unanswered.length > 0 ? [`waiting for ${listOf(unanswered)} since ${since}`, patience] : []),
       ...(absent.length > 0 ? [`${listOf(absent)} ${absent.length === 1 ? 'is' : 'are'} away, and can come back`] : []),
     ]
       .join('; ')

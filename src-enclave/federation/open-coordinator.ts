@@ -1,10 +1,12 @@
-// The coordinator of a study or a simulated run, begun or as it was saved: of rounds, of rounds whose server learns sums only, or of
-// steps that all hospitals take together.
+// The coordinator of a study or a simulated run, begun or as it was saved: of rounds or of steps, with a server that sees what each
+// hospital sends or learns sums only.
 
 import type { CoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import type { CoordinatorSnapshot, SavedCoordinator } from './coordinator-snapshot.ts';
 import { Coordinator } from './coordinator.ts';
+import { MaskedCoordinator } from './masked-coordinator.ts';
 import { StepCoordinator } from './step-coordinator.ts';
+import type { SteppingCoordinator } from './stepping-coordinator.ts';
 import { SumCoordinator } from './sum-coordinator.ts';
 
 /** `memory` is as in a snapshot, shared with the coordinator. */
@@ -21,11 +23,13 @@ export function openCoordinator(
   saved: SavedCoordinator | null,
 ): AnyCoordinator {
   const { clock, combining, contributions } = options;
+  if (stepping !== null) {
+    const Stepping = combining?.secure === true ? MaskedCoordinator : StepCoordinator;
+    return saved === null
+      ? new Stepping({ ...options, stepping })
+      : Stepping.restore<SteppingCoordinator>(saved, { clock, combining, stepping });
+  }
   if (combining?.secure === true)
     return saved === null ? new SumCoordinator(options) : SumCoordinator.restore(saved, { clock, combining });
-  if (stepping !== null)
-    return saved === null
-      ? new StepCoordinator({ ...options, stepping })
-      : StepCoordinator.restore(saved, { clock, combining, stepping });
   return saved === null ? new Coordinator(options) : Coordinator.restore(saved, { clock, combining, contributions });
 }

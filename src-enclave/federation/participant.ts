@@ -14,6 +14,7 @@ import {
 } from '../protocol/wire/federation-messages.ts';
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { adapterHash } from './adapter-hash.ts';
+import { StepPart, type StepAnswer, type Stepping } from './step-part.ts';
 import { SumPart, type SummingOptions } from './sum-part.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from './tensor-checks.ts';
 import type { Transport } from '../channel/transport.ts';
@@ -40,24 +41,6 @@ export type Train<TrainingEvent> = (
   /** Of all hospitals of the round before, where the plan asks for it. */
   allLabels?: readonly number[],
 ) => AsyncGenerator<TrainingEvent, TrainingResult, void>;
-
-/** What a hospital is asked for in one step: its batch number `part` over all passes, at these values (not to be written to). */
-type StepQuestion = Pick<
-  Of<'step'>,
-  'round' | 'step' | 'steps' | 'before' | 'ahead' | 'part' | 'batch' | 'rate' | 'labelWeights' | 'isHeadOnly'
-> & {
-  readonly values: NamedTensors;
-};
-
-/** Their mean gradient and loss. The same question must have the same answer, to the bit. */
-type StepAnswer = { readonly gradient: NamedTensors; readonly examples: number; readonly loss: number };
-
-export type Stepping<TrainingEvent> = {
-  readonly rows: number;
-  /** How many of them have each label, where the plan asks for it. */
-  readonly labels?: readonly number[];
-  readonly answer: (question: StepQuestion, signal?: AbortSignal) => AsyncGenerator<TrainingEvent, StepAnswer, void>;
-};
 
 export type ParticipantOptions<TrainingEvent> = {
   readonly id: string;
@@ -116,12 +99,15 @@ export class Participant<TrainingEvent> {
   readonly #options: ParticipantOptions<TrainingEvent>;
   #adapter: NamedTensors | null = null;
   readonly #sumPart: SumPart | null;
+  readonly #stepPart: StepPart | null;
   readonly #sender: Sender;
 
   constructor(options: ParticipantOptions<TrainingEvent>) {
     this.#options = options;
     this.#sender = senderOf(options);
     this.#sumPart = options.summing === undefined ? null : new SumPart(options.summing, this.#sender);
+    const { train, expectedShapes } = options;
+    this.#stepPart = typeof train === 'function' ? null : new StepPart(train, this.#sender, expectedShapes);
   }
 
   /**
@@ -130,8 +116,8 @@ export class Participant<TrainingEvent> {
    * `engine-failed` (numbers that are not finite) or `transport-closed`, and the signal's reason when aborted.
    */
   async *run(signal?: AbortSignal): AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void> {
-    const { id, transport, train } = this.#options;
-    await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...rowsOf(train) }, null));
+    const { id, transport } = this.#options;
+    await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...this.#stepPart?.joining }, null));
     let waitingFor = 'the coordinator to announce a round';
     let begunRound = 0;
     let begunAfter = 0;
@@ -180,6 +166,7 @@ export class Participant<TrainingEvent> {
           const adapter = this.#verified(message.adapterHash, tensors);
           this.#adapter = adapter;
           const { round, hospitals, loss, adapterHash: hash } = message;
+          yield* this.#counted(round);
           yield { kind: 'round-completed', round, hospitals, loss, adapter, adapterHash: hash };
           waitingFor = 'the next round';
           break;
@@ -208,6 +195,7 @@ export class Participant<TrainingEvent> {
         case 'trained':
         case 'sum-answer':
         case 'gradient':
+        case 'masked-gradient':
         case 'leave':
         case 'left':
           throw invalid(`a coordinator does not send ${message.kind} messages`);
@@ -261,17 +249,26 @@ export class Participant<TrainingEvent> {
     signal: AbortSignal | undefined,
   ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {
     const { transport, train } = this.#options;
-    if (typeof train === 'function') throw invalid('a gradient was asked for where hospitals train round by round');
+    if (typeof train === 'function' || this.#stepPart === null)
+      throw invalid('a gradient was asked for where hospitals train round by round');
     if (message.planHash !== this.#sender.planHash) throw this.#planMismatch();
-    const values = this.#fitting(tensors);
-    const { round, step } = message;
+    const task = this.#stepPart.taskOf(message, this.#fitting(tensors));
+    if (task === null) return;
+    const { round, step, steps } = message;
     const outcome: { result: StepAnswer | null } = { result: null };
-    for await (const event of capturing(train.answer({ ...message, values }, signal), outcome))
-      yield { kind: 'training', round, event };
-    const { gradient, examples, loss } = expectDefined(outcome.result, 'gradient');
-    this.#expectNumbers(gradient, loss, round);
-    const answer = { kind: 'gradient', round, step, ...this.#sender, examples, loss } as const;
-    await transport.send(encodeFrame(answer, gradient), 'adapters');
+    if (task.asked !== null)
+      for await (const event of capturing(train.answer(task.asked, signal), outcome))
+        yield { kind: 'training', round, event };
+    const { result } = outcome;
+    if (result !== null) this.#expectNumbers(result.gradient, result.loss, round);
+    const frame = await task.frameOf(result);
+    if (step === steps) yield* this.#counted(round);
+    await transport.send(frame, 'adapters');
+  }
+
+  *#counted(round: number): Generator<ParticipantEvent<TrainingEvent>, void, void> {
+    const counted = this.#stepPart?.count(round);
+    if (counted) yield { kind: 'contributed', ...counted };
   }
 
   /** Of what was computed here. */
@@ -348,13 +345,6 @@ export class Participant<TrainingEvent> {
       `The coordinator runs another plan than the one approved at ${this.#options.id}. Nothing was trained. Review and approve its plan first.`,
     );
   }
-}
-
-/** What a hospital says of its rows when it joins: nothing where it trains by itself. */
-function rowsOf(train: Train<unknown> | Stepping<unknown>): Pick<Of<'join'>, 'rows' | 'labels'> {
-  if (typeof train === 'function') return {};
-  const { rows, labels } = train;
-  return { rows, ...(labels === undefined ? {} : { labels: [...labels] }) };
 }
 
 type Of<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;

@@ -13,7 +13,7 @@ import type { Outbox } from './outbox.ts';
 
 type FromParticipant = Extract<
   FederationMessage,
-  { kind: 'join' | 'contribute' | 'trained' | 'sum-answer' | 'gradient' | 'leave' }
+  { kind: 'join' | 'contribute' | 'trained' | 'sum-answer' | 'gradient' | 'masked-gradient' | 'leave' }
 >;
 type Of<Kind extends FromParticipant['kind']> = Extract<FromParticipant, { kind: Kind }>;
 type Sent<Kind extends FromParticipant['kind']> = {

@@ -29,7 +29,7 @@ export type Share = z.infer<typeof shareSchema>;
 type Pace = { readonly batch: number; readonly leastRows: number };
 
 /** With one alone, the next values would show the others its gradient. */
-const fewestInStep = 2;
+export const fewestInStep = 2;
 /** Sums of fractions are off by their roundings. */
 const rounding = 1e-9;
 

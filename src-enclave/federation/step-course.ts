@@ -13,7 +13,6 @@ import {
   withNorm,
 } from '../training/collapse-detection.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
-import type { Share } from './shares.ts';
 
 /** Of the loss of knowing no more than the mix of answers: what is left to learn below it. */
 const [nothingLeft, littleLeft, muchLeft] = [0.02, 0.15, 0.5];
@@ -61,8 +60,26 @@ export function stepsAround({ planned, before }: Stepping, { round, rounds }: Ro
   return { before, ahead: (rounds - round) * planned };
 }
 
+type Attendance = { readonly participant: string; readonly isAway: boolean };
+
+/** Those who have joined. */
+export const membersOf = ({ pool, shares }: Stepping): readonly Attendance[] => pool?.members ?? shares;
+
+export function withAway<Member extends Attendance>(
+  members: readonly Member[],
+  participants: readonly string[],
+  isAway: boolean,
+): Member[] {
+  return members.map((member) => (participants.includes(member.participant) ? { ...member, isAway } : member));
+}
+
+/** Of all hospitals. */
+export const rowsOf = ({ pool, shares }: Stepping): number =>
+  pool?.rows ?? shares.reduce((sum, { rows }) => sum + rows, 0);
+
 /** Rows of all by label; none where a hospital does not tell its labels, or has none. */
-export function labelsOf(shares: readonly Share[]): readonly number[] {
+export function labelsOf({ pool, shares }: Stepping): readonly number[] {
+  if (pool !== undefined) return pool.labels;
   const told = shares.flatMap(({ labels }) => (labels === undefined ? [] : [labels]));
   const [first = []] = told;
   if (told.length < shares.length) return [];
@@ -82,9 +99,9 @@ export function withStep(stepping: Stepping, loss: number, gradientNorm: number)
 
 /** Whether the steps since the last look have just learned nothing, and more would not. */
 export function learnsNothing(stepping: Stepping): boolean {
-  const { taken, looks, shares, batch } = stepping;
+  const { taken, looks, batch } = stepping;
   if (taken % stepsBetweenLooks !== 0) return false;
-  return isStuck(looks.at(-1) ?? 0, stepping, taken, mixOnly(labelsOf(shares), batch));
+  return isStuck(looks.at(-1) ?? 0, stepping, taken, mixOnly(labelsOf(stepping), batch));
 }
 
 /** From the first adapter: the steps so far stay numbered, as a longer first round. */
@@ -102,10 +119,11 @@ export function begunAgain({ step, planned, restarts }: Stepping): Partial<Stepp
 
 /** How many steps the round has that comes next. `isOpen`: nobody chose how long to train. */
 export function stepsOfNext(
-  { planned, looks, shares }: Stepping,
+  stepping: Stepping,
   { round, rounds, isOpen }: Rounds & { readonly isOpen: boolean },
 ): number {
-  const ofMix = isOpen ? lossOfMix(labelsOf(shares)) : null;
+  const { planned, looks } = stepping;
+  const ofMix = isOpen ? lossOfMix(labelsOf(stepping)) : null;
   const [last, earlier = Infinity] = [looks.at(-1), looks.at(-3) ?? looks.at(0)];
   if (ofMix === null || last === undefined) return planned;
   if (last < littleLeft * ofMix) return Math.min(planned, last < nothingLeft * ofMix ? lastSteps : stepsBetweenLooks);

@@ -8,6 +8,7 @@ import { termsHash } from '../channel/invitation.ts';
 import type { SteppingPlan } from '../federation/coordinator-options.ts';
 import { openCoordinator, type AnyCoordinator } from '../federation/open-coordinator.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { serverLayersId } from './server-layers.ts';
 import { ContributionFiles } from './contribution-files.ts';
@@ -53,11 +54,11 @@ export function openStudyCoordinator(
 }
 
 /** Null where hospitals train by themselves. */
-function steppingOf({ steps, recipe, rounds }: StudyTerms): SteppingPlan | null {
+function steppingOf({ steps, recipe, rounds, aggregation }: StudyTerms): SteppingPlan | null {
   if (steps === undefined) return null;
   const { task, batch, learningRate } = recipe;
   return {
-    ...steppingPlan({ task, rounds, passes: steps.passes, batch, open: steps.fitted }),
+    ...steppingPlan({ task, rounds, passes: steps.passes, batch, open: steps.fitted, isMasked: isSecure(aggregation) }),
     leastRows: steps.leastRows,
     restarts: steps.restarts,
     head: steps.head,

@@ -3,7 +3,9 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
-import type { Stepping, TrainingResult } from '../federation/participant.ts';
+import { maskingOf } from '../federation/masked-part.ts';
+import type { TrainingResult } from '../federation/participant.ts';
+import type { Stepping } from '../federation/step-part.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
@@ -102,8 +104,11 @@ function stepping(context: RunContext, { id, index, texts }: VirtualHospital): S
   const { session, plan, frozen } = context.prepared;
   const read = frozen === null ? undefined : () => Promise.resolve(frozen);
   const source = new StepGradients({ texts, seed: plan.seed, stream: index, frozen: read });
+  const { aggregation, hospitals } = expectDefined(plan.federation, 'federation');
+  const all = { aggregation, hospitals: hospitals.map((hospital) => hospital.id), minimumHospitals: hospitals.length };
   return {
     rows: texts.length,
+    masking: maskingOf(all, { peersSecret: null, noise: null }),
     ...(plan.training.restarts === undefined ? {} : { labels: countLabels(texts, plan.data.labels.length) }),
     answer: async function* (question, signal) {
       const since = performance.now();

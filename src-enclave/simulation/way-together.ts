@@ -2,6 +2,7 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { describeTogether } from '../report/describe-together.ts';
 import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
 import { warmupFraction } from '../training/recipe.ts';
@@ -27,7 +28,10 @@ async function inSteps({ prepared, options }: Whole): Promise<Whole> {
   const wasFirstLook = !options.readsWhole && options.data === null && options.dataset === null;
   const { task, train: rows } = plan.data;
   const isLong = frozen !== null && areLong(texts.train);
-  const length = steppingPlan({ task, rounds, passes, batch: options.batch, open: fitted, isLong }).lengthFor(rows);
+  const isMasked = isSecure(options.aggregate);
+  const length = steppingPlan({ task, rounds, passes, batch: options.batch, open: fitted, isLong, isMasked }).lengthFor(
+    rows,
+  );
   const { batch } = length;
   const numbers = {
     epochs: length.passes / rounds,

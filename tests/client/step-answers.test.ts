@@ -9,13 +9,11 @@ it('gives no gradient of fewer rows than the terms promise, whatever the server 
   const session = tinySession('bert', head);
   const { definition } = session;
   const plan = { leastRows: 4, passes: 1, fitted: [], rates: {} };
-  const { hospitals, recipe } = sampleTerms();
   const of = async (rows: number, batch: number): Promise<number> => {
     const train = tinyTexts(head, rows);
     const { answer } = stepAnswers(
       { train, session: () => session, initial: () => Promise.resolve(someParameters(definition)) },
-      { hospitals, recipe, steps: plan },
-      'ash',
+      { terms: { ...sampleTerms(), steps: plan }, hospital: 'ash' },
       null,
     );
     const place = { round: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, rate: 1 };

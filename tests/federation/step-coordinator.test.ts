@@ -6,7 +6,7 @@ import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import type { CoordinatorSnapshot } from '../../src-enclave/federation/coordinator-snapshot.ts';
 import { runFederation, type FederationEvent } from '../../src-enclave/federation/local-federation.ts';
-import type { Stepping } from '../../src-enclave/federation/participant.ts';
+import type { Stepping } from '../../src-enclave/federation/step-part.ts';
 import type { SteppingPlan } from '../../src-enclave/federation/coordinator-options.ts';
 import { StepCoordinator } from '../../src-enclave/federation/step-coordinator.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
@@ -218,6 +218,10 @@ describe('training together step by step', () => {
     expect(coordinator.state.stepping?.step).toBe(1);
     clock.advance(1001);
     coordinator.tick();
+    // Never with one gradient alone: the next values would show it to the others.
+    const rest = ['a', 'b', 'c'].filter((id) => id !== late);
+    expect([others.length, coordinator.state.stepping]).toMatchObject([1, { step: 1, asked: rest }]);
+    for (const id of rest) deliver(coordinator, id, gradient(id, 1));
     expect(coordinator.state.stepping?.step).toBe(2);
     expect(coordinator.status()).toContain(`${late} is away`);
     const [refusal] = sentTo(deliver(coordinator, late, gradient(late, 1)), late);

@@ -80,6 +80,6 @@ describe('a sum that hides its parts', () => {
 
   it('needs rounds of three hospitals', () => {
     expect(problem('mean', { contributions: 2 })).toMatch(/at least 3 hospitals in every round to be secure/);
-    expect(problem('mean', { isInSteps: true })).toMatch(/needs rounds to be secure/);
+    expect(problem('mean', { isInSteps: true })).toBeNull();
   });
 });

@@ -9,7 +9,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { runFederation } from '../../src-enclave/federation/local-federation.ts';
-import type { Stepping } from '../../src-enclave/federation/participant.ts';
+import type { Stepping } from '../../src-enclave/federation/step-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { sha256OfJson } from '../../src-enclave/base/digest.ts';
 import { defaultCombining } from '../../src-enclave/protocol/wire/aggregation-rule.ts';

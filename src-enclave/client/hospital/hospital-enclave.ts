@@ -162,7 +162,7 @@ class HospitalRun {
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret }),
-      train: terms.steps === undefined ? this.#trainingAlone() : stepAnswers(this.#model, terms, hospital, this.#data),
+      train: terms.steps === undefined ? this.#trainingAlone() : stepAnswers(this.#model, this.#invitation, this.#data),
     });
     return participant.run(signal);
   }

@@ -1,9 +1,10 @@
 // A hospital's part where all train together step by step: it answers each step with the gradient of one of its batches. Nothing is
 // journalled: after a crash the server asks again, and the answer has the same bits.
 
-import type { Stepping } from '../../federation/participant.ts';
+import { maskingOf } from '../../federation/masked-part.ts';
+import type { Stepping } from '../../federation/step-part.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import type { StudyTerms } from '../../protocol/study/study.ts';
+import type { InvitationBody } from '../../protocol/study/study.ts';
 import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import { StepGradients } from '../../training/federated/step-gradients.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
@@ -18,10 +19,10 @@ const permittedForMs = 2000;
 /** @param data Null: the rows are no registered dataset's, and nobody has to be asked. */
 export function stepAnswers(
   { train, session, initial }: Pick<HospitalModel, 'train' | 'session' | 'initial'>,
-  { hospitals, recipe, steps: plan }: Pick<StudyTerms, 'hospitals' | 'recipe' | 'steps'>,
-  hospital: string,
+  { terms, hospital, peersSecret }: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>,
   data: DataQuestions | null,
 ): Stepping<StepEvent> {
+  const { hospitals, recipe, steps: plan } = terms;
   let read: FrozenModel | null = null;
   const frozen = async (): Promise<FrozenModel> => {
     if (read?.session !== session()) read = new FrozenModel(session(), await initial());
@@ -34,6 +35,7 @@ export function stepAnswers(
   let permittedAt = -Infinity;
   return {
     rows: train.length,
+    masking: maskingOf(terms, { peersSecret: peersSecret ?? null, noise: null }),
     ...(plan?.restarts === undefined ? {} : { labels: countLabels(train, recipe.labels.length) }),
     answer: async function* (question, signal) {
       const since = performance.now();

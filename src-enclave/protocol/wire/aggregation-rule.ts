@@ -82,9 +82,8 @@ export function combiningProblem(aggregation: Aggregation, setting: CombiningSet
   const { rule, factors, adjustsLosses, secure } = aggregation;
   const isOfLora = rule === 'lora-product' || factors !== undefined;
   if (setting.isSplit) return 'needs hospitals that train: here the server does';
-  if (secure === true && setting.isInSteps)
-    return 'needs rounds to be secure: each step would wait for four more answers';
-  if (setting.isInSteps && needsRounds(aggregation))
+  const { secure: _secure, ...unmasked } = aggregation;
+  if (setting.isInSteps && needsRounds(unmasked))
     return 'needs rounds: in steps, the gradients of all hospitals are averaged';
   if (isOfLora && (setting.adapter !== 'lora' || setting.hasDora)) return 'has a method that is for plain LoRA';
   if (rule === 'lora-product' && factors !== undefined)
@@ -94,7 +93,7 @@ export function combiningProblem(aggregation: Aggregation, setting: CombiningSet
     if (rule !== 'mean' || adjustsLosses === true)
       return `cannot be secure with ${rule === 'mean' ? 'adjusted' : rule}: it compares what single hospitals send, and the server sees the sum alone`;
     if (setting.contributions < fewestInSum)
-      return `needs at least ${fewestInSum} hospitals in every round to be secure: of two, each can take its own part off the sum`;
+      return `needs at least ${fewestInSum} hospitals in every ${setting.isInSteps ? 'step' : 'round'} to be secure: of two, each can take its own part off the sum`;
   }
   const fewest = fewestContributions(aggregation);
   return setting.contributions < fewest
@@ -102,7 +101,7 @@ export function combiningProblem(aggregation: Aggregation, setting: CombiningSet
     : null;
 }
 
-/** Whether hospitals have to meet at the end of rounds for it. */
+/** Whether it means rounds where nobody chose. Of these, `secure` alone goes with steps as well. */
 export function needsRounds({ rule, clip: _clip, mostRows: _mostRows, ...rest }: AggregationRule): boolean {
   return rule !== 'mean' || Object.keys(rest).length > 0;
 }

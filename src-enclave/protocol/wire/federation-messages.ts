@@ -4,6 +4,7 @@
 import { z } from 'zod';
 
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import { memberSchema, stepSumSchema } from './masked-steps.ts';
 import { sumAnswerSchema, sumQuestionSchema } from './secure-sum.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
 
@@ -47,12 +48,14 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
   /**
    * Participant → coordinator, at the start and after every reconnection. `rows`: how many
    * it trains on, where hospitals train step by step, and `labels`: how many of them have each label, where the plan asks for it.
+   * Under masks, `member` in place of both.
    */
   z.strictObject({
     kind: z.literal('join'),
     ...senderShape,
     rows: examplesSchema.optional(),
     labels: labelsSchema,
+    member: memberSchema.optional(),
   }),
   /**
    * Coordinator → participant: train now, from the adapter that travels along. Without tensors: from the adapter of
@@ -122,6 +125,8 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
     isHeadOnly: z.literal(true).optional(),
     /** The step after which all began again more gently, because nothing had been learned; absent where they did not. */
     begunAfter: stepSchema.optional(),
+    /** Under masks. `part` then counts the steps of all rounds, and `batch` the rows of all hospitals. */
+    sum: stepSumSchema.optional(),
     quorum: z.int().positive(),
     deadline: z.iso.datetime().nullable(),
   }),
@@ -137,6 +142,11 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
     examples: examplesSchema,
     loss: lossSchema,
   }),
+  /**
+   * Participant → coordinator, with its masked integers for the sum of this name. Without them: under noise, it has answered a step of this
+   * number already.
+   */
+  z.strictObject({ kind: z.literal('masked-gradient'), ...senderShape, sum: hashSchema }),
   /** Coordinator → participant, before the `publish` of a round of steps: what was counted from it in this round. */
   z.strictObject({ kind: z.literal('counted'), round: roundSchema, examples: examplesSchema, loss: lossSchema }),
   /** Coordinator → participant: the round is complete, with its adapter. `hospitals`: how many contributed. */
@@ -145,7 +155,8 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
     round: roundSchema,
     adapterHash: hashSchema,
     hospitals: z.int().positive(),
-    examples: z.int().positive(),
+    /** 0: nobody told. */
+    examples: z.int().nonnegative(),
     loss: lossSchema,
   }),
   /** Coordinator → participant: the last message was not taken; `reason` is a sentence for a person. */
@@ -196,6 +207,7 @@ const tensorRule: Record<FederationMessage['kind'], 'required' | 'optional' | 'n
   'sum-answer': 'optional',
   step: 'required',
   gradient: 'required',
+  'masked-gradient': 'optional',
   counted: 'none',
   publish: 'required',
   refuse: 'none',

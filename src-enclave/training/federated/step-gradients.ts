@@ -21,7 +21,21 @@ type Source = {
   readonly frozen?: (() => Promise<FrozenModel>) | undefined;
 };
 
+/** Under masks a hospital chooses its rows itself. */
+export type Draw =
+  /** So many, from this place of passes in batches of about `pace`, shuffled as `order` says. */
+  | {
+      readonly kind: 'rows';
+      readonly order: string;
+      readonly pace: number;
+      readonly from: number;
+      readonly count: number;
+    }
+  /** Poisson sampling, in secret. */
+  | { readonly kind: 'people'; readonly name: string };
+
 type Question = {
+  readonly draw?: Draw;
   readonly part: number;
   readonly batch: number;
   readonly labelWeights?: readonly number[] | undefined;
@@ -38,17 +52,17 @@ type StepGradient = {
 };
 
 /** All batches of one pass have the same size; the rows that are left over are others in each pass. */
-function planPass({ texts, seed, stream }: Source, batch: number, pass: number): readonly (readonly number[])[] {
-  const random = createRandom(seed, 'steps', stream, pass);
+function planPass({ texts, seed, stream }: Source, order: string, batch: number, pass: number): readonly number[] {
+  const random = createRandom(seed, order, stream, pass);
   const whole = Math.max(1, Math.floor(texts.length / batch)) * Math.min(batch, texts.length);
   const taken = random.shuffle(texts.map((_, index) => index)).slice(0, whole);
   const lengths = taken.map((index) => expectDefined(texts[index], 'text').ids.length);
-  return planEpoch(lengths, batch, random).map((part) => part.map((index) => expectDefined(taken[index], 'row')));
+  return planEpoch(lengths, batch, random).flatMap((part) => part.map((index) => expectDefined(taken[index], 'row')));
 }
 
 export class StepGradients {
   readonly #source: Source;
-  #planned: { readonly key: string; readonly batches: readonly (readonly number[])[] } | null = null;
+  #planned: { readonly key: string; readonly rows: readonly number[] } | null = null;
 
   constructor(source: Source) {
     this.#source = source;
@@ -57,14 +71,15 @@ export class StepGradients {
   /** Of batch number `part`, counted from 0 over all passes. @throws Failure engine-failed, cancelled. */
   async of(
     session: ModelSession,
-    { part, batch, labelWeights, isHeadOnly }: Question,
+    { part, batch, labelWeights, isHeadOnly, draw }: Question,
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepGradient> {
     const { texts, seed, stream, frozen } = this.#source;
-    const perPass = Math.max(1, Math.floor(texts.length / batch));
-    const batches = this.#batches(batch, Math.floor(part / perPass));
-    const rows = expectDefined(batches[part % perPass], 'batch').map((index) => expectDefined(texts[index], 'text'));
+    const size = Math.min(batch, texts.length);
+    const rows = this.#rows(
+      draw?.kind === 'rows' ? draw : { order: 'steps', pace: size, from: part * size, count: size },
+    );
     const { head } = session.definition;
     const isWeighed = frozen && head.kind === 'classification' && labelWeights?.length === head.classes;
     const prior = isWeighed ? labelWeights.map((weight) => -Math.log(weight)) : null;
@@ -100,9 +115,15 @@ export class StepGradients {
     };
   }
 
-  #batches(batch: number, pass: number): readonly (readonly number[])[] {
-    const key = `${batch} ${pass}`;
-    if (this.#planned?.key !== key) this.#planned = { key, batches: planPass(this.#source, batch, pass) };
-    return this.#planned.batches;
+  #rows({ order, pace, from, count }: Omit<Extract<Draw, { kind: 'rows' }>, 'kind'>): EncodedText[] {
+    const { texts } = this.#source;
+    const batch = Math.ceil(pace);
+    const perPass = batch * Math.floor(texts.length / batch);
+    return Array.from({ length: count }, (_, taken) => {
+      const pass = Math.floor((from + taken) / perPass);
+      const key = `${order} ${batch} ${pass}`;
+      if (this.#planned?.key !== key) this.#planned = { key, rows: planPass(this.#source, order, batch, pass) };
+      return expectDefined(texts[expectDefined(this.#planned.rows[(from + taken) % perPass], 'row')], 'text');
+    });
   }
 }

@@ -2,6 +2,7 @@
 // optimiser, for the rows of all of them.
 
 import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
+import { fewestRowsInSum } from '../../protocol/wire/masked-steps.ts';
 import { trainingRecipe, warmupFraction } from '../recipe.ts';
 
 /** A gradient of one or two rows would give them away (docs/security.md). */
@@ -19,6 +20,8 @@ type ToTrain = {
   readonly open: readonly TrainingNumber[];
   /** As in a recipe; a server does not know. */
   readonly isLong?: boolean;
+  /** The server sees sums only. */
+  readonly isMasked?: boolean;
 };
 
 type StepLength = {
@@ -31,15 +34,16 @@ type StepLength = {
   readonly rateShare: number;
 };
 
-export function steppingPlan({ task, rounds, passes, batch: given, open, isLong = false }: ToTrain) {
+export function steppingPlan({ task, rounds, passes, batch: given, open, isLong = false, isMasked = false }: ToTrain) {
+  const leastBatch = isMasked ? fewestRowsInSum : smallestBatch;
   return {
     leastRows,
     warmupFraction,
     lengthFor: (rows: number): StepLength => {
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
-        { batch: given, epochs: passes, ...rates },
-        { rows, task, open, isLong, leastBatch: smallestBatch },
+        { batch: isMasked ? Math.max(given, leastBatch) : given, epochs: passes, ...rates },
+        { rows, task, open, isLong, leastBatch },
       );
       const { batch } = recipe;
       const steps = Math.ceil((recipe.epochs * Math.ceil(rows / batch)) / rounds);

@@ -1,0 +1,160 @@
+// The coordinator of steps that learns sums only. Every hospital that is there answers every step with one masked message. Nobody's masks
+// are ever recovered: when somebody is missing at the deadline, what the others sent is dropped and they are asked again, on a new draw.
+// Nothing here is trusted with privacy: what keeps a part hidden is checked by its hospital (masked-part.ts).
+
+import { assertNever } from '../base/expect.ts';
+import { splitParameters } from '../engine/parameter-layout.ts';
+import type { Member } from '../protocol/wire/masked-steps.ts';
+import { addTo } from '../secagg/masks.ts';
+import { meanOfNoisyWords, meanOfWords } from '../secagg/step-words.ts';
+import type { MessageOf } from './common-coordinator.ts';
+import type { Pool } from './coordinator-snapshot.ts';
+import { describeSteps } from './coordinator-status.ts';
+import { layoutOfSum, sumId } from './masked-part.ts';
+import { readSent } from './read-sent.ts';
+import { heardFrom, openedAt } from './steering.ts';
+import { withAway } from './step-course.ts';
+import { SteppingCoordinator, type RoundOutcome } from './stepping-coordinator.ts';
+import { sumTensor, wordsOf } from './sum-tensor.ts';
+import { shapesOf } from './tensor-checks.ts';
+
+const emptyPool: Pool = { members: [], rows: 0, labels: [], counted: [], sums: 0, lossSum: 0 };
+
+type OpenSum = { readonly id: string; readonly answered: Set<string>; words: Uint32Array | null; isSpent: boolean };
+
+export class MaskedCoordinator extends SteppingCoordinator {
+  readonly #layout = layoutOfSum(shapesOf(this.values));
+  /** Of the connections that this process has seen. */
+  readonly #keys = new Map<string, Member>();
+  /** Null until all of the open step have joined. */
+  #sum: OpenSum | null = null;
+
+  status(): string {
+    return describeSteps(this.state, (id) => this.hasAnswered(id), this.clock.now());
+  }
+
+  /** Who has joined is not waited for while the question cannot be asked. */
+  protected hasAnswered(participant: string): boolean {
+    return (this.#sum?.answered ?? this.#keys).has(participant);
+  }
+
+  protected handle(participant: string, frame: Uint8Array): void {
+    const sent = readSent(participant, frame, ['join', 'masked-gradient', 'leave'], this.state, this.outbox);
+    if (sent === null) return;
+    const { message, tensors } = sent;
+    switch (message.kind) {
+      case 'leave':
+        if (this.state.stepping.asked.includes(participant)) this.#sum = null;
+        this.#keys.delete(participant);
+        this.state = this.outbox.takeOut(participant, this.state, this.joined);
+        return;
+      case 'join':
+        return this.#join(message);
+      case 'masked-gradient':
+        return this.#take(message, wordsOf(tensors?.get(sumTensor)));
+      default:
+        return assertNever(message);
+    }
+  }
+
+  #join({ participant, member }: MessageOf<'join'>): void {
+    if (member === undefined) return this.refuse(participant, 'malformed');
+    this.joined.add(participant);
+    this.#keys.set(participant, member);
+    const others = this.#pool.members.filter((known) => known.participant !== participant);
+    const members = [...others, { participant, isAway: false }];
+    this.#changePool({ members: members.toSorted((left, right) => (left.participant < right.participant ? -1 : 1)) });
+    this.state = heardFrom(this.state, participant);
+    // With a new key of one, all masks are others.
+    if (this.welcome(participant) && this.state.stepping.asked.includes(participant)) this.#ask();
+  }
+
+  #take({ participant, sum: id }: MessageOf<'masked-gradient'>, words: Uint32Array | null): void {
+    const sum = this.#sum;
+    // It took longer than the others waited, but it is there.
+    this.state = heardFrom(this.state, participant);
+    this.#changePool({ members: withAway(this.#pool.members, [participant], false) });
+    const { steps, asked } = this.state.stepping;
+    if (sum?.id !== id || sum.answered.has(participant) || !asked.includes(participant)) return;
+    if (words === null && this.plan.hasNoise === true) sum.isSpent = true;
+    else if (words === null || words.length !== (steps === 0 ? (sum.words ?? words).length : this.#layout.length + 1))
+      return this.refuse(participant, 'malformed');
+    else if (sum.words === null) sum.words = words;
+    else addTo(sum.words, words);
+    sum.answered.add(participant);
+  }
+
+  /** Under noise the terms say how long it takes, and nothing is counted. */
+  protected begin(): void {
+    if (this.plan.hasNoise === true) this.planLength();
+    this.openStep(1);
+  }
+
+  protected endStep(): void {
+    const { stepping, quorum } = this.state;
+    const sum = this.#sum;
+    if (sum?.answered.size === stepping.asked.length) return this.#add(sum);
+    const late = this.isOverdue ? this.missing() : [];
+    const present = this.present();
+    const isShort =
+      stepping.asked.length < quorum || stepping.asked.some((id) => !present.has(id) && !this.hasAnswered(id));
+    if ((late.length === 0 && !isShort) || present.size - late.length < quorum) return;
+    this.#changePool({ members: withAway(this.#pool.members, late, true) });
+    this.openStep(stepping.step);
+  }
+
+  #add({ words, isSpent }: OpenSum): void {
+    const { steps, asked } = this.state.stepping;
+    this.#sum = null;
+    if (words === null || isSpent) return this.nextStep();
+    if (steps === 0) {
+      const [rows = 0, ...labels] = words;
+      this.#changePool({ rows: Math.max(1, rows), labels });
+      this.planLength();
+      return this.openStep(1);
+    }
+    const { gradient, loss } = this.plan.hasNoise === true ? meanOfNoisyWords(words) : meanOfWords(words);
+    const { counted, sums, lossSum } = this.#pool;
+    this.#changePool({ counted: [...new Set([...counted, ...asked])], sums: sums + 1, lossSum: lossSum + loss });
+    this.learn(splitParameters(this.#layout, gradient), loss);
+    this.nextStep();
+  }
+
+  protected closeRound(): RoundOutcome {
+    const { round, stepping } = this.state;
+    const { counted, rows, sums, lossSum } = this.#pool;
+    for (const participant of counted)
+      this.outbox.tell({ kind: 'part-counted', round, ...this.outbox.exchangeOf(participant) });
+    this.#changePool({ counted: [], sums: 0, lossSum: 0 });
+    return { hospitals: counted.length || stepping.asked.length, examples: rows, loss: lossSum / Math.max(1, sums) };
+  }
+
+  protected openStep(step: number): void {
+    this.state = openedAt(this.state, this.clock.now());
+    this.change({ step, asked: [...this.present()] });
+    this.#ask();
+  }
+
+  #ask(): void {
+    const { stepping, quorum } = this.state;
+    const { asked, before, step, steps, batch } = stepping;
+    const members = asked.flatMap((id) => {
+      const member = this.#keys.get(id);
+      return member === undefined ? [] : [{ id, ...member }];
+    });
+    this.#sum = null;
+    if (members.length < Math.max(quorum, asked.length)) return;
+    const sum = { members, ...(steps === 0 && { isCount: true as const }) };
+    const question = { ...this.question(), part: before + step - 1, batch, sum };
+    this.#sum = { id: sumId(question), answered: new Set(), words: null, isSpent: false };
+    this.outbox.send(asked, question, this.values);
+  }
+
+  get #pool(): Pool {
+    return this.state.stepping.pool ?? emptyPool;
+  }
+
+  #changePool(change: Partial<Pool>): void {
+    this.change({ pool: { ...this.#pool, ...change } });
+  }
+}

@@ -1,0 +1,241 @@
+// A hospital's part in steps whose server learns sums only, for one connection. It trusts nothing that the server tells: its weight and
+// its noise follow from the terms and from what other hospitals sealed, and all the rest is bound into its masks. Two sums that differ by a
+// hospital are over different rows of everybody, so that their difference is nobody's part.
+
+import { createHmac } from 'node:crypto';
+import { z } from 'zod';
+import { sha256Hex, sha256OfJson } from '../base/digest.ts';
+import { Failure } from '../base/failure.ts';
+import type { Journal } from '../base/journal.ts';
+import { parseJsonBytes } from '../base/json.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
+import { createRandom } from '../base/random.ts';
+import { flatParameters, layOutParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
+import { bytesOf } from '../model/weights/float-buffer.ts';
+import { secretDraws } from '../privacy/noise.ts';
+import { mostHeadRows, type StudyTerms } from '../protocol/study/study.ts';
+import { fewestInSum } from '../protocol/wire/aggregation-rule.ts';
+import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
+import { fewestRowsInSum, type Member, type StepSum } from '../protocol/wire/masked-steps.ts';
+import { StepMasks } from '../secagg/step-masks.ts';
+import { noisyWords, wordsOfMean } from '../secagg/step-words.ts';
+import type { Draw } from '../training/federated/step-gradients.ts';
+import { adapterHash } from './adapter-hash.ts';
+import type { MessageOf } from './common-coordinator.ts';
+import { sumTensor, tensorOf } from './sum-tensor.ts';
+import type { ExpectedShapes } from './tensor-checks.ts';
+
+type Question = MessageOf<'step'> & { readonly sum: StepSum };
+
+/** DP-SGD as the terms have it. */
+export type SharedNoise = {
+  /** Of the sum. */
+  readonly noiseMultiplier: number;
+  readonly clipNorm: number;
+  /** No more are answered, whatever is asked again. */
+  readonly steps: number;
+  /** Secret, see privacy/noise.ts. */
+  readonly key: () => Promise<Uint8Array>;
+  /** Has the last step that was answered. Null where a hospital ends with its server. */
+  readonly journal: Pick<Journal, 'read' | 'write'> | null;
+};
+
+export type MaskingOptions = {
+  /** Of the invitation; null where all are in one process. */
+  readonly peersSecret: string | null;
+  /** As the terms name them. */
+  readonly hospitals: readonly string[];
+  /** It helps with no sum of fewer. */
+  readonly fewest: number;
+  /** It counts for at most so many rows. */
+  readonly mostRows: number | undefined;
+  readonly noise: SharedNoise | null;
+};
+
+/** Undefined where the server sees each gradient. */
+export function maskingOf(
+  {
+    aggregation,
+    hospitals,
+    minimumHospitals: fewest,
+  }: Pick<StudyTerms, 'aggregation' | 'hospitals' | 'minimumHospitals'>,
+  { peersSecret, noise }: Pick<MaskingOptions, 'peersSecret' | 'noise'>,
+): MaskingOptions | undefined {
+  if (aggregation === 'fedavg' || aggregation.secure !== true) return undefined;
+  return { peersSecret, hospitals, fewest, mostRows: aggregation.mostRows, noise };
+}
+
+type Own = { readonly rows: number; readonly labels?: readonly number[] | undefined };
+type Computed = { readonly gradient: NamedTensors; readonly loss: number };
+
+/** What is left to do for a question: `frameOf` takes what was computed of `draw`, and nothing where that is null. */
+type Task = { readonly draw: Draw | null; readonly frameOf: (computed: Computed | null) => Promise<Uint8Array> };
+
+const answeredSchema = z.strictObject({ part: z.int(), digest: z.string() });
+
+/** By which the server knows what an answer is to. */
+export const sumId = ({ part, sum }: Pick<Question, 'part' | 'sum'>): string =>
+  sha256OfJson([part, sum.isCount ?? false, sum.members.map(({ id, key }) => [id, key])]);
+
+/** Tensors are added up in the order of their names. */
+export const layoutOfSum = (shapes: ExpectedShapes): ParameterLayout =>
+  layOutParameters([...shapes].toSorted(([left], [right]) => (left < right ? -1 : 1)));
+
+const unsafe = (what: string): Failure =>
+  new Failure(
+    'contribution-refused',
+    `The server ${what}: it could find out what this hospital sent. Nothing more was sent. Tell the study office.`,
+  );
+
+export class MaskedPart {
+  readonly #options: MaskingOptions;
+  readonly #sender: Sender;
+  readonly #own: Own;
+  readonly #layout: ParameterLayout;
+  readonly #peersSecret: Uint8Array;
+  readonly #masks: StepMasks;
+  /** Contexts whose masks are used. */
+  readonly #used = new Set<string>();
+  #last: { readonly context: string; readonly frame: Uint8Array } | null = null;
+  #answered: z.infer<typeof answeredSchema> | null = null;
+
+  constructor(options: MaskingOptions, sender: Sender, own: Own, shapes: ExpectedShapes) {
+    this.#options = options;
+    this.#sender = sender;
+    this.#own = own;
+    this.#layout = layoutOfSum(shapes);
+    this.#peersSecret = Buffer.from(options.peersSecret ?? '', 'base64');
+    const owner = { id: sender.participant, termsHash: sender.planHash, peersSecret: this.#peersSecret };
+    // Under noise every person weighs alike, and nobody is told how many there are.
+    this.#masks = new StepMasks(owner, options.noise === null ? Math.min(own.rows, options.mostRows ?? own.rows) : 0);
+  }
+
+  get member(): Member {
+    return this.#masks.member;
+  }
+
+  /** Null: it was meant for an earlier connection. @throws Failure contribution-refused for a question that could give its part away. */
+  taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors): Task | null {
+    if (sum === undefined) throw unsafe('asked for a gradient without masks');
+    const question = { ...step, sum };
+    const { part, batch, labelWeights = null, isHeadOnly = false } = question;
+    const { members, isCount = false } = sum;
+    const place = members.findIndex(({ id, key }) => id === this.#sender.participant && key === this.member.key);
+    if (place < 0) return null;
+    const rows = this.#checkedRows(sum);
+    // All that an answer depends on; it is the same after a restart, with other keys.
+    const ids = members.map(({ id }) => id);
+    const name = sha256OfJson([part, batch, labelWeights, isHeadOnly, isCount, ids, rows, adapterHash(values)]);
+    const context = `${name} ${sumId(question)}`;
+    const last = this.#last;
+    if (last?.context === context) return { draw: null, frameOf: async () => last.frame };
+    if (this.#used.has(context)) throw unsafe('asked an earlier step again');
+    this.#used.add(context);
+    const { draw, wordsOf } = this.#work(question, { name, place, rows });
+    const frameOf: Task['frameOf'] = async (computed) => {
+      const gradient = computed
+        ? flatParameters(this.#layout, computed.gradient)
+        : new Float32Array(this.#layout.length);
+      const words = await wordsOf(gradient, computed?.loss ?? 0);
+      if (words !== null) this.#masks.hide(words, members, context);
+      const answer = { kind: 'masked-gradient', ...this.#sender, sum: sumId(question) } as const;
+      const frame = encodeFrame(answer, words && new Map([[sumTensor, tensorOf(words)]]));
+      this.#last = { context, frame };
+      return frame;
+    };
+    return { draw, frameOf };
+  }
+
+  #checkedRows({ members }: StepSum): readonly number[] {
+    if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
+      throw unsafe('named hospitals twice or out of order');
+    if (members.length < Math.max(fewestInSum, this.#options.fewest))
+      throw unsafe('asked for a sum of fewer hospitals than the terms say');
+    const rows = this.#masks.rowsOf(members);
+    if (rows === null) throw unsafe('named a key that no hospital of the study has made');
+    return rows;
+  }
+
+  #work(question: Question, { name, place, rows }: Asked): Work {
+    const { noise, hospitals } = this.#options;
+    const { part, batch, labelWeights, isHeadOnly, sum } = question;
+    if (noise !== null) return this.#underNoise(question, name, noise);
+    // There is only one set of all. In any other, rows are drawn in secret, anew for each question.
+    const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
+    const secret = isOfAll ? null : createHmac('sha256', this.#peersSecret).update(name).digest('hex');
+    if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
+    if (batch < fewestRowsInSum) throw unsafe(`asked for a sum over fewer than ${fewestRowsInSum} rows`);
+    const order = secret ?? sha256OfJson([batch, labelWeights ?? null, rows, isHeadOnly ? name : null]);
+    const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows });
+    return {
+      draw: taken.count === 0 ? null : { kind: 'rows', order, ...taken },
+      wordsOf: (gradient, loss) => wordsOfMean({ gradient, loss }, weight),
+    };
+  }
+
+  /** In all and by label; with a secret, twice what a random half has. */
+  #counts(rows: number, secret: string | null): Uint32Array {
+    const counts = Uint32Array.from([rows, ...(this.#own.labels ?? [])]);
+    if (secret === null) return counts;
+    const random = createRandom(0, secret, this.#sender.participant);
+    return counts.map((count) => Array.from({ length: count }).filter(() => random.integer(2) === 0).length * 2);
+  }
+
+  #underNoise({ part, isHeadOnly, sum }: Question, name: string, noise: SharedNoise): Work {
+    if (sum.isCount || isHeadOnly) throw unsafe('asked for something that no noise hides');
+    if (part >= noise.steps) throw unsafe('asked for more steps than the noise was planned for');
+    const own = `${this.#sender.participant} ${name}`;
+    return {
+      draw: { kind: 'people', name: own },
+      wordsOf: async (gradient) => {
+        const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
+        if (!(await this.#spend({ part, digest }, noise))) return null;
+        const { normal } = secretDraws(await noise.key(), `share ${digest}`);
+        return noisyWords(gradient, { ...noise, hospitals: sum.members.length }, normal);
+      },
+    };
+  }
+
+  /** Each number of a step is answered with one sum at most, so a step that is tried again counts as one of the plan. */
+  async #spend(next: z.infer<typeof answeredSchema>, { journal }: SharedNoise): Promise<boolean> {
+    const entry = this.#answered === null ? await journal?.read() : null;
+    const last = entry ? answeredSchema.parse(parseJsonBytes(entry.bytes)) : this.#answered;
+    if (last !== null && next.part <= last.part) return next.digest === last.digest;
+    await journal?.write([Buffer.from(JSON.stringify(next))]);
+    this.#answered = next;
+    return true;
+  }
+}
+
+/** `rows`: of each member. `place`: this hospital's among them. */
+type Asked = { readonly name: string; readonly place: number; readonly rows: readonly number[] };
+
+type Work = {
+  readonly draw: Draw | null;
+  /** Null: this step is spent on another question. */
+  readonly wordsOf: (gradient: Float32Array, loss: number) => Uint32Array | Promise<Uint32Array | null>;
+};
+
+const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
+
+/**
+ * Which of its rows a hospital takes, and what their mean weighs. All pass through theirs at one pace, so that a step is a batch of all
+ * rows as if they lay in one place. Nobody takes more than half: what is the same in two sums would leave the rest bare in their difference.
+ */
+function takenRows(
+  { part, batch, isHeadOnly }: Pick<Question, 'part' | 'batch' | 'isHeadOnly'>,
+  { place, rows, own }: Omit<Asked, 'name'> & { readonly own: number },
+): { readonly from: number; readonly count: number; readonly pace: number; readonly weight: number } {
+  const shareOf = (some: readonly number[]): number => sumOf(some) / sumOf(rows);
+  const share = shareOf(rows.slice(place, place + 1));
+  const half = Math.ceil(own / 2);
+  // However small they are beside one, three have rows in every step.
+  const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < fewestInSum;
+  const pace = Math.min(half, isHeadOnly ? mostHeadRows : Math.max(batch * share, isLarge ? 1 : 0));
+  // Turns are spread, so that steps are alike.
+  const ahead = batch * shareOf(rows.slice(0, place));
+  const begun = isHeadOnly ? 0 : part * pace + (ahead % 1);
+  const from = Math.floor(begun);
+  const count = Math.floor(begun + pace) - from;
+  return { from, count, pace, weight: (share * count) / pace };
+}

@@ -1,0 +1,224 @@
+// What coordinators of FedSGD ("together, step by step") have in common, whether they see single gradients or only their sum: one
+// optimiser, the steps of the head, beginning again, and the length of rounds. What a hospital answers follows from the question alone, so
+// a step that was lost with a process is asked again and ends with the same bits.
+
+import { expectDefined } from '../base/expect.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
+import { adapterHash } from './adapter-hash.ts';
+import { CommonCoordinator, type MessageOf } from './common-coordinator.ts';
+import type { StepCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
+import {
+  damagedSnapshot,
+  remainingOf,
+  type CompletedRound,
+  type CoordinatorSnapshot,
+  type CoordinatorState,
+  type SavedCoordinator,
+  type Stepping,
+} from './coordinator-snapshot.ts';
+import { isoTime } from './coordinator-status.ts';
+import { isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalty } from './head-steps.ts';
+import { initialState } from './initial-state.ts';
+import { awaitedIn, deadlineOf, isOverdue, openedAt } from './steering.ts';
+import {
+  begunAgain,
+  labelsOf,
+  learnsNothing,
+  membersOf,
+  notBegun,
+  rateOfStep,
+  rowsOf,
+  stepsAround,
+  stepsOfNext,
+  withStep,
+} from './step-course.ts';
+import { StepOptimiser } from './step-optimiser.ts';
+import { copyOf } from './tensor-checks.ts';
+
+type State = CoordinatorState & { readonly stepping: Stepping };
+export type RoundOutcome = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
+
+export abstract class SteppingCoordinator extends CommonCoordinator<State> {
+  protected readonly plan: SteppingPlan;
+  readonly #optimiser: StepOptimiser;
+
+  constructor(options: StepCoordinatorOptions) {
+    super(options, { ...initialState(options), stepping: notBegun });
+    this.plan = options.stepping;
+    this.#optimiser = new StepOptimiser(options.initialAdapter, options.stepping.rateOf);
+  }
+
+  /** Goes on from a snapshot; participants join again. @throws Failure run-invalid for a damaged one. */
+  static restore<Coordinator extends SteppingCoordinator>(
+    this: new (options: StepCoordinatorOptions) => Coordinator,
+    { state, adapter, memory }: SavedCoordinator,
+    options: Pick<StepCoordinatorOptions, 'clock' | 'stepping' | 'combining'>,
+  ): Coordinator {
+    const { stepping } = state;
+    if (stepping === undefined || memory === undefined || adapterHash(adapter) !== state.adapterHash)
+      throw damagedSnapshot();
+    const coordinator = new this({ ...state, ...options, initialAdapter: adapter });
+    // Everybody has the whole time to come back.
+    coordinator.goOnFrom({ ...state, stepping, waitingSinceMs: options.clock.now() });
+    coordinator.#optimiser.remember(memory, stepping.taken);
+    return coordinator;
+  }
+
+  /** Answers to the open step are asked for again. */
+  override snapshot(): CoordinatorSnapshot {
+    return { ...super.snapshot(), memory: copyOf(this.memory) };
+  }
+
+  get memory(): NamedTensors {
+    return this.#optimiser.memory;
+  }
+
+  /** The newest; they share the optimiser's memory. */
+  protected get values(): NamedTensors {
+    return this.#optimiser.values;
+  }
+
+  /** Enough hospitals have joined for the first step. */
+  protected abstract begin(): void;
+  /** Ends the open step where nothing is waited for. */
+  protected abstract endStep(): void;
+  protected abstract openStep(step: number): void;
+  /** Tells what hospitals had to do with the round, and counts anew. */
+  protected abstract closeRound(): RoundOutcome;
+  /** Whether it has answered the open step. */
+  protected abstract hasAnswered(participant: string): boolean;
+
+  protected goOn(): void {
+    const { round, rounds, isStarted, quorum, steering } = this.state;
+    if (!isStarted || steering.isPaused || round > rounds || remainingOf(this.state).length < quorum) return;
+    if (!this.#isGathering) return this.endStep();
+    if (this.present().size >= quorum && (this.missing().length === 0 || this.isOverdue)) this.begin();
+  }
+
+  get #isGathering(): boolean {
+    const { steps, asked } = this.state.stepping;
+    return steps === 0 && asked.length === 0;
+  }
+
+  protected get isOverdue(): boolean {
+    return isOverdue(this.state, this.clock.now());
+  }
+
+  protected missing(): readonly string[] {
+    const present = this.present();
+    if (this.#isGathering) return awaitedIn(this.state).filter((id) => !present.has(id));
+    return this.state.stepping.asked.filter((id) => present.has(id) && !this.hasAnswered(id));
+  }
+
+  /** Who can be asked, in the order of ids. */
+  protected present(): ReadonlySet<string> {
+    const awaited = awaitedIn(this.state);
+    return new Set(
+      membersOf(this.state.stepping).flatMap(({ participant, isAway }) =>
+        isAway || !awaited.includes(participant) ? [] : [participant],
+      ),
+    );
+  }
+
+  /** Once it is known how many rows there are. */
+  protected planLength(): void {
+    const { stepping } = this.state;
+    const length = this.plan.lengthFor(rowsOf(stepping));
+    const headSteps = labelsOf(stepping).length === 0 ? 0 : (this.plan.head?.steps ?? 0);
+    this.change({
+      ...length,
+      planned: length.steps,
+      steps: headSteps + length.steps,
+      headSteps,
+      begunAfter: headSteps,
+    });
+  }
+
+  /** One optimiser step on the mean gradient of the open step. */
+  protected learn(mean: NamedTensors, loss: number): void {
+    const { round, rounds, stepping } = this.state;
+    const { step, steps } = stepping;
+    const isOfHead = isHeadStep(stepping, round);
+    const gradientNorm = isOfHead ? this.#learnHead(mean) : this.#optimiser.take(mean, this.#rate());
+    this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
+    if (isOfHead) return;
+    this.change(withStep(stepping, loss, gradientNorm));
+    this.#beginAgainIfVain();
+  }
+
+  /** After the last of these steps, the optimiser begins anew from the fitted head. */
+  #learnHead(mean: NamedTensors): number {
+    const { stepping } = this.state;
+    const { step, headSteps } = stepping;
+    const head = expectDefined(this.plan.head, 'steps of the head');
+    const gradient = withPenalty(mean, this.values, head, rowsOf(stepping));
+    const rateOf = (name: string): number => (head.tensors.includes(name) ? head.rate : 0);
+    const gradientNorm = this.#optimiser.take(gradient, this.#rate(), rateOf);
+    if (step === headSteps) this.#optimiser.reset(this.#optimiser.copy());
+    this.change({ taken: step === headSteps ? 0 : step });
+    return gradientNorm;
+  }
+
+  /** In the first round only: later, others rely on what was published. */
+  #beginAgainIfVain(): void {
+    const { round, stepping } = this.state;
+    const { restarts: most = 0 } = this.plan;
+    if (round > 1 || stepping.restarts >= most || !learnsNothing(stepping)) return;
+    this.#optimiser.reset(this.adapter);
+    this.change(begunAgain(stepping));
+    this.outbox.tell({ kind: 'begun-again', round, steps: stepping.step });
+  }
+
+  protected nextStep(): void {
+    const { step, steps } = this.state.stepping;
+    if (step < steps) return this.openStep(step + 1);
+    const outcome = { ...this.closeRound(), receipts: [] };
+    const { round, rounds, stepping } = this.state;
+    const next = { round: round + 1, rounds, isOpen: this.plan.isLengthOpen === true };
+    const begun = { step: 1, steps: stepsOfNext(stepping, next), before: stepping.before + steps, asked: [] };
+    if (!this.endRound(this.#optimiser.copy(), outcome, { stepping: { ...stepping, ...begun } })) return;
+    this.openRound();
+    this.openStep(1);
+  }
+
+  protected override openRound(): void {
+    const { round, rounds, stepping } = this.state;
+    const waitMs = stepping.steps === 0 ? (this.plan.startMs ?? null) : null;
+    this.state = openedAt(this.state, this.clock.now(), waitMs);
+    // The deadline is a step's.
+    this.outbox.tell({ kind: 'round-started', round, rounds, deadline: null });
+  }
+
+  /** Of the open step, but for the rows that it is about. */
+  protected question(): Omit<MessageOf<'step'>, 'part' | 'batch'> {
+    const { round, rounds, planHash, quorum, stepping } = this.state;
+    const { step, steps, begunAfter, restarts, headSteps } = stepping;
+    const deadlineMs = deadlineOf(this.state);
+    return {
+      kind: 'step',
+      round,
+      rounds,
+      step,
+      steps: Math.max(1, steps),
+      ...stepsAround(stepping, { round, rounds }),
+      planHash,
+      rate: steps === 0 ? 0 : this.#rate(),
+      quorum,
+      deadline: deadlineMs === null ? null : isoTime(deadlineMs),
+      ...(restarts > 0 && { begunAfter }),
+      ...(headSteps > 0 && { labelWeights: labelWeightsOf(labelsOf(stepping)) }),
+      ...(isHeadStep(stepping, round) && { isHeadOnly: true as const }),
+    };
+  }
+
+  /** What the learning rates are multiplied by in the open step. */
+  #rate(): number {
+    const { round, rounds, stepping } = this.state;
+    if (isHeadStep(stepping, round)) return rateOfHeadStep(stepping);
+    return rateOfStep(stepping, { round, rounds, warmupFraction: this.plan.warmupFraction });
+  }
+
+  protected change(change: Partial<Stepping>): void {
+    this.state = { ...this.state, stepping: { ...this.state.stepping, ...change } };
+  }
+}
