@@ -7,7 +7,7 @@ import { asFailure, Failure, hasCode, type FailureCode, orFail } from '../base/f
 import { parseHostPort, type HostPort } from '../base/host-port.ts';
 import { formatCount } from '../report/format.ts';
 import type { GivenFlags } from './asked.ts';
-import { flagOf } from './parse-options.ts';
+import { flagOf } from '../protocol/options/option.ts';
 
 /** Null when it was not given, or is empty. */
 export function optionalText(given: GivenFlags, name: string): string | null {

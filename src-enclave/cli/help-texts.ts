@@ -208,3 +208,11 @@ Environment:
   HTTPS_PROXY, HTTP_PROXY, ALL_PROXY, NO_PROXY   the way out of the hospital
   NODE_EXTRA_CA_CERTS                            file with the root certificate of a proxy that opens TLS
 `;
+
+export const predictExamples = `
+Examples:
+  $ cloister predict --adapter runs/mine --data new.xlsx --text Letter --id "Patient ID" --out answers.csv
+      label, probabilities and the deciding passage of each letter
+  $ cloister predict --adapter runs/mine --data letters/ --text text --id file --out answers.xlsx --resume
+      a folder of letters, from where it was stopped
+`;

@@ -5,7 +5,7 @@ import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
-import { type PredictOptions, predictSchema } from '../protocol/options/predict-options.ts';
+import { flagOf } from '../protocol/options/option.ts';
 import {
   type EvaluateOptions,
   evaluateSchema,
@@ -19,6 +19,8 @@ import {
   type TrainOptions,
   trainSchema,
   usualThreads,
+  type PredictOptions,
+  predictSchema,
 } from '../protocol/options/run-options.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
@@ -50,17 +52,13 @@ export function parsePredictOptions(given: GivenFlags, { cores, storeRoot }: Mac
   return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
 }
 
-/** The flag of an option: `learningRate` is `--learning-rate`. */
-export function flagOf(option: string): string {
-  return `--${option.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-}
-
 function surroundings(given: GivenFlags, machine: Machine): RunSurroundings {
   const { cores, storeRoot, datasetTask } = machine;
   return { cores, storeRoot, given: Object.keys(given).sort(), datasetTask };
 }
 
-function parse<Schema extends z.ZodType>(schema: Schema, given: GivenFlags): z.output<Schema> {
+/** @throws Failure `option-invalid` that names the flag and what it accepts. */
+export function parse<Schema extends z.ZodType>(schema: Schema, given: GivenFlags): z.output<Schema> {
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
   const sentences = parsed.error.issues.map((issue) => describe(issue, given));

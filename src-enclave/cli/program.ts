@@ -23,8 +23,9 @@ import {
   simulateFlags,
   trainFlags,
   verifyFlags,
+  generateFlags,
+  predictFlags,
 } from './flags.ts';
-import { generateFlags } from './generate-flags.ts';
 import {
   acceleratorExamples,
   auditExamples,
@@ -37,10 +38,10 @@ import {
   simulateExamples,
   trainExamples,
   verifyExamples,
+  predictExamples,
 } from './help-texts.ts';
 import type { ModelAction } from './model-commands.ts';
 import type { PadRequest } from './pad-commands.ts';
-import { predictExamples, predictFlags } from './predict-flags.ts';
 import { dataCommands } from './data-program.ts';
 import type { Asked } from './asked.ts';
 import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';

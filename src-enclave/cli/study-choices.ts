@@ -1,65 +1,19 @@
 // What a study office chooses, from the flags of cloister study.
 
+import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { samples } from '../protocol/datasets/samples.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
-import { parseTrainOptions } from './parse-options.ts';
-import {
-  combiningText,
-  defaultCombining,
-  fewestInSum,
-  isSecure,
-  needsRounds,
-  type Aggregation,
-} from '../protocol/wire/aggregation-rule.ts';
+import { parseTrainOptions, parse } from './parse-options.ts';
+import { defaultCombining, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
-import { splitSchema, togetherSchema, type Together, type TrainingNumber } from '../protocol/results/run-events.ts';
-import type { TrainOptions } from '../protocol/options/run-options.ts';
-import type { Recipe } from '../protocol/study/study.ts';
-import { taskSchema, taskList, supports } from '../protocol/tasks/index.ts';
+import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
-
-/** What belongs to the study itself; everything else is how its hospitals train. */
-const studyFlagNames = [
-  'title',
-  'office',
-  'purpose',
-  'hospitals',
-  'minimum',
-  'rounds',
-  'deadline',
-  'channel',
-  'licence',
-  'simulated',
-  'labels',
-  'task',
-  'cut',
-  'states',
-  'noise',
-  'keepModel',
-  'together',
-  'line',
-  'aggregate',
-  'closed',
-  'server',
-  'policy',
-  'days',
-  'flower',
-  'authority',
-] as const;
-
-export function textFlag(given: GivenFlags, name: string, otherwise: string | null): string {
-  return (given[name] === undefined && otherwise !== null ? otherwise : neededText(given, name)).trim();
-}
-
-export function wholeFlag(given: GivenFlags, name: string, otherwise: number, least = 1): number {
-  const value = given[name] === undefined ? otherwise : Number(given[name]);
-  if (Number.isSafeInteger(value) && value >= least) return value;
-  throw new Failure('option-invalid', `--${name} must be a whole number of at least ${least}.`);
-}
+import { meansRounds } from '../protocol/options/conflicts.ts';
+import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 
 const idOf = (title: string): string =>
   title
@@ -68,96 +22,14 @@ const idOf = (title: string): string =>
     .replaceAll(/^-+|-+$/g, '')
     .slice(0, 60);
 
-/** A study is split when it is told where. */
-function splitFlags(given: GivenFlags): Pick<Recipe, 'split'> {
-  if (given['cut'] === undefined) {
-    if (['states', 'noise', 'keepModel'].every((name) => given[name] === undefined)) return {};
-    throw new Failure(
-      'option-invalid',
-      '--cut is needed with --states, --noise and --keep-model: how many layers stay at hospitals.',
-    );
-  }
-  const split = splitSchema.safeParse({
-    cut: Number(given['cut']),
-    format: given['states'] ?? 'fp16',
-    noise: Number(given['noise'] ?? 0),
-    ...(given['keepModel'] === true ? { keepsModel: true } : {}),
-  });
-  if (split.success) return { split: split.data };
-  throw new Failure(
-    'option-invalid',
-    '--cut must be a number of layers, --states fp32, fp16 or int8, and --noise a share from 0 to 100.',
-  );
-}
-
-/** Whoever names rounds, or how long one may take, means them; so does a split study. Steps would soon use up a pad book. */
-function togetherFlag(given: GivenFlags): Together {
-  const aggregation = aggregationFlag(given);
-  const meansRounds =
-    given['channel'] === 'pad' ||
-    (aggregation !== 'fedavg' && needsRounds(aggregation)) ||
-    ['rounds', 'epochs', 'deadline', 'cut', 'flower', 'epsilon'].some((name) => given[name] !== undefined);
-  const together = togetherSchema.safeParse(given['together'] ?? (meansRounds ? 'rounds' : 'steps'));
-  if (!together.success) throw new Failure('option-invalid', '--together must be steps or rounds.');
-  if (together.data === 'steps' && given['cut'] !== undefined)
-    throw new Failure('option-invalid', '--together steps does not go with --cut: the server trains there.');
-  if (together.data === 'steps' && given['epsilon'] !== undefined)
-    throw new Failure(
-      'option-invalid',
-      '--together steps does not go with --epsilon: noise for each person needs rounds.',
-    );
-  return together.data;
-}
-
-function privacyOf(training: TrainOptions, given: GivenFlags): Pick<Recipe, 'privacy'> {
-  if (training.epsilon === null) return {};
-  if (given['cut'] !== undefined)
-    throw new Failure('option-invalid', '--epsilon does not go with --cut: there, what leaves are hidden states.');
-  return { privacy: { epsilon: training.epsilon, delta: training.delta ?? usualDelta } };
-}
-
-/** Of the slowest hospital; null where a person chose how to train together. */
-function lineFlag(given: GivenFlags): number | null {
-  const line = Number(given['line'] ?? 10);
-  if (!(line > 0 && line <= 1e6)) throw new Failure('option-invalid', '--line must be Mbit/s, from 0.01 to 1000000.');
-  return given['together'] === undefined ? line : null;
-}
-
-/** What may follow the rows of all hospitals; `open` is what nobody chose, but for the passes. */
-function fittedOf(given: GivenFlags, open: readonly TrainingNumber[]): TrainingNumber[] {
-  const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
-  return arePassesOpen ? ['epochs', ...open] : [...open];
-}
-
-/** Answers that are written have no labels to be judged by. */
-function restartsOf({ restarts, task }: TrainOptions): { readonly restarts?: number } {
-  return restarts === null || restarts === 0 || !supports(task, 'restarts') ? {} : { restarts };
-}
-
-function aggregationFlag(given: GivenFlags): Aggregation {
-  if (given['aggregate'] === undefined)
-    return given['cut'] === undefined && given['flower'] === undefined ? defaultCombining : 'fedavg';
-  const combining = combiningText.safeParse(given['aggregate']);
-  if (combining.success) return combining.data;
-  throw new Failure('option-invalid', `--aggregate ${combining.error.issues[0]?.message}.`);
-}
-
 /** Seconds; steps wait shorter than rounds, but longer for the first. */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
 
-function deadlineFlag(given: GivenFlags, together: Together): number | null {
-  if (given['deadline'] === undefined) return given['cut'] === undefined ? defaultDeadline[together] : null;
-  if (given['deadline'] === 'none') return null;
-  const deadline = Number(given['deadline']);
-  if (deadline > 0 && deadline <= 31_536_000) return deadline;
-  throw new Failure('option-invalid', '--deadline must be the seconds of a round, from 1 to 31536000, or none.');
-}
+type Chosen = z.output<typeof studySchema>;
 
-function minimumFlag(given: GivenFlags, hospitals: readonly string[]): number {
-  const aggregation = aggregationFlag(given);
-  const usual = isSecure(aggregation) ? fewestInSum : 2;
-  const minimum = wholeFlag(given, 'minimum', Math.min(usual, hospitals.length));
-  if (minimum > 1 || hospitals.length === 1 || given['simulated'] === true) return minimum;
+function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hospitals: number): number {
+  const least = minimum ?? Math.min(isSecure(aggregation) ? fewestInSum : 2, hospitals);
+  if (least > 1 || hospitals === 1 || simulated) return least;
   throw new Failure(
     'option-invalid',
     'With --minimum 1 a round could end with one hospital, and all others would get what it alone learned, as it is. Text can be worked out from that. Give 2 or more; only simulated studies may do with 1.',
@@ -171,66 +43,59 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   return { ...given, aggregate: typeof aggregate === 'string' ? `${aggregate},secure` : 'secure' };
 }
 
+/** How hospitals train is resolved as for `cloister train`, with one pass in a round. */
+function trainingOf(given: GivenFlags, context: CliContext): TrainOptions {
+  const own = Object.entries(given).filter(([name]) => name in adapterOptions || name in trainingOptions);
+  return parseTrainOptions({ epochs: '1', ...Object.fromEntries(own) }, context);
+}
+
 /** What the office chooses, from its flags. @throws Failure option-invalid. */
 export async function choicesOf(flags: GivenFlags, context: CliContext): Promise<StudyChoices> {
   const given = withSecure(flags);
-  const rest = Object.fromEntries(
-    Object.entries(given).filter(([name]) => !studyFlagNames.some((own) => own === name)),
-  );
-  const training = parseTrainOptions({ epochs: '1', ...rest }, context);
-  const title = textFlag(given, 'title', null);
-  const hospitals = textFlag(given, 'hospitals', null)
-    .split(',')
-    .map((name) => name.trim());
-  const channel = textFlag(given, 'channel', 'keystream');
-  if (channel !== 'keystream' && channel !== 'pad')
-    throw new Failure('option-invalid', '--channel must be keystream or pad.');
-  const { data: task } = taskSchema.safeParse(textFlag(given, 'task', 'pair'));
-  if (task === undefined) throw new Failure('option-invalid', `--task must be ${taskList}.`);
-  const sampleLabels = given['task'] === undefined ? samples.pairs.labels.join(',') : '';
-  const labels = typeof given['labels'] === 'string' ? given['labels'] : sampleLabels;
-  const together = togetherFlag(given);
-  const deadlineSeconds = deadlineFlag(given, together);
+  const chosen = parse(studySchema, given);
+  const { title, office, purpose, task, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
+  const training = { ...trainingOf(given, context), task };
+  const { open, restarts } = training;
+  const hospitals = chosen.hospitals.split(',').map((name) => name.trim());
+  const together = chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : 'steps');
+  const aggregation = chosen.aggregate ?? (cut === null && chosen.flower === null ? defaultCombining : 'fedavg');
+  const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
+  const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
+  const split = cut === null ? null : { cut, format: chosen.states, noise: chosen.noise };
   return {
     id: idOf(title),
     title,
-    office: textFlag(given, 'office', null),
-    purpose: textFlag(given, 'purpose', null),
-    isSimulated: given['simulated'] === true,
+    office,
+    purpose,
+    isSimulated: chosen.simulated,
     hospitals,
-    ...(given['closed'] === true || given['cut'] !== undefined ? {} : { mayAddHospitals: true as const }),
-    minimumHospitals: minimumFlag(given, hospitals),
-    rounds: wholeFlag(given, 'rounds', 3),
-    ...(together === 'steps'
-      ? {
-          together: {
-            fitted: fittedOf(given, training.open),
-            line: lineFlag(given),
-            ...restartsOf(training),
-            startSeconds: deadlineSeconds === null ? null : defaultDeadline.start,
-            roundSeconds: given['deadline'] === undefined ? defaultDeadline.rounds : deadlineSeconds,
-          },
-        }
-      : {}),
-    aggregation: aggregationFlag(given),
+    ...(chosen.closed || cut !== null ? {} : { mayAddHospitals: true as const }),
+    minimumHospitals: minimumOf(chosen, aggregation, hospitals.length),
+    rounds,
+    ...(together === 'steps' && {
+      together: {
+        fitted: arePassesOpen ? ['epochs', ...open] : [...open],
+        line: chosen.together === null ? chosen.line : null,
+        ...(restarts !== null && restarts > 0 && { restarts }),
+        startSeconds: deadlineSeconds === null ? null : defaultDeadline.start,
+        roundSeconds: deadline === null ? defaultDeadline.rounds : deadlineSeconds,
+      },
+    }),
+    aggregation,
     deadlineSeconds,
     channel,
     ...flowerFlag(given),
-    model: training.model,
-    licence: textFlag(given, 'licence', training.model === 'minilm-med' ? 'Apache-2.0' : null),
+    model,
+    licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : neededText(given, 'licence')),
     storeRoot: context.storeRoot,
     recipe: {
-      ...recipeOf(
-        { ...training, task },
-        labels
-          .split(',')
-          .map((label) => label.trim())
-          .filter((label) => label !== ''),
-        { ...splitFlags(given), ...privacyOf(training, given) },
-      ),
+      ...recipeOf(training, chosen.labels ?? (given['task'] === undefined ? samples.pairs.labels : []), {
+        ...(split && { split: { ...split, ...(chosen.keepModel && { keepsModel: true }) } }),
+        ...(epsilon !== null && { privacy: { epsilon, delta: delta ?? usualDelta } }),
+      }),
       maxTokens: training.maxTokens,
-      ...(training.headFirst && given['cut'] !== undefined ? { headFirst: true } : {}),
-      ...(training.open.includes('batch') ? { hasSmallerBatches: true } : {}),
+      ...(training.headFirst && cut !== null && { headFirst: true }),
+      ...(open.includes('batch') && { hasSmallerBatches: true }),
     },
   };
 }

@@ -19,8 +19,8 @@ import { rememberOffice } from '../host/known-offices.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { describeTerms } from './describe-terms.ts';
-import { optionalText, readPolicy } from './given-flags.ts';
-import { choicesOf, textFlag, wholeFlag } from './study-choices.ts';
+import { optionalText, readPolicy, neededText, wholeNumber } from './given-flags.ts';
+import { choicesOf } from './study-choices.ts';
 import { describeTogether } from '../report/describe-together.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
@@ -36,7 +36,7 @@ function placeFlags(
 ): Place | null {
   const server = optionalText(given, 'server');
   if (server === null) return null;
-  const days = wholeFlag(given, 'days', 14);
+  const days = wholeNumber(given, 'days') ?? 14;
   if (flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
   if (named === null && !isSimulated)
@@ -100,8 +100,8 @@ const nextSteps = (path: string, { forOperator, invitations }: SentFiles): reado
 
 /** What an invitation says of the server where no flag does: as the study was told last. */
 function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }: OfficeFolder): Place {
-  const server = textFlag(given, 'server', known);
-  const days = wholeFlag(given, 'days', 14);
+  const server = (optionalText(given, 'server') ?? known ?? neededText(given, 'server')).trim();
+  const days = wholeNumber(given, 'days') ?? 14;
   if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
   if (named === null && kept === null) throw new Failure('option-invalid', '--policy is needed.');
@@ -112,13 +112,13 @@ function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }:
 
 /** @throws Failure. */
 export async function invite({ given, print }: Asked): Promise<void> {
-  const folder = readOfficeFolder(textFlag(given, 'study', null));
+  const folder = readOfficeFolder(neededText(given, 'study').trim());
   const { terms } = folder;
-  const hospital = textFlag(given, 'hospital', null);
+  const hospital = neededText(given, 'hospital').trim();
   const isNamed = terms.hospitals.includes(hospital);
   expectInvitable(terms, hospital);
   const place = invitedPlace(given, folder);
-  const out = textFlag(given, 'out', `${terms.id}-${hospital}.cloister-study`);
+  const out = optionalText(given, 'out') ?? `${terms.id}-${hospital}.cloister-study`;
   if (existsSync(out)) throw new Failure('run-exists', `${out} is there already. Give another name with --out.`);
   const { text, expiresAt } = invitationOf(folder, { ...place, hospital });
   const { officeKey } = readInvitation(Buffer.from(text));

@@ -1,78 +1,27 @@
 // What can be asked of the commands for studies between hospitals.
 
-import { taskList } from '../protocol/tasks/index.ts';
 import {
-  adapterGroup,
-  aggregateFlag,
-  dataGroup,
   joinedFlags,
-  lineFlag,
   officeKeyFlag,
   output,
   padFlag,
-  registeredGroup,
-  shieldingFlags,
-  privacyFlags,
-  statesFlags,
   threadsFlag,
-  trainingGroup,
   type Flag,
   type FlagGroup,
+  flagsOf,
+  passphraseFlag,
 } from './flags.ts';
+import { dataHeading, registeredHeading } from '../protocol/options/commands.ts';
+import {
+  dataOptions,
+  privacyOptions,
+  registeredOptions,
+  shieldingOptions,
+  writingOptions,
+} from '../protocol/options/table.ts';
 
 const studyFlag: Flag = ['--study <dir>', 'the folder of the study, or its study.json'];
 const policyFlag: Flag = ['--policy <file>', 'attestation policy that hospitals go by'];
-
-export const studyFlags: readonly FlagGroup[] = [
-  [
-    'The study:',
-    ['--title <text>', 'its title'],
-    ['--office <text>', 'who runs it and signs its invitations'],
-    ['--purpose <text>', 'what the adapter is for'],
-    ['--hospitals <a,b,…>', 'names of the hospitals that can take part'],
-    [
-      '--together <how>',
-      'steps (one optimiser for the gradients of all) or rounds (each trains, adapters are averaged)',
-      'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow line',
-    ],
-    lineFlag,
-    aggregateFlag,
-    [
-      '--secure-aggregation',
-      'the server learns the sum of what hospitals have, and no part of it; as --aggregate secure',
-    ],
-    ['--minimum <n>', 'contributions that a round needs at its deadline', '2; 3 with --secure-aggregation'],
-    ['--rounds <n>', 'rounds', '3'],
-    [
-      '--deadline <seconds>',
-      'how long a round, or a step, waits for who is missing; none: for ever',
-      'a day for a round, 10 minutes for a step, 3 days for the first',
-    ],
-    ['--closed', 'the office cannot add hospitals later'],
-    ['--channel <mode>', 'keystream, or pad for one-time pads', 'keystream'],
-    ['--licence <text>', 'licence of the model', 'Apache-2.0 of the built-in one'],
-    ['--simulated', 'the server proves nothing: for trying out'],
-    ['--flower <fab>', 'run it on a Flower SuperLink, by this app bundle (docs/flower.md)'],
-    ['--cut <layers>', 'split the model: so many layers stay at hospitals', 'not split'],
-    ...statesFlags,
-    ['--keep-model', 'the server keeps the model and answers; no adapter leaves it'],
-  ],
-  [
-    'What is learned:',
-    ['--task <task>', taskList, 'pair'],
-    ['--labels <a,b,…>', 'the labels in order', 'those of the sample data'],
-  ],
-  [
-    'Its server, for one file for each party in the folder send (or later: cloister invite):',
-    ['--server <url>', 'where it will be, such as wss://study.example.org:7443'],
-    ['--policy <file>', 'attestation policy that hospitals go by', 'simulated: any'],
-    ['--days <n>', 'how long invitations can be used for the first time', '14'],
-  ],
-  adapterGroup,
-  trainingGroup('1; adapter head 5', 'passes over its own data by each hospital in a round'),
-  ['People in the data, whom each hospital hides:', ...privacyFlags],
-  output,
-];
 
 export const inviteFlags: readonly FlagGroup[] = [
   [
@@ -108,16 +57,21 @@ export const serveFlags: readonly FlagGroup[] = [
 
 const serverFlag: Flag = ['--server <url>', 'where the server is now, if it has moved', 'as the invitation says'];
 
-const [dataHeading, ...dataFlags] = dataGroup;
+const { task: _task, labels: _labels, sample: _sample, ...ownRows } = dataOptions;
 
 export const joinFlags: readonly FlagGroup[] = [
   ['The agreement:', ['--approve <hash>', 'agree to the terms with this hash', 'asked'], officeKeyFlag],
   [
     dataHeading,
-    ...dataFlags.filter(([flag]) => !/^--(task|labels|sample) /.test(flag)),
+    ...flagsOf(ownRows),
     ['--map <a=b,…>', 'labels that your rows have otherwise than the study, such as ja=true,nein=false'],
   ],
-  [...registeredGroup, ['--without-withdrawn', 'go on after a withdrawal that stopped it, without those rows']],
+  [
+    registeredHeading,
+    ...flagsOf(registeredOptions),
+    passphraseFlag,
+    ['--without-withdrawn', 'go on after a withdrawal that stopped it, without those rows'],
+  ],
   [
     'This computer:',
     ['--state <dir>', 'what must survive a restart', 'studies in CLOISTER_HOME'],
@@ -125,13 +79,13 @@ export const joinFlags: readonly FlagGroup[] = [
     serverFlag,
     ['--reattest <minutes>', 'how often the server must prove itself again', '30'],
     threadsFlag,
-    ...shieldingFlags,
+    ...flagsOf(shieldingOptions),
   ],
   [
     'Once the study is over:',
     ['--alone', 'only find out what joining brought: trains on these rows alone, and compares on the same test rows'],
   ],
-  ['People in the data (the terms may ask for it; here you can ask for more):', ...privacyFlags],
+  ['People in the data (the terms may ask for it; here you can ask for more):', ...flagsOf(privacyOptions)],
   output,
 ];
 
@@ -139,5 +93,12 @@ export const leaveFlags: readonly FlagGroup[] = [['This computer:', ...joinedFla
 
 export const placeFreeFlags: readonly FlagGroup[] = [
   ['The place:', ['--hospital <name>', 'whose place is freed']],
+  output,
+];
+
+export const askFlags: readonly FlagGroup[] = [
+  ['The question:', ['--pair <text>', 'the second text, where the study compares two']],
+  ['How:', ...flagsOf(writingOptions)],
+  ['This computer:', ...joinedFlags, threadsFlag],
   output,
 ];

@@ -1,9 +1,8 @@
 // The commands of studies between hospitals.
 
-import { output } from './flags.ts';
+import { output, studyFlags } from './flags.ts';
 import { officeCommands } from './office-flags.ts';
-import { inviteFlags, joinFlags, leaveFlags, placeFreeFlags, serveFlags, studyFlags } from './study-flags.ts';
-import { askFlags } from './generate-flags.ts';
+import { inviteFlags, joinFlags, leaveFlags, placeFreeFlags, serveFlags, askFlags } from './study-flags.ts';
 import {
   askExamples,
   inviteExamples,

@@ -6,9 +6,9 @@ import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
 import { joinParameters, layOutParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
 import { updateAdamW, type AdamWState } from '../training/optimizer/adamw.ts';
 import { clipByGlobalNorm } from '../training/optimizer/clip.ts';
+import { maxGradientNorm } from '../training/recipe.ts';
 
 const weightDecay = 0;
-const maxGradientNorm = 1;
 const parts = ['parameters', 'firstMoment', 'secondMoment'] as const;
 
 export class StepOptimiser {

@@ -6,12 +6,12 @@ import { bytesOfStates } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { learnHeadFirst, type Learned, type Tune } from '../training/head-first/head-first.ts';
 import type { TrainingNumbers } from '../training/recipe.ts';
-import { linearSchedule } from '../training/optimizer/schedule.ts';
 import { Trainer, type TrainingStep } from '../training/trainer.ts';
 import { briefly } from '../protocol/results/case-figures.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { RunContext } from './run-context.ts';
-import { centralTrainer } from './plan/trainer-options.ts';
+import { trainerOptions } from './plan/trainer-options.ts';
+import { plannedRecipe } from '../protocol/results/run-events.ts';
 
 /** Windows that are read between two signs of progress. */
 const windowsInPiece = 128;
@@ -54,15 +54,9 @@ type Training = {
 export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
   return async function* (texts, initial, labelOffsets) {
     const { plan } = context.prepared;
-    const { batch: batchSize, ...own } = numbers(texts);
-    const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, batchSize);
-    const schedule = linearSchedule(steps, plan.training.warmupFraction);
-    const options = centralTrainer(
-      { ...plan, training: { ...plan.training, ...own, batchSize } },
-      own.epochs,
-      schedule,
-      stream,
-    );
+    const own = numbers(texts);
+    const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
+    const options = trainerOptions({ ...plannedRecipe(plan), ...own }, steps, stream);
     const rules = labelOffsets && { roundRules: { labelOffsets } };
     const trainer = yield* context.train(
       { name, isRound: false },

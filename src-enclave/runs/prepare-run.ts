@@ -18,7 +18,7 @@ import type { SimulateOptions, TrainOptions } from '../protocol/options/run-opti
 import { fingerprintTexts, type EncodedText } from '../training/batching/encode.ts';
 import { openSession } from '../training/activations/activation-cache.ts';
 import type { ModelSession } from '../training/model-session.ts';
-import { warmupFraction } from '../training/recipe.ts';
+import { maxGradientNorm, warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { writes, expectSupport } from '../protocol/tasks/index.ts';
@@ -40,6 +40,7 @@ import {
   type SharedOptions,
 } from './run-model.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
+import { planOptions } from '../protocol/options/recorded.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -106,7 +107,7 @@ function describeAdapter(options: SharedOptions, definition: ModelDefinition): R
     alpha: isLora ? adapter.alpha : null,
     dropout: isLora ? adapter.dropout : 0,
     targets: isLora ? (adapter.targets === 'all-linear' ? ['all-linear'] : [...adapter.targets]) : [],
-    ...(options.dora ? { dora: true } : {}),
+    ...planOptions('adapter', options),
     virtualTokens: isPromptMethod(adapter) ? options.virtualTokens : null,
     trainableParameters: layout.length,
   };
@@ -237,7 +238,8 @@ async function prepareWith(
       headLearningRate: options.headLearningRate,
       warmupFraction: command === 'train' ? warmupFraction : 0,
       weightDecay: 0,
-      maxGradientNorm: 1,
+      maxGradientNorm,
+      ...planOptions('training', options),
       ...(command === 'train' && options.restarts !== null ? { restarts: options.restarts } : {}),
       ...recipe,
       ...(cut === null ? {} : { cut }),

@@ -11,13 +11,12 @@ import { cutLimits } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import type { Learned, Tune } from '../training/head-first/head-first.ts';
 import { ModelSession } from '../training/model-session.ts';
-import { linearSchedule } from '../training/optimizer/schedule.ts';
 import { Diverged, Trainer } from '../training/trainer.ts';
 import { gentlerRate } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates, statesFolder } from './split/compute-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
-import { centralTrainer } from './plan/trainer-options.ts';
+import { trainerOptions } from './plan/trainer-options.ts';
 import { withRecipe } from './plan/fitting-batch.ts';
 import { learnInOnePlace, readOnce } from './centralised.ts';
 import { hiding, learningUpTo, whose, withPersonalPrivacy } from './plan/plan-dp-sgd.ts';
@@ -27,6 +26,7 @@ import type { OpenEngine } from './compute/run-engine.ts';
 import { RunContext, type RunHandles } from './run-context.ts';
 import type { Trained } from './evaluation/run-judge.ts';
 import { beginAgain, watchTraining } from './watch-training.ts';
+import { plannedRecipe } from '../protocol/results/run-events.ts';
 
 const name = 'train';
 
@@ -41,13 +41,13 @@ async function* trainToEnd(
 ): AsyncGenerator<RunEvent, Trainer, void> {
   const { state, prepared } = context;
   const { plan } = prepared;
-  const { warmupFraction, restarts: mostRestarts = 0 } = plan.training;
+  const { restarts: mostRestarts = 0 } = plan.training;
   const steps = options.epochs * Trainer.stepsPerEpoch(texts.length, options.batch);
   const { privacy } = plan;
   const noisy = privacy?.parties[name];
   const hidden = noisy && hiding(noisy, await noiseKeyIn(context.folder.path));
   const asked = {
-    ...centralTrainer(plan, options.epochs, linearSchedule(hidden?.privacy.steps ?? steps, warmupFraction)),
+    ...trainerOptions({ ...plannedRecipe(plan), epochs: options.epochs }, hidden?.privacy.steps ?? steps),
     ...hidden,
     ...(labelOffsets && { roundRules: { labelOffsets } }),
   };

@@ -11,17 +11,17 @@ import type { RunEvent } from '../protocol/results/run-events.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
 import { computeStates, statesFolder } from '../runs/split/compute-states.ts';
-import { roundTrainer } from '../runs/plan/trainer-options.ts';
+import { trainerOptions } from '../runs/plan/trainer-options.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
 import { serverLayersId } from '../server/server-layers.ts';
 import { cutLimits } from '../training/activations/cut-parts.ts';
 import { startFromHead } from '../training/head-first/fit-head.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { ModelSession } from '../training/model-session.ts';
-import { linearSchedule } from '../training/optimizer/schedule.ts';
 import { Trainer } from '../training/trainer.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
+import { plannedRecipe } from '../protocol/results/run-events.ts';
 
 /** The server's place in journals, as released versions call it. */
 const name = 'back half';
@@ -43,7 +43,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
     const steps = epochs * Trainer.stepsPerEpoch(texts.length, batch);
     const fitted = prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
     const options = {
-      ...roundTrainer(plan, 0, 1, linearSchedule(rounds * steps, 0)),
+      ...trainerOptions(plannedRecipe(plan), rounds * steps),
       ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
     };
     const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;

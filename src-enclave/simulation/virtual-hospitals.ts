@@ -9,18 +9,18 @@ import type { Stepping } from '../federation/step-part.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
-import { roundTrainer } from '../runs/plan/trainer-options.ts';
+import { trainerOptions } from '../runs/plan/trainer-options.ts';
 import { hiddenRound } from '../runs/plan/plan-dp-sgd.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { roundRules, toldLabels } from '../training/federated/round-rules.ts';
-import { linearSchedule } from '../training/optimizer/schedule.ts';
 import { StepGradients } from '../training/federated/step-gradients.ts';
 import { Trainer } from '../training/trainer.ts';
 import { countLabels } from '../training/collapse-detection.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import { measured } from './measured.ts';
 import type { RunRounds } from './simulation-parts.ts';
+import { plannedRecipe } from '../protocol/results/run-events.ts';
 
 type VirtualHospital = {
   readonly id: string;
@@ -60,12 +60,9 @@ async function* trainRound(
   const hidden = await hiddenRound(plan, { folder: folder.path, hospital: id, round, rounds });
   const start = flatParameters(definition.layout, adapter);
   const classes = prepared.labels.length;
-  const schedule = linearSchedule(
-    rounds * epochs * Trainer.stepsPerEpoch(texts.length, batch),
-    plan.training.warmupFraction,
-  );
+  const steps = rounds * epochs * Trainer.stepsPerEpoch(texts.length, batch);
   const options = {
-    ...roundTrainer(plan, index, round, schedule),
+    ...trainerOptions(plannedRecipe(plan), steps, index, round),
     ...roundRules(aggregate, { round, start, texts, allLabels }, classes),
     ...hidden?.options,
   };

@@ -38,6 +38,7 @@ import { planHeadSteps } from '../training/head-first/head-plan.ts';
 import { writes, expectSupport } from '../protocol/tasks/index.ts';
 import { hasMeanToRead } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
+import { recipeOptions } from '../protocol/options/recorded.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;
 
@@ -66,28 +67,11 @@ export function recipeOf(
   labels: readonly string[],
   more: Pick<Recipe, 'split' | 'keptLayers' | 'privacy'> = {},
 ): Omit<Recipe, keyof Reading> {
-  const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, readsMean } =
-    options;
-  const { task, epochs, batch, learningRate, headLearningRate, seed } = options;
   return {
-    task,
+    task: options.task,
     labels: [...labels],
-    adapter,
-    rank,
-    alpha,
-    dropout,
-    targets: targets === 'all' ? 'all' : [...targets],
-    rslora,
-    ...(dora ? { dora } : {}),
-    ...(biases ? { biases } : {}),
-    ...(readsMean ? { readsMean } : {}),
-    virtualTokens,
-    projection,
-    epochs,
-    batch,
-    learningRate,
-    headLearningRate,
-    seed,
+    ...recipeOptions(options),
+    ...(options.readsMean ? { readsMean: true } : {}),
     ...sparseOf(options),
     ...more,
   };

@@ -23,6 +23,8 @@ type ToTrain = {
 
 /** Of the steps, in which the rates go up from 0. */
 export const warmupFraction = 0.06;
+/** Gradients are clipped to this global norm. */
+export const maxGradientNorm = 1;
 
 /** Over long texts a fitted head leaves little to learn: more passes, or longer steps, make a model surer and no better. */
 const overLongTexts = { passes: 1, rateShare: 1 / 3 } as const;

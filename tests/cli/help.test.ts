@@ -8,15 +8,12 @@ import {
   simulateFlags,
   trainFlags,
   verifyFlags,
+  generateFlags,
+  predictFlags,
 } from '../../src-enclave/cli/flags.ts';
-import { generateFlags } from '../../src-enclave/cli/generate-flags.ts';
-import { flagOf } from '../../src-enclave/cli/parse-options.ts';
-import { predictFlags } from '../../src-enclave/cli/predict-flags.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
-import { evaluateSchema, simulateSchema, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { fakeContext } from './support/fake-context.ts';
 
-const longFlag = (flags: string) => flags.split(' ')[0] ?? '';
 const flagsOf = (groups: readonly FlagGroup[]) => groups.flatMap(([, ...own]) => own);
 
 describe('help', () => {
@@ -48,28 +45,6 @@ describe('help', () => {
     await runProgram(['--help'], context);
     for (const code of ['0', '1', '2', '3', '4', '130'])
       expect(context.stdout.text).toMatch(new RegExp(`^  ${code} `, 'm'));
-  });
-
-  it.each([
-    ['simulate', simulateFlags, simulateSchema],
-    ['train', trainFlags, trainSchema],
-    ['evaluate', evaluateFlags, evaluateSchema],
-  ])('of %s has exactly the options of its schema', (_command, groups, schema) => {
-    const listed = flagsOf(groups).map(([flag]) => longFlag(flag).replace('--no-', '--'));
-    const options = Object.keys(schema.shape).map(flagOf);
-    expect(listed.sort()).toEqual([...options, '--json', '--passphrase-file'].sort());
-  });
-
-  it('repeats the defaults of the schema', () => {
-    const { partition, targets, ...defaults } = simulateSchema.parse({});
-    const plain = Object.entries(defaults).flatMap(([option, value]) =>
-      typeof value === 'number' || typeof value === 'string' ? [{ option, text: String(value) }] : [],
-    );
-    const printed = new Map(flagsOf(simulateFlags).map(([flag, , otherwise]) => [longFlag(flag), otherwise]));
-    expect(plain.length).toBeGreaterThan(5);
-    expect(plain.map(({ option }) => printed.get(flagOf(option)))).toEqual(plain.map(({ text }) => text));
-    expect(printed.get('--targets')).toBe(String(targets));
-    expect(partition).toEqual(simulateSchema.parse({ partition: printed.get('--partition') }).partition);
   });
 });
 

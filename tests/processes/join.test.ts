@@ -359,7 +359,7 @@ describe('cloister study and invite', () => {
   it.each([
     [['--hospitals', 'Ash Hospital'], /lower-case letters/],
     [['--minimum', '3'], /more than there are/],
-    [['--channel', 'tls'], /keystream or pad/],
+    [['--channel', 'tls'], /one of keystream, pad/],
     [['--task', 'classification'], /--labels is needed/],
   ])('refuse %j', async (change, message) => {
     expect(errorOf(await here(['study', 'refused', ...words, ...change]))).toEqual(refusal('option-invalid', message));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dataFields } from '../../src-enclave/protocol/options/data-options.ts';
+import { dataOptions, registeredOptions } from '../../src-enclave/protocol/options/table.ts';
 import { fileChoiceNames, fileChoicesOf } from '../../src-enclave/protocol/study/hospital-job.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 
@@ -23,7 +23,7 @@ it('a hospital is told all that was said of a file, masks first of all', () => {
   // The study says the others; its task says which sample.
   const ofStudy = new Set(['dataset', 'study', 'task', 'labels', 'sample']);
   expect(fileChoiceNames.toSorted()).toEqual(
-    Object.keys(dataFields)
+    Object.keys({ ...dataOptions, ...registeredOptions })
       .filter((name) => !ofStudy.has(name))
       .toSorted(),
   );

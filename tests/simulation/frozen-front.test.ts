@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { centralTrainer } from '../../src-enclave/runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../src-enclave/runs/plan/trainer-options.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { train } from '../../src-enclave/runs/train.ts';
-import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { plannedRecipe } from '../../src-enclave/protocol/results/run-events.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-front-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -32,8 +32,8 @@ it('trains behind the cut as if the whole model were computed in every step', as
   const whole = await prepareRun(options, null);
   const { texts, initial, plan, definition } = whole;
   expect(definition.layout.entries.some(({ name }) => name.includes('layer.0.'))).toBe(false);
-  const schedule = linearSchedule(losses.length, plan.training.warmupFraction);
-  const trainer = new Trainer(whole.session, texts.train, centralTrainer(plan, 2, schedule), { initial });
+  const recipe = { ...plannedRecipe(plan), epochs: 2 };
+  const trainer = new Trainer(whole.session, texts.train, trainerOptions(recipe, losses.length), { initial });
   const expected: number[] = [];
   for await (const { loss } of trainer.run()) expected.push(loss);
   await whole.dispose();

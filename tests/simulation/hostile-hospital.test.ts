@@ -19,18 +19,18 @@ import {
   type SimulateOptions,
 } from '../../src-enclave/protocol/options/run-options.ts';
 import { withFittingBatch } from '../../src-enclave/runs/plan/fitting-batch.ts';
-import { roundTrainer } from '../../src-enclave/runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../src-enclave/runs/plan/trainer-options.ts';
 import { prepareRun, type PreparedRun } from '../../src-enclave/runs/prepare-run.ts';
 import { runCoordinator } from '../../src-enclave/simulation/run-coordinator.ts';
 import { withWayTogether } from '../../src-enclave/simulation/way-together.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { evaluateModel } from '../../src-enclave/training/evaluation/evaluation.ts';
-import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
 import { singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
+import { plannedRecipe } from '../../src-enclave/protocol/results/run-events.ts';
 
 const changed = (tensors: NamedTensors, change: (value: number, name: string, index: number) => number): NamedTensors =>
   new Map(
@@ -97,9 +97,9 @@ async function inRounds({ prepared, options }: Ready, attack: string | null): Pr
       const isHostile = attack !== null && index === hospitals.length - 1;
       const rows = isHostile && attack === 'wrong labels' ? wronged(own) : own;
       const perRound = options.epochs * Trainer.stepsPerEpoch(own.length, options.batch);
-      const schedule = linearSchedule(options.rounds * perRound, 0);
+      const steps = options.rounds * perRound;
       const initial = flatParameters(definition.layout, adapter);
-      const trainer = new Trainer(session, rows, roundTrainer(plan, index, round, schedule), { initial });
+      const trainer = new Trainer(session, rows, trainerOptions(plannedRecipe(plan), steps, index, round), { initial });
       for await (const step of trainer.run()) expect(step.loss).toBeGreaterThanOrEqual(0);
       const trained = splitParameters(definition.layout, trainer.parameters);
       const tensors = isHostile ? expectDefined(attacks[attack], attack)(trained, adapter) : trained;

@@ -18,14 +18,13 @@ import type { InvitationBody } from '../../protocol/study/study.ts';
 import { usualNumbers } from '../../protocol/options/usual-numbers.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
-import { roundTrainer } from '../../runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../runs/plan/trainer-options.ts';
 import { judgeModel, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { learnHeadFirst, type Tune } from '../../training/head-first/head-first.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { trainingRecipe, warmupFraction } from '../../training/recipe.ts';
-import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { besideShared } from '../../training/evaluation/paired.ts';
 import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
 import { areLong } from '../../training/batching/windows.ts';
@@ -47,20 +46,16 @@ export function aloneOptions(
   usual: { readonly isLong: boolean } | null = null,
 ): TrainerOptions {
   const { recipe, rounds, steps, hospitals } = terms;
-  const { seed, task, learningRate, headLearningRate } = recipe;
+  const { task, learningRate, headLearningRate } = recipe;
   const rates = { learningRate, headLearningRate };
-  const { batch, ...training } = usual
+  const numbers = usual
     ? trainingRecipe(usualNumbers(recipe), { ...usual, rows, task, open: trainingNumberSchema.options })
     : steps === undefined
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
       : trainingRecipe({ ...rates, batch: recipe.batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
-  const total = training.epochs * Trainer.stepsPerEpoch(rows, batch);
-  return roundTrainer(
-    { seed, training: { ...training, batchSize: batch, weightDecay: 0, maxGradientNorm: 1 } },
-    hospitals.indexOf(hospital),
-    1,
-    linearSchedule(total, steps === undefined && !usual ? 0 : warmupFraction),
-  );
+  const total = numbers.epochs * Trainer.stepsPerEpoch(rows, numbers.batch);
+  const warmup = steps === undefined && !usual ? 0 : warmupFraction;
+  return trainerOptions({ warmup, ...recipe, ...numbers }, total, hospitals.indexOf(hospital));
 }
 
 /** As `cloister train` would on these rows, where the terms are of a version that reads whole texts; else with the terms' numbers. */

@@ -6,7 +6,7 @@ import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { Learning, NoisyTraining, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
-import { roundTrainer } from '../../runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../runs/plan/trainer-options.ts';
 import {
   expectDpCompatible,
   planDpSgd,
@@ -19,7 +19,6 @@ import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { personalBatch } from '../../training/dp/dp-recipe.ts';
 import { roundRules } from '../../training/federated/round-rules.ts';
-import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { Trainer } from '../../training/trainer.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import type { RoundTrainingOptions } from './round-training.ts';
@@ -54,11 +53,10 @@ type Rounds = Pick<RoundTrainingOptions, 'trainerOptions'> & {
 /** @throws Failure option-invalid. */
 export function roundOptions({ invitation: { terms, hospital }, job, model, folder }: Training): Rounds {
   const { recipe, hospitals, rounds } = terms;
-  const { epochs, seed, learningRate, headLearningRate } = recipe;
+  const { epochs } = recipe;
   const { train: texts, labels, definition } = model;
   const wanted = privacyHere(terms, job);
   const batchSize = batchInStudy(terms, texts.length);
-  const training = { epochs, batchSize, learningRate, headLearningRate, weightDecay: 0, maxGradientNorm: 1 };
   const noisy = (): NoisyTraining | null => {
     if (wanted === null) return null;
     expectDpCompatible(definition);
@@ -68,12 +66,12 @@ export function roundOptions({ invitation: { terms, hospital }, job, model, fold
   };
   const noise = noisy();
   const steps = noise?.steps ?? rounds * epochs * Trainer.stepsPerEpoch(texts.length, batchSize);
-  const trainerOptions: Rounds['trainerOptions'] = async (round, start, allLabels) => ({
-    ...roundTrainer({ seed, training }, hospitals.indexOf(hospital), round, linearSchedule(steps, 0)),
+  const ofRound: Rounds['trainerOptions'] = async (round, start, allLabels) => ({
+    ...trainerOptions({ ...recipe, batch: batchSize }, steps, hospitals.indexOf(hospital), round),
     ...roundRules(terms.aggregation, { round, start, texts, allLabels }, labels.length),
     ...(noise && hiding(noise, await noiseKeyIn(folder), rounds)),
   });
   const learningOf: Rounds['learningOf'] = (round) =>
     noise && learningUpTo(noise, { party: hospital, sharesPeople: isByPerson(texts) }, (noise.steps / rounds) * round);
-  return { trainerOptions, learningOf };
+  return { trainerOptions: ofRound, learningOf };
 }

@@ -16,13 +16,13 @@ import { headModules } from '../heads/classification-head.ts';
 import { isPromptMethod, ModelDefinition, classesOf, type AdapterConfig } from '../model-definition.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
-import { taskSchema } from '../../protocol/tasks/index.ts';
 import { baseTensorsOf } from './base-tensors.ts';
 import { readDecision, writeDecision } from './decision-file.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
 import { readWordHead, writeWordHead } from './word-file.ts';
+import { taskSchema } from '../../protocol/results/run-events.ts';
 
 const largestJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';

@@ -55,6 +55,7 @@ import {
 } from '../study/study-record.ts';
 import { pageRequestSchema, reportRequestSchema, triedModelSchema, tryingCalls } from '../results/tried-models.ts';
 import { hidingEpsilonSchema, learningSchema } from '../dp/dp-plan.ts';
+import { formRanges } from '../options/table.ts';
 
 const id = z.object({ id: runIdSchema });
 const study = z.object({ id: studyIdSchema });
@@ -67,6 +68,8 @@ const acceleratorRequestSchema = z.object({
   threads: z.int().positive(),
 });
 export type AcceleratorRequest = z.infer<typeof acceleratorRequestSchema>;
+
+const within = ({ min, max }: { readonly min: number; readonly max: number }) => z.int().min(min).max(max);
 
 /** How virtual hospitals train together, with what only one way of it asks for. */
 const trainingMethodSchema = z.discriminatedUnion('kind', [
@@ -89,16 +92,16 @@ export const simulationChoiceSchema = z.strictObject({
   kind: z.literal('simulate').default('simulate'),
   model: z.string().min(1).max(200).default('minilm-med'),
   adapter: z.enum(['lora', 'prefix', 'head']).default('lora'),
-  rank: z.int().min(1).max(256).default(8),
-  virtualTokens: z.int().min(1).max(256).default(16),
+  rank: within(formRanges.rank).default(8),
+  virtualTokens: within(formRanges.virtualTokens).default(16),
   method: trainingMethodSchema.default({ kind: 'federated' }),
-  hospitals: z.int().min(2).max(8).default(4),
-  rounds: z.int().min(1).max(100).default(4),
+  hospitals: within(formRanges.hospitals).default(4),
+  rounds: within(formRanges.rounds).default(4),
   /** `alike`: rows dealt at random; `different`: label shares drawn from a Dirichlet distribution. */
   data: z.enum(['alike', 'different', 'very-different']).default('different'),
   local: z.boolean().default(true),
   compare: z.boolean().default(false),
-  seed: z.int().min(0).max(4_294_967_295).default(1),
+  seed: within(formRanges.seed).default(1),
   /** A registered dataset, and the study whose records permit it; null: the sample letters. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),

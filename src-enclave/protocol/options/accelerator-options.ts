@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { parseHostPort } from '../../base/host-port.ts';
-import { complainTo, refuse } from './option-values.ts';
+import { refuse } from './option-values.ts';
 import type { MaskMode } from '../results/run-events.ts';
 
 export const acceleratorsSchema = z.string().transform((text, context): readonly string[] => {
@@ -12,23 +12,19 @@ export const acceleratorsSchema = z.string().transform((text, context): readonly
 });
 
 /** An accelerator elsewhere is for shielded runs, and as many are needed as see something. */
-export function checkAccelerators(
+export function acceleratorProblem(
   isShielded: boolean,
-  { accelerator, masks }: { readonly accelerator: readonly string[]; readonly masks: MaskMode },
-  context: z.RefinementCtx,
-): void {
-  const complain = complainTo(context);
+  { accelerator = [], masks }: { readonly accelerator?: readonly string[]; readonly masks?: MaskMode },
+): string | null {
+  if (accelerator.length === 0) return null;
+  if (!isShielded) return 'is for shielded runs: train --shielded, simulate --method shielded';
   const needed = masks === 'book' ? 1 : 2;
-  const message = !isShielded
-    ? 'is for shielded runs: train --shielded, simulate --method shielded'
-    : `must name ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
-  if (accelerator.length > 0 && (!isShielded || accelerator.length !== needed)) complain('accelerator', message);
+  if (accelerator.length !== needed)
+    return `must name ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
   // One sees the masks and one what they cover, on wires that are not sealed: who listens to both, or is both, knows everything.
-  if (accelerator.filter((address) => !isThisComputer(address)).length > 1)
-    complain(
-      'accelerator',
-      'may name one other computer, since what goes there is not sealed. Reach a second one by a tunnel that ends here, such as ssh -L',
-    );
+  return accelerator.filter((address) => !isThisComputer(address)).length > 1
+    ? 'may name one other computer, since what goes there is not sealed. Reach a second one by a tunnel that ends here, such as ssh -L'
+    : null;
 }
 
 function isThisComputer(address: string): boolean {

@@ -1,49 +1,15 @@
 // What a person may say about the rows of a run: a file and its columns, or a registered dataset. What does not go together is told
 // before anything is read.
 
-import { z } from 'zod';
-import { datasetNameSchema } from '../datasets/dataset.ts';
-import { complainTo, labels, name, oneOf, split, whole, type PartitionChoice } from './option-values.ts';
-import { recordIdSchema } from '../datasets/records.ts';
+import type { Chosen } from './option-schemas.ts';
+import type { dataOptions, registeredOptions } from './table.ts';
+import type { z } from 'zod';
+import { complainTo, type PartitionChoice } from './option-values.ts';
 import { taskSchema } from '../results/run-events.ts';
-import { encodings, hiddenRowsChoices } from '../datasets/source-kinds.ts';
-import { hospitalsOfLetters, sampleNames, samples } from '../datasets/samples.ts';
+import { hospitalsOfLetters, samples } from '../datasets/samples.ts';
 import { specOf } from '../tasks/index.ts';
 
-export const dataFields = {
-  /** A file or folder of rows; null is a sample. */
-  data: name().nullable().default(null),
-  /** Taken where nothing else names rows or a task: no file, no dataset, no run that is continued. */
-  sample: oneOf(sampleNames).default('pairs'),
-  /** Of its text; null is to be found out. */
-  encoding: oneOf(encodings).nullable().default(null),
-  /** Of a workbook; null is the first that holds a table. */
-  sheet: name().nullable().default(null),
-  /** Of a workbook; null leaves them out, and says so. */
-  hiddenRows: oneOf(hiddenRowsChoices).nullable().default(null),
-  /** A registered dataset instead of a file: its card says task, columns and split. */
-  dataset: datasetNameSchema.nullable().default(null),
-  study: recordIdSchema.nullable().default(null),
-  task: oneOf(taskSchema.options).nullable().default(null),
-  text: name().nullable().default(null),
-  /** Column of the second text (pair) or of the context (context). */
-  pair: name().nullable().default(null),
-  label: name().nullable().default(null),
-  answer: name().nullable().default(null),
-  /** Column that says whose each row is, so that a person counts once however many rows there are. */
-  person: name().nullable().default(null),
-  split: split.nullable().default(null),
-  /** Order of the classes; null is the order found in the data. */
-  labels: labels.nullable().default(null),
-  /** Labels that differ in case only are one. */
-  ignoreCase: z.boolean().default(false),
-  /** Names, dates and numbers of people are masked in the texts before anything is learned from them. */
-  maskIdentifiers: z.boolean().default(false),
-  /** So many rows, drawn at random where there are more; null is all of them. */
-  mostRows: whole(1, 100_000_000).nullable().default(null),
-};
-
-export type DataChoice = { readonly [Field in keyof typeof dataFields]: z.output<(typeof dataFields)[Field]> };
+export type DataChoice = Chosen<typeof dataOptions & typeof registeredOptions>;
 
 const readingFields = ['encoding', 'sheet', 'hiddenRows'] as const;
 const rowFields = ['text', 'pair', 'label', 'answer', 'person', 'split', 'labels', 'mostRows'] as const;

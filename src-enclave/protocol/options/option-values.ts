@@ -1,5 +1,4 @@
-// How single values of run options are read: numbers in a range, names, lists, shares of data. Issues are sentences without a
-// subject, as run-options.ts has them.
+// How single values of options are read: numbers in a range, names, lists, shares of data. Issues are sentences without a subject.
 
 import { z } from 'zod';
 
@@ -17,18 +16,23 @@ export const complainTo =
 
 const decimal = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;
 
-function number(kind: 'whole' | 'any', minimum: number, maximum: number) {
+export function number({
+  kind,
+  min,
+  max,
+}: {
+  readonly kind: 'whole' | 'real';
+  readonly min: number;
+  readonly max: number;
+}) {
   const article = kind === 'whole' ? 'a whole number' : 'a number';
   return z.union([z.number(), z.string()], { error: `must be ${article}` }).transform((value, context) => {
     const parsed = typeof value === 'number' ? value : decimal.test(value.trim()) ? Number(value) : Number.NaN;
-    if (parsed >= minimum && parsed <= maximum && (kind === 'any' || Number.isInteger(parsed))) return parsed;
-    return refuse(context, `must be ${article} from ${minimum} to ${maximum}`);
+    if (parsed >= min && parsed <= max && (kind === 'real' || Number.isInteger(parsed))) return parsed;
+    return refuse(context, `must be ${article} from ${min} to ${max}`);
   });
 }
 
-export const whole = (minimum: number, maximum: number) => number('whole', minimum, maximum);
-export const real = (minimum: number, maximum: number) => number('any', minimum, maximum);
-export const rate = () => real(1e-8, 10).nullable().default(null);
 export const name = () => z.string().trim().min(1, 'must not be empty');
 export const oneOf = <const Values extends readonly string[]>(values: Values) =>
   z.enum(values, { error: `must be one of ${values.join(', ')}` });
@@ -100,4 +104,13 @@ export const targets = z.string().transform((text, context): 'all' | readonly st
 export const resume = z.union([z.boolean(), name()]).transform((value): ResumeChoice => {
   if (typeof value === 'string') return { kind: 'folder', path: value };
   return value ? { kind: 'latest' } : { kind: 'no' };
+});
+
+/** Seconds, at most a year. */
+export const deadline = z.string().transform((text, context): number | 'none' => {
+  if (text === 'none') return text;
+  const seconds = Number(text);
+  return seconds > 0 && seconds <= 31_536_000
+    ? seconds
+    : refuse(context, 'must be the seconds of a round, from 1 to 31536000, or none');
 });

@@ -2,9 +2,10 @@
 // as it was trained: without `whole` and `window`, a text is one sequence that is cut at `maxTokens`.
 
 import { z } from 'zod';
+import { trainingOptions } from './table.ts';
 
 /** Of one text that is read whole, some hundred pages. A longer one is refused. */
-export const mostTextTokens = 65_536;
+export const mostTextTokens = trainingOptions.maxTokens.max;
 
 export const readingFields = {
   /** Of one text, with the model's special tokens. */

@@ -9,7 +9,9 @@ import { confusionSchema, metricsSchema } from './metrics.ts';
 import { toldNoteSchema } from '../words/note-words.ts';
 import { hidingSchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
-import { taskSchema, type Task } from '../tasks/index.ts';
+import { planFields } from '../options/recorded.ts';
+import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../options/table.ts';
+import { taskNames, type Task } from '../tasks/index.ts';
 
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
 
@@ -17,23 +19,24 @@ export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
 export type Setting = z.infer<typeof settingSchema>;
 
-export { taskSchema, type Task };
+export const taskSchema = z.enum(taskNames);
+export type { Task };
 
-export const adapterKindSchema = z.enum(['lora', 'prefix', 'prompt', 'head']);
+export const adapterKindSchema = z.enum(adapterOptions.adapter.values);
 export type AdapterKind = z.infer<typeof adapterKindSchema>;
 
 /**
  * How hospitals train together. `federated`: each trains, adapters are averaged. `shielded`: so too, with an accelerator that need
  * not be trusted. `split`: the server trains behind a cut through the model.
  */
-export const methodSchema = z.enum(['federated', 'split', 'shielded']);
+export const methodSchema = z.enum(simulationOptions.method.values);
 export type Method = z.infer<typeof methodSchema>;
 
 /**
  * `steps`: one optimiser where the gradients of all hospitals meet at each step. `rounds`: each hospital trains by itself, and their
  * adapters are averaged at the end of a round.
  */
-export const togetherSchema = z.enum(['steps', 'rounds']);
+export const togetherSchema = z.enum(federationOptions.together.values);
 export type Together = z.infer<typeof togetherSchema>;
 
 /** What decides how long and how gently a model is trained. */
@@ -43,11 +46,11 @@ export type TrainingNumber = z.infer<typeof trainingNumberSchema>;
 /** SPF: which share of heads and first-FFN rows is trained, and how heads are ranked. */
 export const sparseSchema = z.strictObject({
   ratio: z.number().positive().max(1),
-  ranking: z.enum(['separate', 'joint']),
+  ranking: z.enum(adapterOptions.spfRanking.values),
 });
 export const splitSchema = z.strictObject({
   cut: z.int().min(1).max(1000),
-  format: z.enum(['fp32', 'fp16', 'int8']),
+  format: z.enum(federationOptions.states.values),
   /** Deviation of Gaussian noise on them, as a share of their own. */
   noise: z.number().min(0).max(100),
   /** The server keeps what it trained and answers hospitals' questions with it; absent where adapters go to hospitals. */
@@ -58,7 +61,7 @@ export type Split = z.infer<typeof splitSchema>;
  * How frozen linears are shielded from the accelerator that computes them. `book`: the enclave multiplies the one-time masks
  * itself. `two-accelerators`: a second accelerator does, and must not share what it sees with the first.
  */
-export const maskModeSchema = z.enum(['book', 'two-accelerators']);
+export const maskModeSchema = z.enum(acceleratorOptions.masks.values);
 export type MaskMode = z.infer<typeof maskModeSchema>;
 
 /** What goes through frozen matrices is rounded to 16 bits, or to 8 (7 where the processor asks for it). */
@@ -111,8 +114,7 @@ export const planSchema = z.object({
     alpha: z.number().nullable(),
     dropout: z.number(),
     targets: z.array(z.string()),
-    /** DoRA; absent without. */
-    dora: z.literal(true).optional(),
+    ...planFields('adapter'),
     virtualTokens: z.int().nullable(),
     trainableParameters: z.int(),
     sparse: sparseSchema.optional(),
@@ -120,6 +122,7 @@ export const planSchema = z.object({
     classifier: z.enum(['new', 'published']).optional(),
   }),
   training: z.object({
+    ...planFields('training'),
     epochs: z.number(),
     batchSize: z.int(),
     learningRate: z.number(),
@@ -164,6 +167,12 @@ export const planSchema = z.object({
     .nullable(),
 });
 export type RunPlan = z.infer<typeof planSchema>;
+
+/** What a plan says of training under the names of the options, as the recipe of a study has it. */
+export function plannedRecipe({ seed, adapter, training }: RunPlan) {
+  const { batchSize: batch, warmupFraction: warmup } = training;
+  return { ...adapter, ...training, adapter: adapter.kind, seed, batch, warmup };
+}
 
 export const stepNumbers = {
   loss: z.number(),

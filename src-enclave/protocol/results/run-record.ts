@@ -4,7 +4,6 @@
 import { z } from 'zod';
 import { toldNoteSchema } from '../words/note-words.ts';
 import { hidingSchema } from '../dp/dp-plan.ts';
-import { taskSchema } from '../tasks/index.ts';
 import {
   adapterKindSchema,
   confusionSchema,
@@ -14,6 +13,7 @@ import {
   planSchema,
   settingSchema,
   statesSchema,
+  taskSchema,
 } from './run-events.ts';
 
 const count = z.int().nonnegative();

@@ -5,15 +5,9 @@ import { z } from 'zod';
 import { aggregationSchema, combiningProblem } from '../wire/aggregation-rule.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
-import {
-  adapterKindSchema,
-  headStepsSchema,
-  sparseSchema,
-  splitSchema,
-  taskSchema,
-  trainingNumberSchema,
-} from '../results/run-events.ts';
+import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
 import { base64Of } from '../wire/secure-sum.ts';
+import { recipeFields } from '../options/recorded.ts';
 import { supports } from '../tasks/index.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
@@ -43,26 +37,11 @@ const recipeSchema = z.strictObject({
   labels: z.array(line).max(1000),
   ...readingFields,
   maxTokens: readingFields.maxTokens.min(8),
-  adapter: adapterKindSchema,
-  rank: z.int().min(1).max(1024),
-  alpha: z.number().positive(),
-  dropout: z.number().min(0).max(0.9),
-  targets: z.union([z.literal('all'), z.array(line).min(1).max(64)]),
-  rslora: z.boolean(),
-  /** As options of a run. Absent in studies without. */
-  dora: z.literal(true).optional(),
-  biases: z.literal(true).optional(),
+  ...recipeFields,
   /** As an option of a run. Absent in studies whose model has nothing else to read. */
   readsMean: z.literal(true).optional(),
-  virtualTokens: z.int().min(1).max(512),
-  projection: z.boolean(),
-  epochs: z.int().min(1).max(1000),
-  batch: z.int().min(1).max(1024),
   /** Who has few rows takes fewer of them at a time than `batch`. Absent in studies without. */
   hasSmallerBatches: z.literal(true).optional(),
-  learningRate: z.number().positive(),
-  headLearningRate: z.number().positive(),
-  seed: z.int().nonnegative(),
   /** Rows of the base that are trained themselves. Absent in studies without, as `split` is. */
   sparse: sparseSchema.optional(),
   /** Each hospital hides the people in its data at least so well. Absent: none has to. */

@@ -1,21 +1,21 @@
 // The table of tasks. Every list of tasks comes from it, and all that the rest of the program asks about one: lint refuses a
 // comparison of a task with its name anywhere else.
 
-import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
 import { generation } from './generation.ts';
 import { classification, context, pair } from './single-label.ts';
 import type { Feature, TaskSpec } from './spec.ts';
 
-export const taskSchema = z.enum(['classification', 'pair', 'context', 'generation']);
-export type Task = z.infer<typeof taskSchema>;
+/** Plain data: `--help` lists them, and loads no zod. */
+export const taskNames = ['classification', 'pair', 'context', 'generation'] as const;
+export type Task = (typeof taskNames)[number];
 
 const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation };
 
 export const specOf = (task: Task): TaskSpec => specs[task];
 
 /** For a sentence. */
-export const taskList = taskSchema.options.join(', ').replace(/, (?!.*,)/, ' or ');
+export const taskList = taskNames.join(', ').replace(/, (?!.*,)/, ' or ');
 
 export const hasPair = (task: Task): boolean => specs[task].columns.includes('pair');
 

@@ -2,8 +2,7 @@
 // the terms of a study and of the plan of a run. Data only; the arithmetic is in `aggregation`.
 
 import { z } from 'zod';
-import { complainTo, refuse } from '../options/option-values.ts';
-import { supports, type Task } from '../tasks/index.ts';
+import { refuse } from '../options/option-values.ts';
 
 /** Rules that weigh by examples: what a hospital sends counts as much as it has rows. */
 const meanRules = ['mean', 'lora-product'] as const;
@@ -104,30 +103,6 @@ export function combiningProblem(aggregation: Aggregation, setting: CombiningSet
 /** Whether it means rounds where nobody chose. Of these, `secure` alone goes with steps as well. */
 export function needsRounds({ rule, clip: _clip, mostRows: _mostRows, ...rest }: AggregationRule): boolean {
   return rule !== 'mean' || Object.keys(rest).length > 0;
-}
-
-/** Of a simulation, before its data is read. */
-export function checkCombining(
-  choices: {
-    readonly aggregate: AggregationRule | null;
-    readonly hospitals: number;
-    readonly adapter: string;
-    readonly dora: boolean;
-    readonly task: Task | null;
-    readonly together: string | null;
-    readonly method: string;
-  },
-  context: z.RefinementCtx,
-): void {
-  const message = combiningProblem(choices.aggregate ?? 'fedavg', {
-    contributions: choices.hospitals,
-    adapter: choices.adapter,
-    hasDora: choices.dora,
-    hasLabels: choices.task === null || supports(choices.task, 'label-counts'),
-    isInSteps: choices.together === 'steps',
-    isSplit: choices.method === 'split',
-  });
-  if (message !== null) complainTo(context)('aggregate', message);
 }
 
 /** What the number after a name says, and what it is where none is given. */

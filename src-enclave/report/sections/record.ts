@@ -1,13 +1,15 @@
 // What decided the numbers: the plan as approved, warnings, the machine and the versions. Enough to run it again.
 
-import { integerBits } from '../../protocol/results/run-events.ts';
+import { integerBits, plannedRecipe } from '../../protocol/results/run-events.ts';
 import { noteInWords } from '../../protocol/words/note-words.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
 import { card, definitions, type Cell } from '../tables.ts';
-import { writes, specOf } from '../../protocol/tasks/index.ts';
+import { optionRows } from '../../protocol/options/recorded.ts';
+import { say as said } from '../../protocol/words/say.ts';
+import { specOf, writes } from '../../protocol/tasks/index.ts';
 
 type Rows = readonly (readonly [string, Cell])[];
 
@@ -61,7 +63,15 @@ function dataGroup(view: RunView): Html {
   );
 }
 
-function adapterGroup({ plan, numbers, say: words }: RunView): Html {
+function optionsOf({ language }: RunView, ...of: Parameters<typeof optionRows>): Rows {
+  return optionRows(...of).map(([name, value]) => [
+    said(name, language),
+    said(value ?? { code: 'values.yes' }, language),
+  ]);
+}
+
+function adapterGroup(view: RunView): Html {
+  const { plan, numbers, say: words } = view;
   const { adapter } = plan;
   const { plan: say } = words;
   const share =
@@ -70,9 +80,7 @@ function adapterGroup({ plan, numbers, say: words }: RunView): Html {
     say.adapter,
     present([
       [say.kind, adapterName(adapter, words)],
-      [say.alpha, adapter.alpha === null ? null : numbers.significant(adapter.alpha)],
-      [say.dropout, numbers.percent(adapter.dropout, 0)],
-      [say.targets, adapter.targets.length === 0 ? null : adapter.targets.join(', ')],
+      ...optionsOf(view, 'adapter', plannedRecipe(plan)),
       [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
     ]),
   );
@@ -95,15 +103,16 @@ function trainingGroup(view: RunView): Html {
         `${numbers.significant(training.epochs)}${training.isLengthOpen === true ? say.openLength : ''}`,
       ],
       [say.frozen, training.cut === undefined ? null : say.frozenValue(training.cut)],
-      // Noise is for steps that draw people, of whom another card has the numbers.
-      [say.batch, plan.privacy === undefined ? numbers.count(training.batchSize) : null],
-      [say.rate, numbers.significant(training.learningRate)],
-      // A model that writes answers has no head of its own.
-      [say.headRate, writes(plan.data.task) ? null : numbers.significant(training.headLearningRate)],
+      ...optionsOf(view, 'training', {
+        ...plannedRecipe(plan),
+        // Noise is for steps that draw people, of whom another card has the numbers.
+        ...(plan.privacy && { batch: null }),
+        // A model that writes answers has no head of its own.
+        ...(writes(plan.data.task) && { headLearningRate: null }),
+      }),
       [say.warmup, numbers.percent(training.warmupFraction, 0)],
       [say.decay, numbers.significant(training.weightDecay)],
       [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],
-      [say.seed, String(plan.seed)],
       [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
     ]),
   );
@@ -151,9 +160,9 @@ const cautionMark = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hi
 export function warningNotes({ warnings, plan, language, say: { page } }: RunView): Html | null {
   if (warnings.length === 0) return null;
   const items = warnings.map(({ code, message, note }) => {
-    const said = note && language !== 'en' ? noteInWords(note, language) : page.warned(code, plan.data);
+    const own = note && language !== 'en' ? noteInWords(note, language) : page.warned(code, plan.data);
     return html`<li>
-      ${cautionMark}<span><b>${page.note}</b> ${said ?? html`<span lang="en">${message}</span>`}</span>
+      ${cautionMark}<span><b>${page.note}</b> ${own ?? html`<span lang="en">${message}</span>`}</span>
     </li>`;
   });
   return html`<ul class="warnings" aria-label="${page.warnings}">

@@ -10,17 +10,16 @@ import { createRandom } from '../../base/random.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { loadAdapter } from '../../model/adapters/adapter-files.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
-import { planSchema, type RunPlan } from '../../protocol/results/run-events.ts';
+import { planSchema, type RunPlan, plannedRecipe } from '../../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { judgeAttack, type AttackResult } from '../../training/dp/membership.ts';
 import { labelledCount } from '../../training/batching/collate.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { Trainer } from '../../training/trainer.ts';
 import { chosenOptions } from '../plan/chosen-options.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
-import { centralTrainer } from '../plan/trainer-options.ts';
+import { trainerOptions } from '../plan/trainer-options.ts';
 import { prepareRun, type PreparedRun } from '../prepare-run.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 
@@ -73,11 +72,7 @@ async function reference(
   if (writes(plan.data.task)) return initial;
   const perPass = Trainer.stepsPerEpoch(texts.length, 16);
   const epochs = Math.max(1, Math.min(3, Math.floor(mostSteps / perPass)));
-  const options = {
-    ...centralTrainer(plan, epochs, linearSchedule(epochs * perPass, 0.06)),
-    batchSize: 16,
-    microBatchSize: 16,
-  };
+  const options = trainerOptions({ ...plannedRecipe(plan), epochs, batch: 16, warmup: 0.06 }, epochs * perPass);
   const trainer = new Trainer(session, texts, options, { initial });
   for await (const _ of trainer.run(signal));
   return trainer.parameters;

@@ -188,7 +188,9 @@ const hasOtherCheck = (saved: RunPlan, { data }: RunPlan): boolean =>
   data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
 
 /** Runs that do not say how their classifier began had a new one. */
-function comparable({ adapter: { classifier, ...adapter }, ...plan }: RunPlan): string {
+function comparable({ adapter: { classifier, ...all }, ...plan }: RunPlan): string {
+  // Earlier plans did not have these; options.json keeps them the same.
+  const { rslora: _rslora, biases: _biases, projection: _projection, ...adapter } = all;
   const { masking: _masking, ...data } = plan.data;
   return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
 }

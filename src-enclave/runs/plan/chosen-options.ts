@@ -7,6 +7,7 @@ import { Failure } from '../../base/failure.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import { splitBeside } from '../run-data.ts';
 import { newestRun, readRunOptions } from '../folder/run-folder.ts';
+import { flagOf } from '../../protocol/options/option.ts';
 
 const runsFolder = 'runs';
 
@@ -41,10 +42,9 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
       name in saved &&
       !isDeepStrictEqual(saved[name], JSON.parse(JSON.stringify(current[name] ?? null)))
     ) {
-      const flag = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
       throw new Failure(
         'option-invalid',
-        `--${flag} differs from the run in ${path}. Leave it out to continue that run, or start a new one.`,
+        `${flagOf(name)} differs from the run in ${path}. Leave it out to continue that run, or start a new one.`,
       );
     }
   }

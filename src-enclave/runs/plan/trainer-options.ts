@@ -1,36 +1,33 @@
-// How each training of a run goes, from its plan. Hospital 1 and the centralised run draw from the same stream: with one
-// hospital, one round and the same schedule they are the same training.
+// How a training goes, from the recipe of a study or of a plan (`plannedRecipe`). Hospital 1 and the centralised run draw from the same
+// stream: with one hospital, one round and the same schedule they are the same training.
 
-import type { RunPlan } from '../../protocol/results/run-events.ts';
-import type { Schedule } from '../../training/optimizer/schedule.ts';
+import { linearSchedule } from '../../training/optimizer/schedule.ts';
+import { maxGradientNorm, type TrainingNumbers } from '../../training/recipe.ts';
 import type { TrainerOptions } from '../../training/trainer.ts';
 
-/** What a plan says of training; a study's terms say the same in their own words. */
-type TrainingPlan = {
+type Numbers = TrainingNumbers & {
   readonly seed: number;
-  readonly training: Omit<RunPlan['training'], 'warmupFraction'>;
+  readonly weightDecay?: number | undefined;
+  readonly warmup?: number | undefined;
 };
 
-function shared(plan: TrainingPlan): Omit<TrainerOptions, 'stream' | 'epochs' | 'firstEpoch' | 'schedule'> {
-  const { batchSize, learningRate, headLearningRate, weightDecay, maxGradientNorm } = plan.training;
+/**
+ * @param steps Of the schedule, over all rounds: a round (counted from 1) goes on in it, with a fresh optimiser.
+ * @param stream A hospital's place among all.
+ */
+export function trainerOptions(recipe: Numbers, steps: number, stream = 0, round = 1): TrainerOptions {
+  const { seed, epochs, batch, learningRate, headLearningRate, weightDecay = 0, warmup = 0 } = recipe;
   return {
-    seed: plan.seed,
-    batchSize,
-    microBatchSize: batchSize,
+    seed,
+    stream,
+    epochs,
+    firstEpoch: (round - 1) * epochs,
+    batchSize: batch,
+    microBatchSize: batch,
     learningRate,
     headLearningRate,
     weightDecay,
     maxGradientNorm,
+    schedule: linearSchedule(steps, warmup),
   };
-}
-
-/** All data in one place, or a hospital alone (`stream` its index), over all epochs. */
-export function centralTrainer(plan: RunPlan, epochs: number, schedule: Schedule, stream = 0): TrainerOptions {
-  return { ...shared(plan), stream, epochs, firstEpoch: 0, schedule };
-}
-
-/** One round (counted from 1) of a hospital: it goes on in the schedule of all rounds, with a fresh optimiser. */
-export function roundTrainer(plan: TrainingPlan, stream: number, round: number, schedule: Schedule): TrainerOptions {
-  const { epochs } = plan.training;
-  return { ...shared(plan), stream, epochs, firstEpoch: (round - 1) * epochs, schedule };
 }

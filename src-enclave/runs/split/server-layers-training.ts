@@ -17,10 +17,9 @@ import { startFromHead } from '../../training/head-first/fit-head.ts';
 import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { BackModel } from '../../training/activations/split-answers.ts';
-import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { Trainer, type TrainerSnapshot } from '../../training/trainer.ts';
 import { readTrainingPosition, writeTrainingPosition } from '../../training/training-position.ts';
-import { roundTrainer } from '../plan/trainer-options.ts';
+import { trainerOptions } from '../plan/trainer-options.ts';
 import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
@@ -47,7 +46,7 @@ export async function openServerLayers(
   const { layout } = definition;
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
   const journal = await openJournal(folder, 'back-half');
-  const { epochs, seed, learningRate, headLearningRate, split } = recipe;
+  const { epochs, split } = recipe;
   let open: {
     readonly examples: CutExamples;
     readonly trainer: Trainer;
@@ -64,13 +63,11 @@ export async function openServerLayers(
   ) => {
     const { texts, states } = examples;
     const inputs = await textsSha256(texts);
-    const batchSize = batchInStudy(terms, texts.length);
-    const training = { epochs, batchSize, learningRate, headLearningRate, weightDecay: 0, maxGradientNorm: 1 };
+    const batch = batchInStudy(terms, texts.length);
     const session = new ModelSession(definition, executor, states);
     const fitted = recipe.headFirst && startFromHead(new FrozenModel(session, initial), texts, { signal });
     const options = {
-      ...roundTrainer({ seed, training }, 0, 1, linearSchedule(rounds * steps, 0)),
-      epochs: rounds * epochs,
+      ...trainerOptions({ ...recipe, batch, epochs: rounds * epochs }, rounds * steps),
       ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
     };
     const entry = await journal.read();

@@ -10,6 +10,7 @@ import {
   trainingChoiceSchema,
   type ChosenRun,
   type SimulationChoice,
+  formRanges,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -36,14 +37,7 @@ import { TimeAhead } from './time-ahead.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import './new-simulation.css';
 
-const bounds = {
-  hospitals: { min: 2, max: 8 },
-  rounds: { min: 1, max: 100 },
-  rank: { min: 1, max: 256 },
-  virtualTokens: { min: 1, max: 256 },
-  seed: { min: 0, max: 4_294_967_295 },
-} as const;
-type NumberName = keyof typeof bounds;
+type NumberName = keyof typeof formRanges;
 
 const initial: SimulationChoice = simulationChoiceSchema.parse({});
 
@@ -329,7 +323,7 @@ function NumberChoice({ control, name, label, help }: NumberChoiceProps): ReactE
           value={field.value ?? null}
           name={name}
           format={{ useGrouping: name !== 'seed', maximumFractionDigits: 0 }}
-          {...bounds[name]}
+          {...formRanges[name]}
           error={fieldState.error === undefined ? undefined : rangeText(name)}
           onChange={(value) => {
             field.onChange(value);
@@ -344,7 +338,7 @@ function NumberChoice({ control, name, label, help }: NumberChoiceProps): ReactE
 function useRangeText(): (name: NumberName) => string {
   const { t, format } = useTexts();
   return (name) =>
-    t('runs.newSimulation.range', { min: format.count(bounds[name].min), max: format.count(bounds[name].max) });
+    t('runs.newSimulation.range', { min: format.count(formRanges[name].min), max: format.count(formRanges[name].max) });
 }
 
 /** What needs another value, at the top, besides beside its field. */
@@ -358,7 +352,7 @@ function FormErrors({ errors }: { readonly errors: FieldErrors<Fields> }): React
     virtualTokens: t('runs.newSimulation.tokens'),
     seed: t('runs.record.seed'),
   };
-  const isNumberName = (name: string): name is NumberName => Object.hasOwn(bounds, name);
+  const isNumberName = (name: string): name is NumberName => Object.hasOwn(formRanges, name);
   const wrong = Object.keys(errors).filter((name) => isNumberName(name));
   if (Object.keys(errors).length === 0) return null;
   return (

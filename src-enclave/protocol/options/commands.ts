@@ -1,0 +1,135 @@
+// Which options of the table each command takes, under the headings of its help, and those that one command alone has.
+
+import { choice, parsed, text, toggle, whole } from './option.ts';
+import {
+  acceleratorOptions,
+  adapterOptions,
+  computeOptions,
+  dataOptions,
+  privacyOptions,
+  registeredOptions,
+  shieldingOptions,
+  simulationOptions,
+  sourceOptions,
+  studyOptions,
+  trainingOptions,
+  writingOptions,
+} from './table.ts';
+
+export const dataHeading = 'Data (without --data: a made-up sample):';
+export const registeredHeading = 'A registered dataset instead of a file (cloister dataset list):';
+const rows = { [dataHeading]: dataOptions, [registeredHeading]: registeredOptions };
+
+const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
+const { weights, arithmetic } = computeOptions;
+const words = toggle('no word counts as an input of the head: the adapter is all there is to the model', {
+  default: true,
+});
+
+const runFolder = {
+  out: text('<dir>', 'run folder', { otherwise: 'a new one under runs' }),
+  resume: parsed('[dir]', 'resume', 'continue the run in dir, in --out, or the newest one under runs', {
+    default: { kind: 'no' },
+  }),
+};
+
+/** A model that was trained. Without an adapter it is the classifier that came with the model. */
+const trained = {
+  adapter: text('<dir>', 'adapter folder that a run left, or one saved by PEFT'),
+  model: text('<name|path>', 'the base model', { otherwise: 'the one the adapter names' }),
+};
+
+export const commandOptions = {
+  simulate: {
+    ...rows,
+    'Model and adapter:': adapterOptions,
+    'Federation:': { ...simulationOptions, ...acceleratorOptions, ...computeOptions },
+    'Training:': { ...trainingOptions, words },
+    'People in the data:': privacyOptions,
+    'Output:': runFolder,
+  },
+  train: {
+    ...rows,
+    'Model and adapter:': adapterOptions,
+    'How it is computed:': { ...shieldingOptions, ...computeOptions },
+    'Training:': {
+      ...trainingOptions,
+      epochs: {
+        ...epochs,
+        help: 'passes over the data',
+        otherwise: '3, up to 16 for few rows; 1 over long texts; none where the fitted head leaves nothing to learn',
+      },
+      cut: whole(
+        1,
+        1000,
+        'leaves so many layers in front as they are, and computes them once instead of in each epoch',
+        { value: '<layers>', otherwise: 'none; two thirds for long texts' },
+      ),
+      words,
+      folds: whole(2, 20, 'the result is that of k-fold cross-validation over all rows', {
+        value: '<k>',
+        otherwise: 'the test rows',
+      }),
+      patience: whole(0, 1000, 'stop after n epochs without a better validation loss', {
+        default: 0,
+        otherwise: 'never',
+      }),
+      newHead: toggle('begin with a new classifier though the model came with one for these labels'),
+    },
+    'People in the data:': privacyOptions,
+    'Output:': runFolder,
+  },
+  study: {
+    'The study:': studyOptions,
+    'What is learned:': {
+      task: { ...dataOptions.task, default: 'pair' },
+      labels: { ...dataOptions.labels, otherwise: 'those of the sample data' },
+    },
+    'Its server, for one file for each party in the folder send (or later: cloister invite):': {
+      server: text('<url>', 'where it will be, such as wss://study.example.org:7443'),
+      policy: text('<file>', 'attestation policy that hospitals go by', { otherwise: 'simulated: any' }),
+      days: whole(1, 36_500, 'how long invitations can be used for the first time', { default: 14 }),
+    },
+    'Model and adapter:': adapterOptions,
+    'Training:': trainingOptions,
+    'People in the data, whom each hospital hides:': privacyOptions,
+  },
+  evaluate: {
+    ...rows,
+    'What is evaluated:': {
+      ...trained,
+      ...computeOptions,
+      part: choice('<part>', ['test', 'validation', 'all'], 'test, validation or all (every row of the file)', {
+        default: 'test',
+      }),
+      batch: { ...batch, help: 'examples at a time', otherwise: '16; generation 8' },
+      maxTokens: { ...maxTokens, help: 'longer texts are cut', otherwise: 'as the adapter was trained' },
+      answers: whole(0, 1_000_000, 'answers to write and compare (generation)', { default: 50 }),
+      seed: { ...seed, help: 'decides a split by ratio; use that of the training' },
+      threads,
+    },
+  },
+  generate: { 'Who answers:': { ...trained, weights, threads }, 'How:': writingOptions },
+  predict: {
+    'Who answers:': { ...trained, weights, arithmetic, threads },
+    'New texts:': {
+      ...sourceOptions,
+      data: { ...sourceOptions.data, isNeeded: true },
+      text: { ...dataOptions.text, isNeeded: true },
+      pair: text('<column>', 'column of the second text or the context, where the adapter was trained on two'),
+      id: text('<column>', 'column that is copied into each line'),
+      label: text('<column>', 'column of the true label, where there is one: right answers are counted'),
+      maskIdentifiers: toggle('mask them although the adapter does not say so', { otherwise: 'as it was trained' }),
+    },
+    'Output:': {
+      out: text('<file>', 'the table, with a line for each row: CSV, or a workbook where it ends in .xlsx', {
+        isNeeded: true,
+      }),
+      language: choice('<code>', ['en', 'de'], 'of its heads: en, or de (CSV with semicolons and decimal commas)', {
+        default: 'en',
+      }),
+      resume: toggle('go on with a table that was stopped; the same file comes of it'),
+      overwrite: toggle('replace the file once the new table is whole'),
+    },
+  },
+} as const;

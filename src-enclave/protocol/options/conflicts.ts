@@ -1,0 +1,98 @@
+// What does not go together, for train, simulate and study alike. It is told before anything is read.
+
+import type { z } from 'zod';
+import { combiningProblem, needsRounds } from '../wire/aggregation-rule.ts';
+import { acceleratorProblem } from './accelerator-options.ts';
+import type { commandOptions } from './commands.ts';
+import type { ChosenIn } from './option-schemas.ts';
+import { complainTo } from './option-values.ts';
+import { supports } from '../tasks/index.ts';
+
+type Commands = typeof commandOptions;
+type Simulate = ChosenIn<Commands['simulate']>;
+type Train = ChosenIn<Commands['train']>;
+type Study = ChosenIn<Commands['study']>;
+type Choices = (Simulate | Train | Study) &
+  Partial<Omit<Simulate & Train & Omit<Study, 'hospitals'>, 'hospitals' | 'task'>>;
+
+/** How the model is trained, and the flag that asked for it. */
+function methodOf(choices: Choices): readonly [method: Simulate['method'], flag: string] {
+  if (choices.method !== undefined) return [choices.method, `--method ${choices.method}`];
+  if (choices.shielded === true) return ['shielded', '--shielded'];
+  return 'title' in choices && choices.cut !== null ? ['split', '--cut'] : ['federated', ''];
+}
+
+/** The option at fault, and what is said of it; false or null where all is well. */
+type Conflict = readonly [option: string, says: string | false | null];
+
+function conflictsOf(choices: Choices): readonly Conflict[] {
+  const { adapter, cut, delta, together, engine, aggregate, noise = 0, faults = [], patience = 0 } = choices;
+  const [method, flag] = methodOf(choices);
+  const [isSplit, isPlain, hasNoise] = [method === 'split', method === 'federated', choices.epsilon !== null];
+  const isStudy = 'title' in choices;
+  const needsSplit = `needs ${isStudy ? '--cut' : '--method split'}`;
+  return [
+    ['dora', choices.dora && adapter !== 'lora' && 'goes with --adapter lora'],
+    ['biases', choices.biases && adapter !== 'lora' && 'goes with --adapter lora'],
+    ['cut', method === 'shielded' && cut !== null && `does not go with ${flag}`],
+    ['cut', isSplit && cut === 0 && `must be at least 1 with ${flag}`],
+    ['cut', choices.method === 'federated' && (cut ?? 0) > 0 && adapter !== 'lora' && 'needs --adapter lora'],
+    ['noise', !isSplit && noise !== 0 && needsSplit],
+    ['states', isStudy && !isSplit && choices.states !== 'fp16' && needsSplit],
+    ['keepModel', !isSplit && choices.keepModel === true && needsSplit],
+    ['faults', !isPlain && faults.length > 0 && 'needs --method federated'],
+    ['together', !isPlain && together === 'steps' && `steps does not go with ${flag}`],
+    ['weights', isSplit && (choices.weights ?? 'stored') !== 'stored' && 'needs --method federated'],
+    ['engine', !isPlain && engine === 'tfjs' && `cannot be tfjs with ${flag}`],
+    ['accelerator', acceleratorProblem(method === 'shielded', choices)],
+    // A study's is told of its terms, which hospitals check too.
+    [
+      'aggregate',
+      'hospitals' in choices &&
+        typeof choices.hospitals === 'number' &&
+        combiningProblem(aggregate ?? 'fedavg', {
+          contributions: choices.hospitals,
+          adapter,
+          hasDora: choices.dora,
+          hasLabels: choices.task === null || supports(choices.task, 'label-counts'),
+          isInSteps: together === 'steps',
+          isSplit,
+        }),
+    ],
+    ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
+    ['epsilon', hasNoise && isSplit && `does not go with ${flag}: there, what leaves are hidden states`],
+    ['epsilon', hasNoise && together === 'steps' && 'needs --together rounds'],
+    [
+      'epsilon',
+      hasNoise &&
+        aggregate?.adjustsLosses === true &&
+        'does not go with --aggregate adjusted: hospitals would tell how many rows have each label',
+    ],
+    [
+      'folds',
+      hasNoise &&
+        (choices.folds ?? null) !== null &&
+        'does not go with --epsilon: each fold would learn from the same people again',
+    ],
+    ['patience', hasNoise && patience > 0 && 'does not go with --epsilon: when it ends would tell of single people'],
+  ];
+}
+
+export function checkConflicts(choices: Choices, context: z.RefinementCtx): void {
+  for (const [option, says] of conflictsOf(choices)) if (typeof says === 'string') complainTo(context)(option, says);
+}
+
+/**
+ * Where `--together` is left open: whoever names rounds, what hospitals do in them or how long one may take, means them. Steps would
+ * soon use up a pad book.
+ */
+export function meansRounds(choices: Choices, given: readonly string[]): boolean {
+  const { aggregate = null, epsilon, channel } = choices;
+  return (
+    methodOf(choices)[0] !== 'federated' ||
+    (aggregate !== null && needsRounds(aggregate)) ||
+    epsilon !== null ||
+    channel === 'pad' ||
+    ['rounds', 'epochs', 'deadline', 'flower'].some((option) => given.includes(option))
+  );
+}

@@ -1,0 +1,94 @@
+// The options that decide what is trained, as plans and terms keep them and as report and terms show them: all from `recorded` in
+// the table.
+
+import { z } from 'zod';
+import type { Sentence } from '../words/say.ts';
+import type { Option, PlainValue, Shape } from './option.ts';
+import { adapterOptions, trainingOptions } from './table.ts';
+
+const groups = { adapter: adapterOptions, training: trainingOptions };
+type Group = keyof typeof groups;
+type Table = typeof adapterOptions & typeof trainingOptions;
+type Named<Of, Where> = { [Name in keyof Of]: Of[Name] extends Where ? Name : never }[keyof Of];
+type Values<Of, Where> = { [Name in Named<Of, Where>]: PlainValue<Of[Name], 'all' | readonly string[]> };
+type Maybe<Some> = { [Name in keyof Some]?: Some[Name] | undefined };
+type ZodMaybe<Some> = { [Name in keyof Some]: z.ZodOptional<z.ZodType<Some[Name]>> };
+
+export type RecordedName = Named<Table, { recorded: string }>;
+type Always = Values<Table, { recorded: 'always' }>;
+type IfChosen = Values<Table, { recorded: 'if-chosen' }>;
+/** Those that a plan has no older field for. */
+type Planned<Of extends Group> = Values<
+  (typeof groups)[Of],
+  { recorded: 'if-chosen' } | { recorded: 'always'; kind: 'toggle' }
+>;
+type Given = { readonly [Name in RecordedName]?: unknown };
+
+type Entry = readonly [name: RecordedName, option: Option];
+const entriesOf = (group: Group): Entry[] =>
+  Object.entries<Option>(groups[group]).filter((entry): entry is [RecordedName, Option] => 'recorded' in entry[1]);
+const agreed = [...entriesOf('adapter'), ...entriesOf('training')].filter(([, { recorded }]) => recorded !== 'apart');
+const planned = (group: Group) =>
+  entriesOf(group).filter(([, { recorded, kind }]) => recorded === 'if-chosen' || kind === 'toggle');
+
+/** An object by the names of some entries, whose type the caller derives from the same entries. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters
+function byName<Made>(entries: readonly Entry[], make: (option: Option, name: RecordedName) => unknown): Made {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return Object.fromEntries(entries.map(([name, option]) => [name, make(option, name)])) as Made;
+}
+
+/** As JSON has it: nothing is read from text. */
+function stored(option: Option): z.ZodType {
+  if (option.kind === 'toggle') return z.boolean();
+  if (option.kind === 'choice') return z.enum(option.values);
+  if ('min' in option) return (option.kind === 'whole' ? z.int() : z.number()).min(option.min).max(option.max);
+  const line = z.string().trim().min(1).max(400);
+  return option.kind === 'text' ? line : z.union([z.literal('all'), z.array(line).min(1).max(64)]);
+}
+
+const isChosen = ([name, option]: Entry, values: Given): boolean =>
+  ![undefined, null, false, option.default].includes(values[name]);
+
+export const recipeFields = byName<Shape<Always> & ZodMaybe<IfChosen>>(agreed, (option) =>
+  option.recorded === 'always' ? stored(option) : stored(option).optional(),
+);
+
+export const recipeOptions = (values: Always & Given): Always & Maybe<IfChosen> =>
+  byName(
+    agreed.filter((entry) => entry[1].recorded === 'always' || isChosen(entry, values)),
+    (_, name) => values[name],
+  );
+
+export const planFields = <Of extends Group>(group: Of): ZodMaybe<Planned<Of>> =>
+  byName(planned(group), (option) => stored(option).optional());
+
+export const planOptions = <Of extends Group>(group: Of, values: Given): Maybe<Planned<Of>> =>
+  byName(
+    planned(group).filter((entry) => isChosen(entry, values)),
+    (_, name) => values[name],
+  );
+
+/** The name of the adapter says the first four; the sentence on how long it is trained, the last. */
+const saidElsewhere = ['adapter', 'rank', 'virtualTokens', 'dora', 'epochs'] as const;
+export type ShownName = Exclude<RecordedName, (typeof saidElsewhere)[number]>;
+const isShown = (name: RecordedName): name is ShownName => !saidElsewhere.some((said) => said === name);
+
+type Shown = Given & { readonly sparse?: { readonly ratio: number; readonly ranking: string } | undefined };
+
+/** A row for each option of a group that has a value and means something for this adapter. A toggle has no value beside its name. */
+export function optionRows(
+  group: Group,
+  { sparse, ...given }: Shown,
+): (readonly [name: Sentence, value: Sentence | null])[] {
+  const values = { ...given, spf: sparse?.ratio, spfRanking: sparse?.ranking };
+  return entriesOf(group).flatMap(([name, { kind, adapters, isShare }]) => {
+    const value = values[name] ?? false;
+    if (!isShown(name) || value === false || adapters?.includes(String(values.adapter)) === false) return [];
+    const shown: Sentence =
+      kind === 'real' && typeof value === 'number'
+        ? { code: isShare ? 'values.share' : 'values.setting', args: { value } }
+        : { code: 'values.plain', args: { value: [value].flat().map(String) } };
+    return [[{ code: `options.${name}` }, kind === 'toggle' ? null : shown] as const];
+  });
+}

@@ -1,0 +1,20 @@
+// What report and terms call the recorded options of protocol/options/table.ts.
+
+export const options = {
+  alpha: 'Alpha',
+  dropout: 'Dropout',
+  targets: 'On',
+  rslora: 'Rank-stabilised (rsLoRA)',
+  biases: 'Biases are trained',
+  projection: 'Prefix through a small network',
+  spf: 'Trained heads and FFN rows of the base (SPF)',
+  spfRanking: 'Ranking of heads',
+  batch: 'Batch',
+  learningRate: 'Learning rate',
+  headLearningRate: 'Learning rate, head',
+  warmup: 'Warm-up',
+  weightDecay: 'Weight decay',
+  seed: 'Seed',
+};
+
+export const values = { plain: '{{value}}', setting: '{{value, setting}}', share: '{{value, share}}', yes: 'yes' };

@@ -1,0 +1,62 @@
+// Code gives a sentence as `{ code, args }`; the catalogue (en/, de/) has its words. The syntax is i18next's, as in the app's own texts:
+// `{{name}}`, `{{name, format}}` with a format of this file, and keys that end in `_one` and `_other`, chosen by the argument `count`.
+
+import { de } from './de/index.ts';
+import { en } from './en/index.ts';
+import { formatIn, type Format } from './number-format.ts';
+import type { ResultLanguage } from './result-numbers.ts';
+
+type Codes<Part> = {
+  [Key in keyof Part & string]: Part[Key] extends string
+    ? Key extends `${infer Stem}_${'one' | 'other'}`
+      ? Stem
+      : Key
+    : `${Key}.${Codes<Part[Key]>}`;
+}[keyof Part & string];
+export type Code = Codes<typeof en>;
+
+/** A list has commas between its items unless a format joins them. What is false or null is left out. */
+export type Argument = string | number | false | null | undefined | Sentence | readonly Argument[];
+export type Sentence = { readonly code: Code; readonly args?: Readonly<Record<string, Argument>> };
+
+export const sentence = (code: Code, args: Sentence['args'] = {}): Sentence => ({ code, args });
+
+type Tree = { readonly [key: string]: string | Tree };
+const catalogues: Readonly<Record<ResultLanguage, Tree>> = { en, de };
+
+const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
+  bytes: (value, { bytes }) => bytes(value),
+  epsilon: (value, { epsilon }) => epsilon(value),
+  setting: (value, { significant }) => significant(value),
+  share: (value, { percent }) => percent(value, Number.isInteger(Math.round(1000 * value) / 10) ? 0 : 1),
+  seconds: (value, { duration }) => duration(1000 * value),
+};
+const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: ' ' };
+
+function wordsOf(code: string, language: ResultLanguage): string | null {
+  let found: string | Tree | undefined = catalogues[language];
+  for (const key of code.split('.')) found = typeof found === 'object' ? found[key] : undefined;
+  return typeof found === 'string' ? found : null;
+}
+
+/** Arguments are never read as syntax: a person's text stays text. @throws RangeError for a code or an argument that is missing. */
+export function say(said: Argument, language: ResultLanguage = 'en', style = ''): string {
+  const format = formatIn(language);
+  if (typeof said === 'string') return said;
+  if (typeof said === 'number')
+    return (
+      numberFormats[style]?.(said, format) ?? (Number.isInteger(said) ? format.count(said) : format.significant(said))
+    );
+  if (!said) return '';
+  if (!('code' in said)) {
+    const items = said.map((item) => say(item, language)).filter((item) => item !== '');
+    return style === 'list' ? format.list(items) : items.join(separators[style] ?? ', ');
+  }
+  const { code, args = {} } = said;
+  const words = wordsOf(code, language) ?? wordsOf(`${code}_${args['count'] === 1 ? 'one' : 'other'}`, language);
+  if (words === null) throw new RangeError(`The catalogue has no ${code}`);
+  return words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, asked?: string) => {
+    if (!(name in args)) throw new RangeError(`${code} needs ${name}`);
+    return say(args[name], language, asked);
+  });
+}
