@@ -4,7 +4,7 @@ import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { isReadWhole } from '../protocol/options/reading.ts';
 import { mostHeadRows, trainsWords, type StudyTerms } from '../protocol/study/study.ts';
 import { describeCombining, describeMostRows } from '../report/describe-combining.ts';
-import { describeWanted } from '../report/describe-privacy.ts';
+import { describeUnit, describeWanted } from '../report/describe-privacy.ts';
 import { adapterName } from '../report/adapter-name.ts';
 import { formatBytes, formatDuration, plural } from '../report/format.ts';
 
@@ -38,6 +38,9 @@ export function describeTerms(terms: StudyTerms): readonly string[] {
         ]
       : []),
     `People    ${hidden(terms)}`,
+    ...(recipe.privacy === undefined
+      ? []
+      : [`Caution   ${describeUnit(recipe.privacy, steps !== undefined || recipe.split !== undefined)}`]),
     terms.flower === undefined
       ? `Privacy   rests on encryption, isolation and ${isSecure(aggregation) ? 'masks that only the sum of all hospitals is free of' : 'the server’s evidence'}`
       : `Privacy   ${recipe.privacy === undefined ? 'none' : 'that noise alone'} against whoever runs the server: there is no secure aggregation`,

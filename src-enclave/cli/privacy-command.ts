@@ -20,20 +20,20 @@ function numberFlag(given: GivenFlags, name: string, otherwise: number, most: nu
 export async function runPrivacyCommand(name: string, asked: Asked): Promise<void> {
   const { given, print } = asked;
   await withHospital(asked, {}, async (data) => {
-    const { dataset } = data.datasets.version(name, null).card;
+    const { dataset, split } = data.datasets.version(name, null).card;
     const delta = numberFlag(given, 'delta', usualDelta, 0.1);
     if (given['budget'] !== undefined)
       await limitPrivacy(data.log, dataset, { epsilon: numberFlag(given, 'budget', 0, 1000), delta });
     const account = await privacyAccount(data.log, dataset);
-    print({ dataset, ...account }, describeAccount(account));
+    print({ dataset, ...account }, describeAccount(account, split.isByPerson));
   });
 }
 
-function describeAccount(account: PrivacyAccount): readonly string[] {
+function describeAccount(account: PrivacyAccount, isByPerson: boolean): readonly string[] {
   const { budget, delta, epsilon, runs, withoutNoise } = account;
   return [
     `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${told(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
-    `Spent     ε ${told(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given person is in the data about ${rightOfHundred(account)} times in 100; a coin is right 50 times`,
+    `Spent     ε ${told(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${rightOfHundred(account)} times in 100; a coin is right 50 times`,
     ...runs.map(
       ({ run, steps, epsilon: own }) => `          ${run}: ε ${told(own)}, ${plural(steps, 'step', 'steps')}`,
     ),

@@ -9,6 +9,7 @@ import { createRandom } from '../base/random.ts';
 import type { Masking } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
+import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../protocol/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../protocol/tasks/spec.ts';
@@ -50,6 +51,8 @@ export type DatasetOptions = RowOptions & {
   readonly person?: string | undefined;
   /** All of a person's rows are in one part of a split by ratio. */
   readonly keepsPeople?: boolean;
+  /** For DP-SGD: see by-hash.ts. */
+  readonly splitsByHash?: boolean | undefined;
   /** A split file or a ratio, see readSplit. */
   readonly split: string;
   /** Label names in the order of their numbers; else those of the split file; else the sorted labels of train. */
@@ -118,12 +121,14 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     split.kind === 'fixed'
       ? partsByRow(raws, split)
       : mapParts(
-          splitByPerson(
-            raws.map(({ person }) => (keepsPeople && person) || null),
-            strataOf(raws, target),
-            split,
-            createRandom(options.seed, 'split'),
-          ),
+          options.splitsByHash === true
+            ? splitByHash(raws, split, options.seed)
+            : splitByPerson(
+                raws.map(({ person }) => (keepsPeople && person) || null),
+                strataOf(raws, target),
+                split,
+                createRandom(options.seed, 'split'),
+              ),
           (indices) => indices.map((index) => expectDefined(raws[index], 'row')),
         );
   const isOfOne = raws.length > 1 && new Set(raws.map(({ person, row }) => person ?? row)).size === 1;
@@ -139,7 +144,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
       'data-empty',
       `${options.path} has no usable row to train on. Check the file, columns and split.`,
     );
-  const labels = given ?? distinctLabels(parts.train, target);
+  const labels = given ?? distinctLabels(options.splitsByHash === true ? raws : parts.train, target);
   if (!writes(options.task)) await checkLabels(options, parts, labels, given !== null);
   const only = options.study === undefined ? [] : distinctLabels(parts.train, target);
   const caution = only.length === 1 && labels.length > 1 ? [await ofOneAnswer(only)] : [];

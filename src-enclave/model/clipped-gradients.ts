@@ -9,7 +9,7 @@ import { operators } from '../tensor/operators.ts';
 type Sizes = { readonly batch: number; readonly tokens: number; readonly packed?: number };
 
 /**
- * More inputs, float32: `people` [batch, batch], a row for each person with a 1 at each of their texts, and `mostLength` [1, 1].
+ * More inputs, float32: `people` [batch, batch], a row for each person with a 1 at each of their texts, and `clipNorm` [1, 1].
  * More outputs: `lengths` [batch, 1], those that the people's gradients had. The loss must be a sum over texts.
  * @throws TypeError for an adapter whose gradients cannot be told apart by text.
  */
@@ -30,7 +30,7 @@ export function withClippedGradients(program: Program, { batch, tokens, packed }
           },
     picked: rows?.outputs[0] ?? null,
   });
-  const clipping = { people: graph.input('people', [batch, batch]), most: graph.input('mostLength', [1, 1]) };
+  const clipping = { people: graph.input('people', [batch, batch]), most: graph.input('clipNorm', [1, 1]) };
   const { sums, lengths } = clippedSums(graph, byText, clipping);
   return {
     ...program,

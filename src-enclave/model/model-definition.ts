@@ -60,7 +60,7 @@ export type Bucket = {
 };
 
 /**
- * `train-adjusted` trains on logits that labelOffsets were added to; `train-by-person` bounds each person's part (clipped-gradients.ts);
+ * `train-adjusted` trains on logits that labelOffsets were added to; `train-by-person` bounds each person's part, without dropout (clipped-gradients.ts);
  * `train-slopes` goes back from given derivatives by the logits, without dropout, as those were computed.
  */
 export type ProgramMode = 'train' | 'train-adjusted' | 'train-by-person' | 'train-slopes' | 'evaluate';
@@ -257,7 +257,7 @@ export class ModelDefinition {
     this.#checkCut(cut ?? 0);
     const graph = new Graph();
     const op = operators(graph);
-    const training = mode !== 'evaluate' && mode !== 'train-slopes';
+    const training = mode === 'train' || mode === 'train-adjusted';
     const text = this.#inputs(graph, bucket);
     const options = this.#options(graph, training);
     const inputs = withPromptTokens(graph, text, options.hooks);

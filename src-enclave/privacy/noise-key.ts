@@ -1,5 +1,6 @@
 // Where a run keeps the key of its noise while it may still go on.
 
+import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
@@ -7,6 +8,8 @@ import { Failure, hasCode } from '../base/failure.ts';
 import { newNoiseKey } from './noise.ts';
 
 const fileName = 'noise-key';
+
+export const hasNoiseKey = (folder: string): boolean => existsSync(join(folder, fileName));
 
 /** The key in this folder; a new one where there is none. @throws Failure run-invalid for a file that is none. */
 export async function noiseKeyIn(folder: string): Promise<Uint8Array> {

@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
+import { partitionByHash } from '../data/by-hash.ts';
 import type { TaskDataset } from '../data/task-data.ts';
 import { partitionDirichlet, partitionIid } from '../data/partition.ts';
 import type { Computing } from '../engine/choose-engine.ts';
@@ -25,6 +26,7 @@ import { writes, expectSupport } from '../protocol/tasks/index.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import { evaluatorOf } from '../tasks/index.ts';
 import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
+import { labelsOutsideNoise } from './plan/dp-labels.ts';
 import { chooseRecipe } from './plan/choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
@@ -75,6 +77,8 @@ function partitionTrain(options: SimulateOptions, dataset: TaskDataset): readonl
   const name = partition.kind === 'dirichlet' ? `dirichlet:${partition.alpha}` : partition.kind;
   const fixed = dataset.partitions.get(name);
   if (fixed?.length === hospitals) return fixed;
+  const alpha = partition.kind === 'dirichlet' ? partition.alpha : null;
+  if (options.splitsByHash) return partitionByHash(dataset.examples.train, { hospitals, alpha, seed });
   const labels = dataset.examples.train.map((example) => example.label);
   const random = createRandom(seed, 'partition');
   if (partition.kind !== 'dirichlet') return partitionIid(labels, hospitals, random);
@@ -173,6 +177,7 @@ async function prepareWith(
       'data-empty',
       'The split leaves no test rows, so nothing could be said about the result. Give a split with test rows, or more data.',
     );
+  const ofLabels = await labelsOutsideNoise(options, chosen);
   const isAlone = 'newHead' in options;
   const { dataset, published, note } = startingClassifier(checkpoint, chosen, !isAlone || options.newHead);
   const classes = dataset.labels.length;
@@ -225,6 +230,7 @@ async function prepareWith(
       truncated: train.truncated + validation.truncated + test.truncated,
       ...reading,
       ...(chosen.masking && { masking: chosen.masking }),
+      ...(options.splitsByHash && { splitsByHash: true }),
     },
     adapter: {
       ...describeAdapter(options, definition),
@@ -297,7 +303,7 @@ async function prepareWith(
     frozen: recipe.headFirst === undefined ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,
     registered,
-    dataNotes: note === null ? dataset.notes : [...dataset.notes, note],
+    dataNotes: [...dataset.notes, note, ofLabels].filter((one) => one !== null),
     dispose: async () => {
       await engine.dispose();
       checkpoint.close();

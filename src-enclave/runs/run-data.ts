@@ -45,7 +45,15 @@ type FileChoices = Pick<
 > & {
   readonly [
     Field in
-      'encoding' | 'sheet' | 'hiddenRows' | 'ignoreCase' | 'maskIdentifiers' | 'mostRows' | 'person' | 'keepsPeople'
+      | 'encoding'
+      | 'sheet'
+      | 'hiddenRows'
+      | 'ignoreCase'
+      | 'maskIdentifiers'
+      | 'mostRows'
+      | 'person'
+      | 'keepsPeople'
+      | 'splitsByHash'
   ]?: TrainOptions[Field] | undefined;
 } & { readonly maskStyle?: MaskStyle | undefined };
 
@@ -89,7 +97,8 @@ export async function openChosenData(
   const { title, task } = registered.card;
   if (task !== choices.task)
     throw new Failure('option-invalid', `${title} is for the task ${task}, not for ${choices.task}.`);
-  return { dataset: withLabels(await registered.read(), reading.labels, reading.study?.labelOf), registered };
+  const labels = reading.labels ?? choices.labels ?? undefined;
+  return { dataset: withLabels(await registered.read(), labels, reading.study?.labelOf), registered };
 }
 
 /**
@@ -159,6 +168,7 @@ export async function loadChosenData(
     answer: choices.answer ?? undefined,
     person: choices.person ?? undefined,
     keepsPeople: choices.keepsPeople ?? true,
+    splitsByHash: choices.splitsByHash,
     split: splitText(choices.split),
     labels: labels ?? choices.labels ?? undefined,
     seed,

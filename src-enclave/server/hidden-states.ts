@@ -104,7 +104,7 @@ export class HiddenStates {
         const records = await openRecordsFile(join(this.#folder, hospital, name), key);
         const about = partAboutSchema.parse(records.about);
         const { width, format } = about;
-        const texts = textsBehindCut(about.texts);
+        const texts = textsBehindCut(about.texts, hospital);
         for (const [index, text] of texts.entries()) places.set(text, { records, index, width, format });
         for (const text of texts) (about.isHeldOut ? heldOut : trained).push(text);
       }

@@ -12,6 +12,7 @@ import { FaultSchedule } from './faults.ts';
 import { placeOf, ProcessFederation, type ToldBefore } from './process-federation.ts';
 import { OrderedTurns } from './ordered-turns.ts';
 import type { RunRounds } from './simulation-parts.ts';
+import { whose } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy } from './simulated-study.ts';
 import type { Learning } from '../protocol/dp/dp-plan.ts';
 
@@ -32,7 +33,7 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
       grantTo: async (publicKey: string) => await registered.grantTo(publicKey),
       expectPermitted: async (learning: Learning | null) => {
         registered.expectPermitted();
-        if (learning !== null) await registered.spend(learning);
+        if (learning !== null) await registered.spend({ ...learning, ...whose(context.prepared.plan, learning.party) });
       },
     };
     const { keptLayers = 0 } = study.terms.recipe;

@@ -135,6 +135,7 @@ export async function openSimulatedStudy(
         data: {
           ...fileChoicesOf(options),
           maskStyle: options.maskStyle,
+          ...(options.splitsByHash && { splitsByHash: true }),
           dataset: prepared.registered?.name ?? null,
           task: options.task,
           seed: options.seed,

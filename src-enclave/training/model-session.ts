@@ -150,19 +150,18 @@ export class ModelSession {
   }
 
   /**
-   * Gradients that say only so much of each person: the mean over a person's texts, of at most `mostLength`, summed over people.
+   * Gradients that say only so much of each person: the mean over a person's texts, of at most `clipNorm`, summed over people.
    * The loss is summed alike. Gradients are valid until the next call.
    * @param people The number of each text's person, from 0 on. All texts of a person come together.
    */
   async stepByPerson(
     texts: readonly EncodedText[],
     people: readonly number[],
-    { batchSize, mostLength }: { readonly batchSize: number; readonly mostLength: number },
+    { batchSize, clipNorm }: { readonly batchSize: number; readonly clipNorm: number },
     parameters: Float32Array,
-    dropout: Dropout,
     signal?: AbortSignal,
   ): Promise<StepResult> {
-    if (texts.some(hasWindows)) return await this.#stepPersonByPerson(texts, people, mostLength, parameters, signal);
+    if (texts.some(hasWindows)) return await this.#stepPersonByPerson(texts, people, clipNorm, parameters, signal);
     const batch = batchInputs(texts, this.shape(batchSize), 1);
     const size = batch.bucket.batch;
     const members = new Float32Array(size * size);
@@ -171,9 +170,10 @@ export class ModelSession {
     const inputs = new Map([
       ['rowWeights', this.#weightsByPerson(texts, people, batch.bucket.labelled)],
       ['people', members],
-      ['mostLength', Float32Array.of(mostLength)],
+      ['clipNorm', Float32Array.of(clipNorm)],
     ]);
-    const { outputs, gradients } = await this.#run(program, batch, texts, { inputs, parameters, dropout }, signal);
+    const given = { inputs, parameters, dropout: noDropout };
+    const { outputs, gradients } = await this.#run(program, batch, texts, given, signal);
     return { loss: expectDefined(outputs.get('loss')?.[0], 'loss'), gradients, tokens: batch.tokens };
   }
 
@@ -181,7 +181,7 @@ export class ModelSession {
   async #stepPersonByPerson(
     texts: readonly EncodedText[],
     people: readonly number[],
-    mostLength: number,
+    clipNorm: number,
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepResult> {
@@ -191,7 +191,7 @@ export class ModelSession {
     for (const person of new Set(people)) {
       const own = texts.filter((_, place) => people[place] === person);
       loss += await addWindowGradients(model, own, { weight: 1 / own.length }, ofPerson.fill(0));
-      addScaled(gradients, ofPerson, Math.min(1, mostLength / (gradientNorm(ofPerson) + 1e-6)));
+      addScaled(gradients, ofPerson, Math.min(1, clipNorm / (gradientNorm(ofPerson) + 1e-6)));
     }
     return { loss, gradients, tokens: tokensOf(texts) };
   }

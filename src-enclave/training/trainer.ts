@@ -107,7 +107,7 @@ export class Trainer {
     const { length } = session.definition.layout;
     this.parameters = sharedFloats(length);
     this.#sum = new Float32Array(length);
-    this.#personal = options.privacy ? new PersonalGradients(texts, options.privacy, length) : null;
+    this.#personal = options.privacy ? new PersonalGradients(texts, options.privacy) : null;
     this.#adam = initAdamW(length);
     if ('initial' in start) {
       this.parameters.set(start.initial);
@@ -154,15 +154,8 @@ export class Trainer {
 
   /** As #batch, of people who are drawn for this step. */
   async #people(personal: PersonalGradients, step: number, signal?: AbortSignal) {
-    const { seed, stream, firstEpoch, microBatchSize: batchSize } = this.#options;
-    const dropout = { seed: seed * 65_536 + stream, step: step * 1024 };
-    const result = await personal.of(
-      this.#session,
-      `${stream} ${firstEpoch} ${step}`,
-      this.parameters,
-      { batchSize, dropout },
-      signal,
-    );
+    const { stream, firstEpoch } = this.#options;
+    const result = await personal.of(this.#session, `${stream} ${firstEpoch} ${step}`, this.parameters, signal);
     this.#sum.set(result.gradients);
     this.#keepRules();
     return result;

@@ -15,8 +15,7 @@ const people = texts.map((_, person) => person);
 const dropout = { seed: 1, step: 1 };
 const ways = {
   plain: async () => void (await session.step(texts, rows, rows, initial, dropout)),
-  byPerson: async () =>
-    void (await session.stepByPerson(texts, people, { batchSize: rows, mostLength: 1 }, initial, dropout)),
+  byPerson: async () => void (await session.stepByPerson(texts, people, { batchSize: rows, clipNorm: 1 }, initial)),
 };
 const timed = async (way: () => Promise<void>): Promise<number> => {
   const since = performance.now();

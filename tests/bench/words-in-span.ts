@@ -99,9 +99,9 @@ const hiddenChangeOf: View = async (session, own, start) => {
 };
 const noisy: View = async (session, own, start) => {
   const noise = planNoise({ sampleRate: 0.05, steps: 200 }, 8, 1e-5);
-  const privacy = { ...noise, sampleRate: 1, mostLength: 1, key: randomBytes(32) };
-  const personal = new PersonalGradients(own, privacy, start.length);
-  return (await personal.of(session, '1', start, { batchSize: own.length, dropout: none })).gradients.slice();
+  const privacy = { ...noise, sampleRate: 1, clipNorm: 1, key: randomBytes(32) };
+  const personal = new PersonalGradients(own, privacy);
+  return (await personal.of(session, '1', start)).gradients.slice();
 };
 
 print('what is seen', 'texts', 'rank', 'words found', 'right guesses');

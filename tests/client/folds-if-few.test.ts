@@ -46,5 +46,5 @@ it('keeps to the test rows where no answer is rare, unless a person wants all', 
 });
 
 it('says that the cases are few where noise rules folds out', async () => {
-  expect(await tried(8, { epsilon: 8 })).toMatchObject({ test: { examples: 32 }, folds: [], isWarned: true });
+  expect(await tried(8, { epsilon: 8 })).toMatchObject({ folds: [], isWarned: true });
 });

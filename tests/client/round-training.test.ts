@@ -58,3 +58,48 @@ it('tries its own model also when the process before had trained it to the end',
   const again = await end(false);
   expect([adapterHash(again.adapter), again.loss]).toEqual([adapterHash(first.adapter), first.loss]);
 });
+
+it('under noise gives one answer to a round, however it is asked again', async () => {
+  const session = tinySession('bert', meanHead(), { kind: 'head' });
+  const { layout } = session.definition;
+  const journal = await openJournal(temporaryFolder(), 'training');
+  const options = {
+    learningRate: 0.01,
+    headLearningRate: 0.01,
+    weightDecay: 0,
+    maxGradientNorm: 1,
+    seed: 1,
+    stream: 0,
+    epochs: 1,
+    firstEpoch: 0,
+    batchSize: 4,
+    microBatchSize: 4,
+    schedule: { kind: 'constant' } as const,
+    privacy: { noiseMultiplier: 1, sampleRate: 0.5, steps: 2, clipNorm: 1, key: new Uint8Array(32) },
+  };
+  const adapterOf = (seed: number) => splitParameters(layout, someParameters(session.definition, seed));
+  const answer = async (round: number, seed: number, rows = 8): Promise<string> => {
+    const running = journalledTraining<null>(
+      {
+        layout,
+        texts: tinyTexts(meanHead(), rows),
+        inputsSha256: String(rows).repeat(64),
+        journal,
+        trainerOptions: () => Promise.resolve(options),
+        withSession: (work) => work(session),
+      },
+      { step: () => null, after: async function* () {} },
+    )(round, 3, adapterOf(seed));
+    for (;;) {
+      const next = await running.next();
+      if (next.done === true) return adapterHash(next.value.adapter);
+    }
+  };
+  const first = await answer(2, 1);
+  expect(await answer(2, 1)).toBe(first);
+  await expect(answer(2, 2)).rejects.toThrow('asks for round 2 a second time');
+  await expect(answer(1, 1)).rejects.toThrow('asks for round 1 a second time');
+  // A person has withdrawn since.
+  expect(await answer(2, 1, 7)).toBe(adapterHash(adapterOf(1)));
+  expect(await answer(3, 2, 7)).not.toBe(adapterHash(adapterOf(2)));
+});

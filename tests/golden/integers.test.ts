@@ -42,7 +42,7 @@ it.each([...families])('%s has the gradients of float32, with each adapter', asy
       const given = [someParameters(definition), { seed: 1, step: 2 }] as const;
       steps.push((await session.step(texts, 4, 4, ...given)).gradients.slice());
       if (adapter !== adapters[0] || !['bert', 'llama'].includes(family)) continue;
-      const bounded = await session.stepByPerson(texts, [0, 0, 1, 2], { batchSize: 4, mostLength: 0.1 }, ...given);
+      const bounded = await session.stepByPerson(texts, [0, 0, 1, 2], { batchSize: 4, clipNorm: 0.1 }, given[0]);
       steps.push(bounded.gradients.slice());
     }
     return steps;

@@ -110,7 +110,7 @@ describe.each(executorKinds)('on %s', (kind) => {
         rows: Int32Array.from(places, (place) => place - 1),
         rowWeights: Float32Array.from(places, (place) => 1 / ofText(textOf(place))),
         people: unitRows(texts.batch),
-        mostLength: Float32Array.of(golden.clip),
+        clipNorm: Float32Array.of(golden.clip),
       },
       flatParameters(definition.layout, parameters),
     );

@@ -49,6 +49,29 @@ it('counts a person once, however many rows there are', async () => {
   expect(planOf('people').privacy).toMatchObject({ isByPerson: true, parties: { train: { people: 10 } } });
 });
 
+it('knows whose texts are whose behind a cut', async () => {
+  const flags = '--person patient --epsilon 3 --batch 10 --epochs 1 --cut 5 --max-tokens 16 --threads 1 --out cut';
+  const rows = Array.from({ length: 40 }, (_, row) => `p${row % 4},${'fever '.repeat(20)},${row % 2}`);
+  writeFileSync(join(folder, 'many.csv'), ['patient,note,ward', ...rows].join('\n'));
+  writeFileSync(join(folder, 'many.json'), JSON.stringify({ train: [...rows.keys()].slice(4), test: [0, 1, 2, 3] }));
+  const many = '--data many.csv --split many.json --task classification --text note --label ward'.split(' ');
+  // Two people have each label.
+  expect(refusalOf(await runHere(['train', ...many, ...flags.split(' ')], folder), 'option-invalid')).toMatch(
+    /Fewer than 5 people have 2 of the labels.*--labels/,
+  );
+  const { events } = await runHere(['train', ...many, '--labels', '0,1', ...flags.split(' ')], folder);
+  // 4 of the 9 rows of each of 4 people.
+  expect(events.flatMap((event) => (event.kind === 'step' ? [event.tokens] : []))).toEqual([4 * 4 * 16]);
+});
+
+it('is evaluated on the rows that it was tested on', async () => {
+  const own = [...data.slice(0, data.indexOf('--split')), '--split', '0.6'];
+  const trained = await runHere(['train', ...own, ...settings, '--out', 'ratio'], folder);
+  expect(trained.events).toContainEqual(expect.objectContaining({ note: { code: 'labels-outside-noise', args: {} } }));
+  const evaluated = resultOf(await runHere(['evaluate', ...own, '--adapter', 'ratio/adapter'], folder));
+  expect(evaluated.test?.loss).toBeCloseTo(resultOf(trained).test?.loss ?? 0, 5);
+});
+
 it('refuses what would tell of single people', async () => {
   const refusal = async (...flags: readonly string[]) =>
     refusalOf(await runHere(['train', ...data, ...settings, ...flags], folder), 'option-invalid');
@@ -58,7 +81,10 @@ it('refuses what would tell of single people', async () => {
 
 it('hides the people of each hospital of a simulation', async () => {
   const flags = '--epsilon 8 --adapter head --hospitals 2 --rounds 2 --partition iid --max-tokens 32 --threads 1';
-  const end = await runHere(['simulate', ...data, ...flags.split(' '), '--epochs', '1', '--out', 'hospitals'], folder);
+  const end = await runHere(
+    ['simulate', ...data, ...flags.split(' '), '--epochs', '1', '--person', 'patient', '--out', 'hospitals'],
+    folder,
+  );
   const { hiding, localOnly } = resultOf(end);
   expect(hiding).toMatchObject({ epsilon: 8 });
   expect(localOnly?.examples).toBeGreaterThan(0);
@@ -71,6 +97,8 @@ it('hides the people of each hospital of a simulation', async () => {
   const hospitals = federation?.hospitals ?? [];
   expect(hospitals).toHaveLength(2);
   expect(Object.keys(privacy?.parties ?? {})).toEqual(hospitals.map(({ id }) => id));
+  // Nobody is in both.
+  expect(Object.values(privacy?.parties ?? {}).reduce((sum, { people }) => sum + people, 0)).toBe(10);
   // Losses of single people are not told.
   expect(end.events.flatMap((event) => (event.kind === 'contribution' ? [event.loss] : []))).toEqual([0, 0, 0, 0]);
   expect(existsSync(join(folder, 'hospitals', 'noise-key'))).toBe(false);

@@ -114,7 +114,7 @@ export function sentencesOfDataset(
     hashOf(card.contentSha256),
     ...statistics.labels.map(({ rows }) => (rows === null ? 'fewer than 10' : count(rows))),
     `ε ${epsilon} of ${account.budget}`,
-    `Somebody who sees all these models, and knows all other records, can tell whether a given person is in this data about ${Math.ceil(100 * account.rightGuesses)} times in 100. A coin is right 50 times. (ε ${epsilon})`,
+    `Somebody who sees all these models, and knows all other records, can tell whether a given person is in this data about ${Math.ceil(100 * account.rightGuesses)} times in 100. A coin is right 50 times (ε ${epsilon}). Where the data does not say whose a row is, that holds for a row.`,
     `${several(account.withoutNoise, 'run')} learned from it without noise. Nothing bounds what its model tells.`,
     ...uses.flatMap(({ run, version: used, firstRound, lastRound, models, rowsUsed }) => [
       run,

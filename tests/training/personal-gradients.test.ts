@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
-import { PersonalGradients, textsByPerson, type PersonalPrivacy } from '../../src-enclave/training/dp/dp-sgd.ts';
+import {
+  ClippedSums,
+  PersonalGradients,
+  textsByPerson,
+  type PersonalPrivacy,
+} from '../../src-enclave/training/dp/dp-sgd.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
@@ -18,9 +23,9 @@ import {
 } from './tiny-models.ts';
 
 const dropout = { seed: 1, step: 1 };
-const unbounded = { batchSize: 8, mostLength: 1e9 };
+const unbounded = { batchSize: 8, clipNorm: 1e9 };
 const key = new Uint8Array(32).fill(7);
-const privacy: PersonalPrivacy = { noiseMultiplier: 1, sampleRate: 0.5, steps: 3, mostLength: 0.1, key };
+const privacy: PersonalPrivacy = { noiseMultiplier: 1, sampleRate: 0.5, steps: 3, clipNorm: 0.1, key };
 
 const settings: readonly { readonly name: string; readonly model: TinyModel; readonly adapter: AdapterConfig }[] = [
   { name: 'LoRA on an encoder', model: 'bert', adapter: lora },
@@ -56,17 +61,11 @@ describe.each(settings)('gradients by person of $name', ({ model, adapter }) => 
       return Float32Array.from(own[0] ?? [], (_, i) => theirs.reduce((sum, g) => sum + (g[i] ?? 0), 0) / theirs.length);
     });
     const lengths = ofPerson.map(gradientNorm);
-    for (const mostLength of [1e9, (Math.max(...lengths) + Math.min(...lengths)) / 2]) {
+    for (const clipNorm of [1e9, (Math.max(...lengths) + Math.min(...lengths)) / 2]) {
       const wanted = Float32Array.from(own[0] ?? [], (_, i) =>
-        ofPerson.reduce((sum, g, person) => sum + (g[i] ?? 0) * Math.min(1, mostLength / (lengths[person] ?? 1)), 0),
+        ofPerson.reduce((sum, g, person) => sum + (g[i] ?? 0) * Math.min(1, clipNorm / (lengths[person] ?? 1)), 0),
       );
-      const { gradients } = await session.stepByPerson(
-        texts,
-        people,
-        { batchSize: 8, mostLength },
-        parameters,
-        dropout,
-      );
+      const { gradients } = await session.stepByPerson(texts, people, { batchSize: 8, clipNorm }, parameters);
       expect(largestDifference(gradients, wanted)).toBeLessThan(1e-4 * Math.max(...wanted.map(Math.abs)));
     }
   });
@@ -75,8 +74,37 @@ describe.each(settings)('gradients by person of $name', ({ model, adapter }) => 
 it('an adapter whose parts cannot be told apart by text is refused', async () => {
   const session = tinySession('bert', meanHead(), { ...lora, trainsLengths: true });
   const texts = tinyTexts(meanHead(), 2);
-  const step = session.stepByPerson(texts, [0, 1], unbounded, someParameters(session.definition), dropout);
+  const step = session.stepByPerson(texts, [0, 1], unbounded, someParameters(session.definition));
   await expect(step).rejects.toThrow('no rule for the gradients of single texts');
+});
+
+describe.each([
+  ['LoRA', { ...lora, dropout: 0.3 }],
+  ['a head on cached vectors', { kind: 'head' }],
+] as const)('the clipped sum of %s', (_name, adapter) => {
+  const sampling = { sampleRate: 1, clipNorm: 0.01, key };
+
+  it('changes by one clipping norm at most with one person more, whatever dropout the model has', async () => {
+    const session = tinySession('bert', meanHead(0.3), adapter, { modelDropout: 0.3 });
+    const texts = tinyTexts(meanHead(), 20).map((text, row) => ({ ...text, person: `p${row % 10}` }));
+    const parameters = someParameters(session.definition);
+    const sumOf = async (some: readonly EncodedText[]) =>
+      (await new ClippedSums(some, sampling).of(session, '1', parameters)).sum;
+    const [all, fewer] = [await sumOf(texts), await sumOf(texts.filter(({ person }) => person !== 'p0'))];
+    expect(gradientNorm(all.map((value, at) => value - (fewer[at] ?? 0))) / 0.01).toBeCloseTo(1, 2);
+  });
+
+  it('is the engine’s', async () => {
+    const session = tinySession('bert', meanHead(), adapter);
+    const texts = tinyTexts(meanHead(), 6).map((text, row) => ({ ...text, person: `p${row >> 1}` }));
+    const parameters = someParameters(session.definition);
+    for (const clipNorm of [0.01, 1e9]) {
+      const { sum, loss } = await new ClippedSums(texts, { ...sampling, clipNorm }).of(session, '1', parameters);
+      const wanted = await session.stepByPerson(texts, [0, 0, 1, 1, 2, 2], { batchSize: 8, clipNorm }, parameters);
+      expect(largestDifference(sum, wanted.gradients)).toBeLessThan(1e-4 * gradientNorm(sum));
+      expect(loss).toBeCloseTo(wanted.loss, 3);
+    }
+  });
 });
 
 describe('a step that hides people', () => {
@@ -84,9 +112,8 @@ describe('a step that hides people', () => {
     const session = tinySession('bert', meanHead(), { kind: 'head' });
     const texts = tinyTexts(meanHead(), 12);
     const parameters = someParameters(session.definition);
-    const steps = new PersonalGradients(texts, privacy, parameters.length);
-    const ask = async (name: string, values = parameters) =>
-      (await steps.of(session, name, values, { batchSize: 4, dropout })).gradients.slice();
+    const steps = new PersonalGradients(texts, privacy);
+    const ask = async (name: string, values = parameters) => (await steps.of(session, name, values)).gradients.slice();
     const first = await ask('1');
     expect(await ask('1')).toEqual(first);
     expect(largestDifference(await ask('2'), first)).toBeGreaterThan(0.001);
@@ -102,9 +129,9 @@ describe('a step that hides people', () => {
     const session = tinySession('bert', meanHead(), { kind: 'head' });
     const texts = tinyTexts(meanHead(), 10);
     const parameters = someParameters(session.definition);
-    const rare = { ...privacy, sampleRate: 1e-9, mostLength: 2, noiseMultiplier: 3 };
-    const steps = new PersonalGradients(texts, rare, parameters.length);
-    const { gradients } = await steps.of(session, '1', parameters, { batchSize: 4, dropout });
+    const rare = { ...privacy, sampleRate: 1e-9, clipNorm: 2, noiseMultiplier: 3 };
+    const steps = new PersonalGradients(texts, rare);
+    const { gradients } = await steps.of(session, '1', parameters);
     const deviation = gradientNorm(gradients) / Math.sqrt(gradients.length);
     // 6 on a sum that is divided by the expected number of people.
     expect((deviation * 1e-8) / 6).toBeGreaterThan(0.8);

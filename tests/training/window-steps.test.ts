@@ -75,9 +75,7 @@ it.each([0, 1])('has the gradient of the pooled loss, with %i layers kept', asyn
 it('clips all windows of all texts of a person as one', async () => {
   const { session, parameters } = opened();
   const sumOf = async (some: readonly EncodedText[], people: readonly number[]): Promise<Float32Array> =>
-    (
-      await session.stepByPerson(some, people, { batchSize: 4, mostLength: 0.01 }, parameters, dropout)
-    ).gradients.slice();
+    (await session.stepByPerson(some, people, { batchSize: 4, clipNorm: 0.01 }, parameters)).gradients.slice();
   const [both, other] = [await sumOf(texts, [0, 0, 1]), await sumOf(texts.slice(2), [0])];
   expect(gradientNorm(both.map((value, at) => value - (other[at] ?? 0)))).toBeCloseTo(0.01, 5);
 });

@@ -116,10 +116,9 @@ describe('the words of four texts', () => {
     const noisy =
       (session: ModelSession, parameters: Float32Array): View =>
       async (texts, _, place) => {
-        const privacy = { ...planNoise({ sampleRate: 1, steps: 1 }, 8, 1e-5), mostLength: 1, key: Buffer.alloc(32, 1) };
-        const personal = new PersonalGradients(texts, privacy, parameters.length);
-        const sizes = { batchSize: texts.length, dropout: { seed: 0, step: 0 } };
-        return (await personal.of(session, `${place}`, parameters, sizes)).gradients.slice();
+        const privacy = { ...planNoise({ sampleRate: 1, steps: 1 }, 8, 1e-5), clipNorm: 1, key: Buffer.alloc(32, 1) };
+        const personal = new PersonalGradients(texts, privacy);
+        return (await personal.of(session, `${place}`, parameters)).gradients.slice();
       };
     expect(awayFromCoin(await attack(24, noisy))).toBeLessThan(4);
   });

@@ -18,6 +18,8 @@ import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, Recipe } from '../../protocol/study/study.ts';
+import { describeHidden } from '../../report/describe-privacy.ts';
+import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
 import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
@@ -56,8 +58,8 @@ export async function runHospital(job: HospitalJob, surroundings: HospitalSurrou
   await whileOpen(job, surroundings, {
     // Before data and model are opened.
     expect: (invitation, folder) => void hospitalLink(invitation, job, folder, surroundings.connect),
-    work: async ({ invitation, folder, model }) =>
-      await new HospitalRun(invitation, job, surroundings, folder, model).run(),
+    work: async ({ invitation, folder, model, job: own }) =>
+      await new HospitalRun(invitation, own, surroundings, folder, model).run(),
   });
 }
 
@@ -140,8 +142,10 @@ class HospitalRun {
     const held = `${validation.length} to watch by, ${test.length} to test with`;
     const few = fewCasesIn(this.#model, this.#model.labels);
     const cases = few && `Too few cases of “${few.label}” to say how well it is found: ${few.count} in the test rows.`;
-    for (const message of [`Rows: ${train.length} to train on, ${held}.`, ...notes, ...(cases === null ? [] : [cases])])
-      await this.#emit({ kind: 'status', message });
+    const hidden = privacyHere(this.#invitation.terms, this.#job);
+    const noise = hidden && describeHidden(hidden, isByPerson(train));
+    for (const message of [`Rows: ${train.length} to train on, ${held}.`, ...notes, cases, noise])
+      if (message !== null) await this.#emit({ kind: 'status', message });
   }
 
   /** Null: the rows are no registered dataset's, and nobody has to be asked. */
@@ -312,7 +316,13 @@ class HospitalRun {
   async #saveAdapter(adapter: NamedTensors, decision: Decision | null = null): Promise<string> {
     const { definition, labels, masking } = this.#model;
     const { recipe, model, isSimulated } = this.#invitation.terms;
-    const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated };
+    const facts = {
+      ...recipe,
+      labels,
+      modelSha256: model.sha256,
+      isSimulated,
+      splitsByHash: this.#job.data.splitsByHash,
+    };
     const folder = adapterFolderIn(this.#folder.path, isSimulated);
     const trained = { definition, session: this.#model.session(), baseModel: model.name };
     await saveTrainedAdapter(folder, trained, { ...facts, masking }, this.#flat(adapter), decision);

@@ -168,6 +168,11 @@ export class HospitalFolder {
     return await this.#kept('mask-style.json', maskStyleSchema, () => (this.#isNew ? 'words' : 'padded'));
   }
 
+  /** The same for how the rows of a file are split under DP-SGD. */
+  async splitsByHash(hasNoise: boolean): Promise<boolean> {
+    return hasNoise && (await this.#kept('splits-by-hash.json', z.boolean(), () => this.#isNew));
+  }
+
   async #kept<T>(name: string, schema: z.ZodType<T>, choose: () => T | Promise<T>): Promise<T> {
     const file = join(this.path, name);
     const text = await readTextIfThere(file);

@@ -33,7 +33,7 @@ type Training = {
 
 /** What of noise is wanted here. @throws Failure option-invalid where this study cannot have it. */
 export function privacyHere(
-  { recipe, steps }: StudyTerms,
+  { recipe, steps, aggregation }: StudyTerms,
   { privacy }: Pick<HospitalJob, 'privacy'>,
 ): WantedPrivacy | null {
   const wanted = strictest(recipe.privacy, privacy);
@@ -41,6 +41,11 @@ export function privacyHere(
     throw new Failure(
       'option-invalid',
       'Noise for each person needs a study in rounds, and this one is none. Ask its office for one with --epsilon, or leave --epsilon out.',
+    );
+  if (wanted !== null && aggregation !== 'fedavg' && aggregation.adjustsLosses === true && privacy !== undefined)
+    throw new Failure(
+      'option-invalid',
+      'In this study hospitals tell how many rows have each label, and no noise hides that. Ask its office for one without --aggregate adjusted, or leave --epsilon out.',
     );
   return wanted;
 }
@@ -66,11 +71,18 @@ export function roundOptions({ invitation: { terms, hospital }, job, model, fold
   };
   const noise = noisy();
   const steps = noise?.steps ?? rounds * epochs * Trainer.stepsPerEpoch(texts.length, batchSize);
-  const ofRound: Rounds['trainerOptions'] = async (round, start, allLabels) => ({
-    ...trainerOptions({ ...recipe, batch: batchSize }, steps, hospitals.indexOf(hospital), round),
-    ...roundRules(terms.aggregation, { round, start, texts, allLabels }, labels.length),
-    ...(noise && hiding(noise, await noiseKeyIn(folder), rounds)),
-  });
+  const ofRound: Rounds['trainerOptions'] = async (round, start, allLabels) => {
+    if (noise !== null && round > rounds)
+      throw new Failure(
+        'not-permitted',
+        `The server asks for round ${round}, and ε was planned for ${rounds}. Nothing was sent. Tell the study office.`,
+      );
+    return {
+      ...trainerOptions({ ...recipe, batch: batchSize }, steps, hospitals.indexOf(hospital), round),
+      ...roundRules(terms.aggregation, { round, start, texts, allLabels }, labels.length),
+      ...(noise && hiding(noise, await noiseKeyIn(folder), rounds)),
+    };
+  };
   const learningOf: Rounds['learningOf'] = (round) =>
     noise && learningUpTo(noise, { party: hospital, sharesPeople: isByPerson(texts) }, (noise.steps / rounds) * round);
   return { trainerOptions: ofRound, learningOf };

@@ -1,6 +1,7 @@
 // A hospital's training of one round, journalled after every optimiser step: after a crash it goes on from the last one and
 // ends with the same bits; a round that was trained already has no step left, and is sent again.
 
+import { Failure } from '../../base/failure.ts';
 import type { Journal } from '../../base/journal.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { flatParameters, splitParameters, type ParameterLayout } from '../../engine/parameter-layout.ts';
@@ -32,6 +33,22 @@ export type RoundTrainingOptions = {
 
 type TimedStep = TrainingStep & { readonly seconds: number };
 
+/**
+ * ε counts one answer to each round. True where a round was answered on other rows, as before a withdrawal: it teaches nothing more.
+ * @throws Failure not-permitted where it is asked from another adapter, or after a later one.
+ */
+function wasAnswered(
+  found: ReturnType<typeof readTrainingPosition> | null,
+  { round, base, steps }: { readonly round: number; readonly base: string; readonly steps: number },
+): boolean {
+  if (found === null || found.round < round || (found.round === round && found.snapshot.step < steps)) return false;
+  if (found.round === round && found.base === base) return true;
+  throw new Failure(
+    'not-permitted',
+    `The server asks for round ${round} a second time. Another answer would tell more of people than ε allows, so none was sent. Tell the study office, and join again when the study is past round ${found.round}.`,
+  );
+}
+
 export function journalledTraining<Event>(
   options: RoundTrainingOptions,
   events: {
@@ -51,6 +68,8 @@ export function journalledTraining<Event>(
     const isSame = found?.round === round && found.base === base && found.inputs === inputsSha256;
     const initial = flatParameters(layout, adapter);
     const chosen = await trainerOptions(round, initial, allLabels ?? null);
+    const unchanged = { adapter, examples: texts.length, loss: 0 };
+    if (chosen.privacy && !isSame && wasAnswered(found, { round, base, steps: chosen.privacy.steps })) return unchanged;
     return yield* withSession(async function* (session) {
       const trainer = new Trainer(session, texts, chosen, isSame ? { snapshot: found.snapshot } : { initial });
       let last = performance.now();

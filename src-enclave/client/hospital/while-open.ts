@@ -6,7 +6,7 @@ import { Failure } from '../../base/failure.ts';
 import { readInvitation } from '../../channel/invitation.ts';
 import { expectPrimitives } from '../../channel/self-test.ts';
 import type { AskLender } from '../../engine/remote/lent-executor.ts';
-import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
+import type { HospitalJob, LocalData } from '../../protocol/study/hospital-job.ts';
 import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import { expectRegistered } from '../../registry/permission.ts';
@@ -16,12 +16,14 @@ import type { DataQuestions } from './data-questions.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { openHospitalModel, type HospitalModel } from './hospital-model.ts';
 import { KeptRows } from './kept-rows.ts';
+import { ownPrivacyIn } from './own-privacy.ts';
+import { privacyHere } from './round-options.ts';
 
 type Opened = {
   readonly invitation: InvitationBody;
   readonly folder: HospitalFolder;
   readonly model: HospitalModel;
-  /** As it was approved, and with how this hospital computes in the study. */
+  /** As it was approved, and with how this hospital computes and hides its people in the study. */
   readonly job: HospitalJob;
 };
 
@@ -65,7 +67,15 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
   expectRegistered(terms, job.data.dataset);
   const folder = await HospitalFolder.open(job.folder, checked, new Date());
   try {
-    const own = { ...job.data, maskStyle: job.data.maskStyle ?? (await folder.maskStyle()) };
+    // Before it is kept.
+    privacyHere(terms, job);
+    const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms: terms.recipe.privacy });
+    const hasNoise = (privacy ?? terms.recipe.privacy) !== undefined;
+    const own: LocalData = {
+      ...job.data,
+      maskStyle: job.data.maskStyle ?? (await folder.maskStyle()),
+      ...(job.data.rows === null && (await folder.splitsByHash(hasNoise)) && { splitsByHash: true }),
+    };
     await expect(invitation, folder);
     const arithmetic =
       job.arithmetic ?? (await folder.arithmetic(async () => await arithmeticFor(terms.model.name, job)));
@@ -78,7 +88,7 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
       kept,
     );
     try {
-      await work({ invitation, folder, model, job: { ...job, arithmetic } });
+      await work({ invitation, folder, model, job: { ...job, data: own, arithmetic, ...(privacy && { privacy }) } });
     } finally {
       await model.close();
     }

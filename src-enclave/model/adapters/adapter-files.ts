@@ -53,6 +53,8 @@ const sidecarSchema = z.object({
   simulated: z.boolean().optional(),
   /** Of the texts that it was trained on. Null: none that is known of. Left out by versions that did not say. */
   masking: maskingSchema.nullable().optional(),
+  /** How a ratio divided its rows, so that `evaluate` finds the same test rows. */
+  splitsByHash: z.literal(true).optional(),
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
 

@@ -27,3 +27,12 @@ export function gaussianEpsilon(signal: number, delta: number): number {
   }
   return high;
 }
+
+/**
+ * About the ε of somebody whom two hospitals take for two people.
+ * @param isOneSum Both parts are under one noise, and add up; else each has its own, as two steps have.
+ */
+export function epsilonInTwo(epsilon: number, delta: number, isOneSum: boolean): number {
+  const noise = noiseFor(epsilon, (deviation) => gaussianEpsilon(1 / deviation, delta));
+  return gaussianEpsilon((isOneSum ? 2 : Math.SQRT2) / noise, delta);
+}

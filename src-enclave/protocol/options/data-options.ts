@@ -23,7 +23,7 @@ export function checkData(
   if (options.dataset !== null) {
     if (options.study === null) complain('study', 'is needed with --dataset: the study that the data is used in');
     for (const field of ['data', ...readingFields, 'task', ...rowFields] as const)
-      if (options[field] !== null)
+      if (options[field] !== null && field !== 'labels')
         complain(field, 'does not go with --dataset: the dataset was registered with its own');
     return;
   }

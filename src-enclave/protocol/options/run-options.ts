@@ -74,6 +74,8 @@ type OfTraining = {
   readonly headFirst: boolean;
   /** All rows of a person are trained on, or none. False for runs of versions that drew row by row. */
   readonly keepsPeople: boolean;
+  /** Under DP-SGD (data/by-hash.ts). Absent in runs of versions that shuffled. */
+  readonly splitsByHash?: true;
   /** Of `maskIdentifiers`. */
   readonly maskStyle: MaskStyle;
 };

@@ -107,6 +107,8 @@ export const planSchema = z.object({
     ...readingFields,
     /** Left out where the texts were not masked, and by runs of versions that did not say. */
     masking: maskingSchema.optional(),
+    /** Under DP-SGD: where a person is, in the split and among hospitals, follows from that person alone. */
+    splitsByHash: z.literal(true).optional(),
   }),
   adapter: z.object({
     kind: adapterKindSchema,

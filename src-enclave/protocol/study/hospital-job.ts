@@ -41,6 +41,8 @@ const localDataSchema = z.strictObject({
       z.strictObject({ kind: z.literal('ratio'), train: z.number(), validation: z.number(), test: z.number() }),
     ])
     .nullable(),
+  /** As the option of a run. Left out: as when the study began here. */
+  splitsByHash: z.literal(true).optional(),
   /** Which of the training rows this hospital has: simulations deal out one file. Null: all. */
   rows: z.array(z.int().nonnegative()).nullable(),
   /** Fingerprint of what is to be trained on, where whoever dealt the rows has read them. */
@@ -50,7 +52,16 @@ const localDataSchema = z.strictObject({
 export type LocalData = z.infer<typeof localDataSchema>;
 
 const fileChoices = localDataSchema
-  .omit({ dataset: true, task: true, maskStyle: true, labelMap: true, rows: true, inputsSha256: true, seed: true })
+  .omit({
+    dataset: true,
+    task: true,
+    maskStyle: true,
+    labelMap: true,
+    splitsByHash: true,
+    rows: true,
+    inputsSha256: true,
+    seed: true,
+  })
   .required();
 type FileChoices = z.infer<typeof fileChoices>;
 

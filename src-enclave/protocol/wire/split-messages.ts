@@ -22,6 +22,8 @@ export const cutTextSchema = z
     answer: z.array(z.int().nonnegative()),
     /** Of a text in several windows: the tokens of each. */
     windows: z.array(z.int().positive()).min(2).optional(),
+    /** Under DP-SGD: texts of one sender with the same number are one person's. */
+    person: z.int().nonnegative().optional(),
   })
   .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
   .refine(({ tokens, answer }) => answer.length <= tokens);

@@ -142,6 +142,8 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
       'The test rows have {count} case of “{label}”, too few to say how well it is found. Cross-validation tests on all {all}.',
       'The test rows have {count} cases of “{label}”, too few to say how well it is found. Cross-validation tests on all {all}.',
     ],
+    'labels-outside-noise':
+      'The list of answers was read from the rows and has no noise: the model tells that each of them occurs.',
     'last-layer-left-out':
       'The model came with a last layer that does not sort texts into classes. It is left out, and a new one begins.',
     'classifier-left-out':
@@ -275,6 +277,8 @@ export const noteWords: Readonly<Record<ResultLanguage, Readonly<Record<string, 
       'Die Testzeilen haben {count} Fall mit „{label}“, zu wenig, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {all}.',
       'Die Testzeilen haben {count} Fälle mit „{label}“, zu wenige, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {all}.',
     ],
+    'labels-outside-noise':
+      'Die Liste der Antworten stammt aus den Zeilen und hat kein Rauschen: Das Modell verrät, dass jede davon vorkommt.',
     'last-layer-left-out':
       'Das Modell kam mit einer letzten Schicht, die keine Texte einordnet. Sie wird weggelassen, und eine neue beginnt.',
     'classifier-left-out':

@@ -51,7 +51,7 @@ export type PageFacts = {
   readonly maxTokens: number | null;
   readonly seed: number;
   /** Noise that hid each person while it learned; null: there was none. */
-  readonly hiding: { readonly epsilon: number; readonly rightGuesses: number } | null;
+  readonly hiding: { readonly epsilon: number; readonly rightGuesses: number; readonly isByPerson?: boolean } | null;
   readonly version: string;
 };
 

@@ -124,7 +124,7 @@ const en = ((): PageWords => {
       'That it is right for patients of other places or times: it was tested on rows like those it learned from.',
       hiding === null
         ? 'That nothing about a person can be guessed from it. Sealing protects what is sent, not what was learned.'
-        : `That nothing about a person can be guessed from it. Noise bounds it: whoever has the model can tell whether a given person was in the data about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).`,
+        : `That nothing about a person can be guessed from it. Noise bounds it: whoever has the model can tell whether a given person was in the data about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === true ? '' : ' Where the data does not say whose a row is, that holds for a row.'}`,
       ...(isSimulated
         ? [
             kind === 'study'
@@ -236,7 +236,7 @@ const de = ((): PageWords => {
       'Dass es für Patienten anderer Orte oder Zeiten stimmt: Es wurde mit Zeilen getestet, die denen ähneln, aus denen es gelernt hat.',
       hiding === null
         ? 'Dass sich daraus nichts über einen Menschen erraten lässt. Versiegeln schützt, was gesendet wird, nicht, was gelernt wurde.'
-        : `Dass sich daraus nichts über einen Menschen erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε ${epsilon(hiding.epsilon)}).`,
+        : `Dass sich daraus nichts über einen Menschen erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === true ? '' : ' Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.'}`,
       ...(isSimulated
         ? [
             kind === 'study'

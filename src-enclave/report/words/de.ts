@@ -5,6 +5,7 @@ import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { ReportWords } from './en.ts';
 
+const onlyRows = 'Nichts sagt, wessen eine Zeile ist: Ein Mensch mit mehreren Zeilen ist weniger verborgen.';
 const { bytes, count, epsilon, number } = formatIn('de');
 
 const counted =
@@ -229,7 +230,8 @@ export const de: ReportWords = {
     title: 'Menschen in den Daten',
     help: 'Was Rauschen im Training verbirgt. Es gilt für das Modell; die Zahlen dieses Berichts haben kein Rauschen.',
     says: (privacy) =>
-      `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'ein bestimmter Mensch' : 'eine bestimmte Zeile'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).`,
+      `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'ein bestimmter Mensch' : 'eine bestimmte Zeile'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+    onlyRows,
     cost: ({ people, answers, epsilon: level, cost }) =>
       `Bei ${count(people)} Menschen und ${count(answers)} Antworten hat Rauschen für ε ${epsilon(level)} ${points(cost)} Genauigkeit gekostet; bei weniger Menschen je Antwort kostet es mehr.`,
     noCost: 'Was solches Rauschen kostet, ist für diese Aufgabe nicht gemessen.',

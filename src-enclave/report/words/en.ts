@@ -5,6 +5,7 @@ import { formatIn } from '../../protocol/words/number-format.ts';
 import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { MaskMode, RunPlan, Split } from '../../protocol/results/run-events.ts';
 
+const onlyRows = 'Nothing says whose a row is: a person with several rows is hidden less.';
 const { bytes, count, epsilon, number } = formatIn('en');
 
 const counted =
@@ -227,7 +228,8 @@ export const en = {
     title: 'People in the data',
     help: 'What noise on the training hides. It holds for the model; the numbers of this report have no noise.',
     says: (privacy: PlannedPrivacy) =>
-      `Whoever sees the finished model, even somebody who knows all other records, can tell whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).`,
+      `Whoever sees the finished model, even somebody who knows all other records, can tell whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+    onlyRows,
     cost: ({ people, answers, epsilon: level, cost }: NoiseCost) =>
       `On ${count(people)} people and ${count(answers)} answers, noise for ε ${epsilon(level)} has cost ${points(cost)} of accuracy; fewer people for each answer lose more.`,
     noCost: 'What such noise costs has not been measured for this task.',

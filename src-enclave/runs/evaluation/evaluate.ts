@@ -56,7 +56,11 @@ export async function* evaluate(
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
   const controls = { signal, onReading };
   const { dataset: chosen, registered } = await openChosenData(
-    { ...options, maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style },
+    {
+      ...options,
+      splitsByHash: sidecar?.splitsByHash,
+      maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
+    },
     'evaluate',
     datasets,
     { labels, isForEvaluation: true },

@@ -23,6 +23,7 @@ type AdapterFacts = Reading & {
   readonly modelSha256: string;
   readonly isSimulated: boolean;
   readonly masking?: Masking | undefined;
+  readonly splitsByHash?: true | undefined;
 };
 
 /** @throws Failure disk-full, no-permission. */
@@ -40,7 +41,7 @@ export async function saveRunAdapter(
 export async function saveTrainedAdapter(
   folder: string,
   { definition, session, baseModel }: TrainedModel,
-  { task, labels, modelSha256, isSimulated, masking, ...reading }: AdapterFacts,
+  { task, labels, modelSha256, isSimulated, masking, splitsByHash, ...reading }: AdapterFacts,
   parameters: Float32Array,
   decision: Decision | null = null,
 ): Promise<void> {
@@ -61,6 +62,7 @@ export async function saveTrainedAdapter(
       ...(definition.words && { words: true }),
       baseModelSha256: modelSha256,
       masking: masking ?? null,
+      ...(splitsByHash && { splitsByHash }),
       ...(isSimulated ? { simulated: true } : {}),
     },
   });

@@ -28,7 +28,10 @@ type Options = SimulateOptions | TrainOptions;
  */
 export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
   const command = 'hospitals' in options ? 'simulate' : 'train';
-  if (options.resume.kind === 'no') return { options: withPlace(options, command), resumed: null };
+  if (options.resume.kind === 'no') {
+    const drawn = options.epsilon === null ? options : { ...options, splitsByHash: true };
+    return { options: withPlace(drawn, command), resumed: null };
+  }
   const path = options.resume.kind === 'latest' ? await newestRun(runsFolder) : options.resume.path;
   const saved = await readRunOptions(path, command);
   const current: Readonly<Record<string, unknown>> = options;

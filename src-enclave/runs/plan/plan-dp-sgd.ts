@@ -15,8 +15,7 @@ import { personalBatch, personalPasses, personalRecipe } from '../../training/dp
 import type { PreparedRun } from '../prepare-run.ts';
 
 /** The longest gradient of one person: the optimiser goes by direction alone, so it only has to be below most. */
-export const mostLength = 0.1;
-const textsAtOnce = 16;
+const clipNorm = 0.1;
 
 type Chosen = { readonly epsilon: number | null; readonly delta: number | null };
 
@@ -102,7 +101,7 @@ function planAlone<Prepared extends Pick<PreparedRun, 'plan' | 'definition' | 't
   const privacy: PlannedPrivacy = {
     ...wanted,
     isByPerson: isByPerson(texts.train),
-    mostLength,
+    mostLength: clipNorm,
     rightGuesses: rightGuesses([noise]),
     parties: { train: noise },
   };
@@ -119,6 +118,16 @@ function planAlone<Prepared extends Pick<PreparedRun, 'plan' | 'definition' | 't
     },
     options: { ...options, epochs, learningRate, headLearningRate, batch, restarts: null },
   };
+}
+
+/** Each would hide such a person by itself, and the ε of the run would not be theirs. @throws Failure option-invalid. */
+function expectEachInOne(hospitals: readonly (readonly EncodedText[])[]): void {
+  const people = hospitals.flatMap((texts) => [...new Set(texts.flatMap(({ person }) => person ?? []))]);
+  if (new Set(people).size === people.length) return;
+  throw new Failure(
+    'option-invalid',
+    'The split file gives rows of one person to several hospitals, so --epsilon would not hold for them. Give each person to one hospital, or take the hospitals out of the file.',
+  );
 }
 
 /** The simulation whose hospitals hide their people. @throws Failure option-invalid. */
@@ -141,6 +150,7 @@ function planHospitals<Prepared extends Pick<PreparedRun, 'plan' | 'definition' 
   );
   if (wanted === null) return { prepared, options };
   expectDpCompatible(definition);
+  if (options.splitsByHash) expectEachInOne([...(hospitals?.values() ?? [])]);
   const isOpen = options.resume.kind === 'no' && options.open.includes('epochs');
   const epochs = isOpen ? Math.ceil(personalPasses / options.rounds) : options.epochs;
   const known = new Map<number, NoisyTraining>();
@@ -153,7 +163,7 @@ function planHospitals<Prepared extends Pick<PreparedRun, 'plan' | 'definition' 
   const privacy: PlannedPrivacy = {
     ...wanted,
     isByPerson: [...(hospitals?.values() ?? [])].some(isByPerson),
-    mostLength,
+    mostLength: clipNorm,
     rightGuesses: Math.max(...[...known.values()].map((noise) => rightGuesses([noise]))),
     parties: Object.fromEntries(ofEach),
   };
@@ -167,13 +177,14 @@ export function hiding(
   { people: _people, steps, ...noise }: NoisyTraining,
   key: Uint8Array,
   rounds = 1,
-): { readonly privacy: PersonalPrivacy; readonly microBatchSize: number } {
-  return { privacy: { ...noise, steps: steps / rounds, mostLength, key }, microBatchSize: textsAtOnce };
+): { readonly privacy: PersonalPrivacy } {
+  return { privacy: { ...noise, steps: steps / rounds, clipNorm, key } };
 }
 
 /** Whose training it is, as a dataset's account has it. */
-export function whose({ privacy }: Pick<RunPlan, 'privacy'>, name: string): Pick<Learning, 'party' | 'sharesPeople'> {
-  return { party: name, sharesPeople: privacy?.isByPerson ?? false };
+export function whose({ privacy, data }: RunPlan, name: string): Pick<Learning, 'party' | 'sharesPeople'> {
+  // Earlier versions dealt rows, not people, to virtual hospitals.
+  return { party: name, sharesPeople: privacy?.isByPerson === true && data.splitsByHash === undefined };
 }
 
 export function learningUpTo(
@@ -186,7 +197,7 @@ export function learningUpTo(
 
 /** How a virtual hospital hides its people in a round; null where the run hides nobody. */
 export async function hiddenRound(
-  plan: Pick<RunPlan, 'privacy'>,
+  plan: RunPlan,
   {
     folder,
     hospital,

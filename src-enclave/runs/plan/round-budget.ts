@@ -148,6 +148,10 @@ export async function withinBudget(
   const { budget, rounds: asked, batch } = options;
   const { federation } = prepared.plan;
   if (budget === null || federation === null) return { prepared, options, warnings: [] };
+  if (prepared.plan.privacy !== undefined) {
+    const message = 'The noise is planned for all steps of this run, so it is not shortened to fit the time given.';
+    return { prepared, options, warnings: [{ code: 'budget-ignored', message }] };
+  }
   try {
     const work = workOf(prepared, options, batchRows);
     const cost = await measureCost(prepared, batch, batchRows.evaluation, signal);

@@ -5,7 +5,13 @@ import { randomBytes } from 'node:crypto';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { HiddenStates, CutExamples, Offer } from '../../server/hidden-states.ts';
 import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
-import { bytesOfStates, computePart, planParts, type CutOptions } from '../../training/activations/cut-parts.ts';
+import {
+  bytesOfStates,
+  computePart,
+  numberPeople,
+  planParts,
+  type CutOptions,
+} from '../../training/activations/cut-parts.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { RunContext } from '../run-context.ts';
 
@@ -33,11 +39,12 @@ export async function* computeStates(
     yield { kind: 'states', hospital: hospital, doneBytes, totalBytes };
     const key = randomBytes(32);
     const parts: string[] = [];
+    const options = { ...split, batchSize, people: prepared.plan.privacy && numberPeople(texts) };
     let bytes = 0;
     await cache.missing(hospital, { key, parts });
     for (const [from, to] of planParts(texts, width, split.format)) {
       const part = texts.slice(from, to);
-      const { about, records } = await computePart(session, part, initial, { ...split, batchSize }, signal);
+      const { about, records } = await computePart(session, part, initial, options, signal);
       const sealed = sealRecords(key, about, records);
       parts.push(nameOfSealed(key, sealed));
       await cache.keep(hospital, { key, parts }, sealed);

@@ -69,7 +69,14 @@ export type CutOptions = {
   /** Deviation of Gaussian noise as a share of each row's own; 0 for none. */
   readonly noise: number;
   readonly batchSize: number;
+  /** Under DP-SGD, where whoever trains must know which texts are one person's: `numberPeople` of all that are sent. */
+  readonly people?: ReadonlyMap<string | undefined, number> | undefined;
 };
+
+/** A number says whose texts belong together, and nothing else of a person. */
+export function numberPeople(texts: readonly EncodedText[]): ReadonlyMap<string | undefined, number> {
+  return new Map([...new Set(texts.flatMap(({ person }) => person ?? []))].map((person, number) => [person, number]));
+}
 
 /** Where each part begins and ends, [from, to). */
 export function planParts(
@@ -97,7 +104,7 @@ export async function computePart(
   session: ModelSession,
   texts: readonly EncodedText[],
   parameters: Float32Array,
-  { cut, format, noise, batchSize, isHeldOut = false }: CutOptions & { readonly isHeldOut?: boolean },
+  { cut, format, noise, batchSize, people, isHeldOut = false }: CutOptions & { readonly isHeldOut?: boolean },
   signal?: AbortSignal,
 ): Promise<{ readonly about: PartAbout; readonly records: readonly Uint8Array[] }> {
   const { config } = session.definition;
@@ -114,7 +121,11 @@ export async function computePart(
       records.set(text, encodeStates(own, width, format));
     }
   }
-  const about = { width, format, isHeldOut, texts: texts.map(withoutWords) };
+  const told = texts.map((text) => {
+    const person = people?.get(text.person);
+    return { ...withoutWords(text), ...(person === undefined ? {} : { person }) };
+  });
+  const about = { width, format, isHeldOut, texts: told };
   return { about, records: texts.map((text) => expectDefined(records.get(text), 'record')) };
 }
 
@@ -125,11 +136,12 @@ export function withoutWords(text: EncodedText): CutText {
   return { tokens: ids.length, label: classOf(text), answer, ...(windows && { windows: [...windows] }) };
 }
 
-/** Such texts as a model takes them: where there were words, there are zeros. */
-export function textsBehindCut(texts: readonly CutText[]): readonly EncodedText[] {
-  return texts.map(({ tokens, label, answer, windows }) => {
+/** Such texts as a model takes them: where there were words, there are zeros. @param sender Whose numbers their people have. */
+export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly EncodedText[] {
+  return texts.map(({ tokens, label, answer, windows, person }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);
     const target: Target = label < 0 ? { kind: 'completion', start: words.length } : classTarget(label);
-    return { ids: [...words, ...answer], typeIds: [], target, ...(windows && { windows }) };
+    const whose = person === undefined ? {} : { person: `${sender} ${person}` };
+    return { ids: [...words, ...answer], typeIds: [], target, ...(windows && { windows }), ...whose };
   });
 }

@@ -14,6 +14,11 @@ export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean 
   return head.kind === 'classification' && head.module === 'classifier' && head.pooling !== 'own' && !head.isPublished;
 }
 
+/** Such a head is all that is trained. */
+export function isLinearProbe(definition: ModelDefinition): boolean {
+  return hasLinearHead(definition) && definition.parameters.length === definition.headParameterNames.size;
+}
+
 /** Rows are [windows, width]; a model is the head as it ends the parameters: weights [classes, width], then the bias. */
 function denseFeatures(width: number, classes: number): Features<Float32Array> {
   return {
@@ -119,5 +124,28 @@ export class FrozenModel {
     const loss = addLossGradient(this.features, rows, weights, head, sum) / texts.length;
     const mean = sum.map((slope) => slope / texts.length);
     return { loss, gradients: this.withHead(mean, new Float32Array(parameters.length)) };
+  }
+
+  /** Adds to `sum` the head's mean gradient over each group of texts that were read, clipped; returns the sum of their mean losses. */
+  addClippedGradients(
+    groups: readonly (readonly EncodedText[])[],
+    clipNorm: number,
+    parameters: Float32Array,
+    sum: Float32Array,
+  ): number {
+    const head = this.headOf(parameters);
+    const weights = Array.from({ length: this.features.classes }, () => 1);
+    const [own, all] = [new Float64Array(head.length), new Float64Array(head.length)];
+    let loss = 0;
+    for (const texts of groups) {
+      const rows = texts.map((text) => ({ row: this.vectorsOf(text), target: text.target }));
+      loss += addLossGradient(this.features, rows, weights, head, own.fill(0)) / texts.length;
+      let squares = 0;
+      for (let at = 0; at < own.length; at++) squares += (own[at] ?? 0) * (own[at] ?? 0);
+      const factor = Math.min(1 / texts.length, clipNorm / Math.sqrt(squares));
+      for (let at = 0; at < own.length; at++) all[at] = (all[at] ?? 0) + factor * (own[at] ?? 0);
+    }
+    for (const [at, value] of all.entries()) sum[this.#headStart + at] = (sum[this.#headStart + at] ?? 0) + value;
+    return loss;
   }
 }

@@ -72,7 +72,7 @@ export const data: Texts<typeof english> = {
     spentOf: 'ε {{spent}} von {{budget}}',
     nothing: 'Noch kein Lauf mit Rauschen hat daraus gelernt.',
     guesses:
-      'Wer alle diese Modelle sieht und alle anderen Datensätze kennt, kann in etwa {{right}} von 100 Fällen richtig sagen, ob ein bestimmter Mensch in diesen Daten ist. Eine Münze liegt 50-mal richtig. (ε {{epsilon}})',
+      'Wer alle diese Modelle sieht und alle anderen Datensätze kennt, kann in etwa {{right}} von 100 Fällen richtig sagen, ob ein bestimmter Mensch in diesen Daten ist. Eine Münze liegt 50-mal richtig (ε {{epsilon}}). Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
     withoutNoise_one: '{{count}} Lauf hat ohne Rauschen daraus gelernt. Was sein Modell verrät, ist unbegrenzt.',
     withoutNoise_other:
       '{{count}} Läufe haben ohne Rauschen daraus gelernt. Was ihre Modelle verraten, ist unbegrenzt.',

@@ -12,7 +12,7 @@ export const privacy: Texts<typeof english> = {
     asAsked: 'Wie die Studie es verlangt: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Wer das Modell bekommt, kann selbst bei Kenntnis aller übrigen Einträge in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war. Eine Münze trifft in 50.',
+      'Wer das Modell bekommt, kann selbst bei Kenntnis aller übrigen Einträge in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war. Eine Münze trifft in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
     cost: 'Bei {{people}} Menschen und {{answers}} Antworten hat Rauschen für ε {{epsilon}} {{points}} Punkte Genauigkeit gekostet. Bei weniger Menschen je Antwort kostet es mehr.',
     budget:
       'Dieser Datensatz hat ein Privatheitsbudget; ε {{spent}} von {{budget}} ist verbraucht. Ohne Rauschen darf nichts aus ihm lernen, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
@@ -45,10 +45,10 @@ export const privacy: Texts<typeof english> = {
     officeKept: 'wie viele Beispiele jedes Krankenhaus gab.',
     unbounded: 'Ohne Rauschen begrenzt nichts, was es über einzelne Menschen verrät.',
     bounded:
-      'in etwa {{right}} von 100 Fällen, ob ein bestimmter Mensch in den Daten war, selbst bei Kenntnis aller übrigen Einträge. Eine Münze trifft in 50 (ε {{epsilon}}).',
+      'in etwa {{right}} von 100 Fällen, ob ein bestimmter Mensch in den Daten war, selbst bei Kenntnis aller übrigen Einträge. Eine Münze trifft in 50 (ε {{epsilon}}). Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
   },
   plain:
-    'Rauschen verbirgt jeden Menschen in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50.',
+    'Rauschen verbirgt jeden Menschen in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist weniger verborgen.',
   term: 'ε {{epsilon}}: Rauschen verbirgt jeden Menschen, bevor etwas dieses Krankenhaus verlässt',
   leaves:
     'in jeder Runde: der Adapter (etwa {{size}}), mit Rauschen, das jeden Menschen verbirgt, und aus wie vielen Beispielen er gelernt hat',

@@ -67,7 +67,7 @@ export const data = defineTexts({
     spentOf: 'ε {{spent}} of {{budget}}',
     nothing: 'No run with noise has learned from it yet.',
     guesses:
-      'Somebody who sees all these models, and knows all other records, can tell whether a given person is in this data about {{right}} times in 100. A coin is right 50 times. (ε {{epsilon}})',
+      'Somebody who sees all these models, and knows all other records, can tell whether a given person is in this data about {{right}} times in 100. A coin is right 50 times (ε {{epsilon}}). Where the data does not say whose a row is, that holds for a row.',
     withoutNoise_one: '{{count}} run learned from it without noise. Nothing bounds what its model tells.',
     withoutNoise_other: '{{count}} runs learned from it without noise. Nothing bounds what their models tell.',
     budget: 'The most that all runs together may tell',

@@ -11,7 +11,7 @@ export const privacy = defineTexts({
     asAsked: 'As the study asks: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Whoever gets the model, even knowing all other records, can tell whether a given person was in the data about {{right}} times in 100. A coin is right 50 times.',
+      'Whoever gets the model, even knowing all other records, can tell whether a given person was in the data about {{right}} times in 100. A coin is right 50 times. Where the data does not say whose a row is, that holds for a row.',
     cost: 'On {{people}} people and {{answers}} answers, noise for ε {{epsilon}} has cost {{points}} points of accuracy. Fewer people for each answer lose more.',
     budget:
       'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Without noise nothing may learn from it; a run that the budget does not last for is refused.',
@@ -44,10 +44,10 @@ export const privacy = defineTexts({
     officeKept: 'how many examples each hospital gave.',
     unbounded: 'Without noise, nothing bounds what it tells about single people.',
     bounded:
-      'whether a given person was in the data, about {{right}} times in 100, even knowing all other records. A coin is right 50 times (ε {{epsilon}}).',
+      'whether a given person was in the data, about {{right}} times in 100, even knowing all other records. A coin is right 50 times (ε {{epsilon}}). Where the data does not say whose a row is, that holds for a row.',
   },
   plain:
-    'Noise hides each person in your data from everybody who sees what leaves, the server too: the best guess whether somebody was in it is right about {{right}} times in 100, and a coin 50 times.',
+    'Noise hides each person in your data from everybody who sees what leaves, the server too: the best guess whether somebody was in it is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
   term: 'ε {{epsilon}}: noise hides each person before anything leaves this hospital',
   leaves:
     'each round: the adapter (about {{size}}), with noise that hides each person, and how many examples it learned from',

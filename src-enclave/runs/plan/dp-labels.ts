@@ -1,0 +1,36 @@
+// The list of labels is written into an adapter as it is. Where it is read from the rows, no noise hides that somebody has a label.
+
+import { Failure } from '../../base/failure.ts';
+import { readSplit } from '../../data/split.ts';
+import type { TaskDataset } from '../../data/task-data.ts';
+import type { TrainOptions } from '../../protocol/options/run-options.ts';
+import type { DataNote } from '../../protocol/words/note-words.ts';
+
+/** A label of fewer people points at them. */
+const fewestPeople = 5;
+
+type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
+
+async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boolean> {
+  // Samples are made up.
+  if (labels !== null || (data ?? dataset) === null) return true;
+  const file = split?.kind === 'file' ? await readSplit(split.path) : null;
+  return file?.kind === 'fixed' && file.labels !== null;
+}
+
+/** What to say of it under DP-SGD; null: nothing. @throws Failure option-invalid for a label that few people have. */
+export async function labelsOutsideNoise(options: Chosen, { labels, examples }: TaskDataset): Promise<DataNote | null> {
+  if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;
+  const people = labels.map(() => new Set<string | number>());
+  for (const { label, annotations, person, row } of Object.values(examples).flat())
+    for (const own of annotations ?? [{ label }]) people[own.label ?? -1]?.add(person ?? row);
+  const rare = people.filter(({ size }) => size < fewestPeople).length;
+  if (rare > 0)
+    throw new Failure(
+      'option-invalid',
+      `Fewer than ${fewestPeople} people have ${rare === 1 ? 'one' : rare} of the labels, and the model would give that away: its list of labels has no noise. Name all labels that could occur with --labels, or leave those rows out.`,
+    );
+  const message =
+    'The list of labels was read from the rows and has no noise: the model tells that each of them occurs. Name the labels that could occur with --labels.';
+  return { code: 'labels-outside-noise', message, args: {} };
+}
