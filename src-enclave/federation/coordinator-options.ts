@@ -37,6 +37,8 @@ export type SteppingPlan = {
   readonly leastRows: number;
   readonly rateOf: (tensor: string) => number;
   readonly warmupFraction: number;
+  /** None unless given. Steps of the head alone have their own penalty. */
+  readonly weightDecay?: number | undefined;
   /** Times that all may begin again more gently when nothing is learned; none unless given. */
   readonly restarts?: number | undefined;
   /** None unless given. */

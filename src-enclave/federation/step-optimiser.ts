@@ -8,7 +8,6 @@ import { updateAdamW, type AdamWState } from '../training/optimizer/adamw.ts';
 import { clipByGlobalNorm } from '../training/optimizer/clip.ts';
 import { maxGradientNorm } from '../training/recipe.ts';
 
-const weightDecay = 0;
 const parts = ['parameters', 'firstMoment', 'secondMoment'] as const;
 
 export class StepOptimiser {
@@ -64,7 +63,7 @@ export class StepOptimiser {
   }
 
   /** Returns the norm that the gradient had. @param factor Of the schedule. */
-  take(gradient: NamedTensors, factor: number, rateOf = this.#rateOf): number {
+  take(gradient: NamedTensors, factor: number, weightDecay = 0, rateOf = this.#rateOf): number {
     joinParameters(this.#layout, gradient, this.#gradients);
     const norm = clipByGlobalNorm(this.#gradients, maxGradientNorm);
     const segments = this.#layout.entries.map(({ name, offset, length }) => ({

@@ -139,7 +139,9 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
     const { round, rounds, stepping } = this.state;
     const { step, steps } = stepping;
     const isOfHead = isHeadStep(stepping, round);
-    const gradientNorm = isOfHead ? this.#learnHead(mean) : this.#optimiser.take(mean, this.#rate());
+    const gradientNorm = isOfHead
+      ? this.#learnHead(mean)
+      : this.#optimiser.take(mean, this.#rate(), this.plan.weightDecay);
     this.outbox.tell({ kind: 'step-completed', round, rounds, step, steps, loss, gradientNorm });
     if (isOfHead) return;
     this.change(withStep(stepping, loss, gradientNorm));
@@ -153,7 +155,7 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
     const head = expectDefined(this.plan.head, 'steps of the head');
     const gradient = withPenalty(mean, this.values, head, rowsOf(stepping));
     const rateOf = (name: string): number => (head.tensors.includes(name) ? head.rate : 0);
-    const gradientNorm = this.#optimiser.take(gradient, this.#rate(), rateOf);
+    const gradientNorm = this.#optimiser.take(gradient, this.#rate(), 0, rateOf);
     if (step === headSteps) this.#optimiser.reset(this.#optimiser.copy());
     this.change({ taken: step === headSteps ? 0 : step });
     return gradientNorm;

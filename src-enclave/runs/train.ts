@@ -16,7 +16,7 @@ import { gentlerRate } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates, statesFolder } from './split/compute-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
-import { trainerOptions } from './plan/trainer-options.ts';
+import { trainerOptions, isTuningChosen } from './plan/trainer-options.ts';
 import { withRecipe } from './plan/fitting-batch.ts';
 import { learnInOnePlace, readOnce } from './centralised.ts';
 import { hiding, learningUpTo, whose, withPersonalPrivacy } from './plan/plan-dp-sgd.ts';
@@ -112,7 +112,7 @@ async function* learn(context: RunContext, options: TrainOptions): AsyncGenerato
   const { plan, texts, initial } = context.prepared;
   const tune = watchedTuning(context, options);
   if (plan.training.headFirst === undefined) return { parameters: yield* tune(texts.train, initial, null) };
-  const isTuningAsked = !options.open.includes('epochs') || options.patience > 0;
+  const isTuningAsked = isTuningChosen(options) || options.patience > 0;
   yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
   const learned = yield* learnInOnePlace(context, { ...texts, tune, isTuningAsked, isOwn: true });

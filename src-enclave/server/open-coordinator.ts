@@ -56,9 +56,18 @@ export function openStudyCoordinator(
 /** Null where hospitals train by themselves. */
 function steppingOf({ steps, recipe, rounds, aggregation }: StudyTerms): SteppingPlan | null {
   if (steps === undefined) return null;
-  const { task, batch, learningRate } = recipe;
+  const { task, batch, learningRate, warmup, weightDecay } = recipe;
   return {
-    ...steppingPlan({ task, rounds, passes: steps.passes, batch, open: steps.fitted, isMasked: isSecure(aggregation) }),
+    ...steppingPlan({
+      task,
+      rounds,
+      passes: steps.passes,
+      batch,
+      open: steps.fitted,
+      isMasked: isSecure(aggregation),
+      warmup,
+    }),
+    weightDecay,
     leastRows: steps.leastRows,
     restarts: steps.restarts,
     head: steps.head,

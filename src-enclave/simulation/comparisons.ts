@@ -17,6 +17,7 @@ import { trainingRecipe, type TrainingNumbers } from '../training/recipe.ts';
 import { Trainer, type TrainingStep } from '../training/trainer.ts';
 import { areLong } from '../training/batching/windows.ts';
 import { measured } from './measured.ts';
+import { isTuningChosen } from '../runs/plan/trainer-options.ts';
 
 type Party = {
   readonly setting: Setting;
@@ -52,7 +53,11 @@ async function* tried(
     trainingRecipe(given, { rows: own.length, task: plan.data.task, open, isLong: areLong(own) });
   const tune = plainTuning(context, { name, stream, numbers, toEvent });
   yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);
-  const learned = yield* learnInOnePlace(context, { ...rows, tune, isTuningAsked: !open.includes('epochs') });
+  const learned = yield* learnInOnePlace(context, {
+    ...rows,
+    tune,
+    isTuningAsked: isTuningChosen({ ...options, open }),
+  });
   return await context.testOther(learned, limit);
 }
 

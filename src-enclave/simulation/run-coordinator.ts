@@ -55,10 +55,11 @@ export function runCoordinator(
 function steppingOf({ plan, definition }: Planned): SteppingPlan | null {
   const { rounds, together, headSteps } = expectDefined(plan.federation, 'federation');
   if (together === undefined) return null;
-  const { epochs, batchSize: batch, restarts, isLengthOpen } = plan.training;
+  const { epochs, batchSize: batch, restarts, isLengthOpen, warmup, weightDecay } = plan.training;
   const passes = Math.round(rounds * epochs);
   return {
-    ...steppingPlan({ task: plan.data.task, rounds, passes, batch, open: [] }),
+    ...steppingPlan({ task: plan.data.task, rounds, passes, batch, open: [], warmup }),
+    weightDecay,
     rateOf: tensorRates(definition, plan.training),
     restarts,
     isLengthOpen,

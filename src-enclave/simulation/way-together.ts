@@ -42,7 +42,13 @@ async function inSteps({ prepared, options }: Whole): Promise<Whole> {
   const watched = options.restarts && supports(task, 'restarts') ? { restarts: options.restarts } : null;
   const isLengthOpen = watched !== null && !wasFirstLook && !isLong && open.includes('epochs');
   const followed = { ...watched, ...(isLengthOpen ? { isLengthOpen } : {}) };
-  const training = { ...plan.training, ...numbers, ...followed, batchSize: batch, warmupFraction };
+  const training = {
+    ...plan.training,
+    ...numbers,
+    ...followed,
+    batchSize: batch,
+    warmupFraction: options.warmup ?? warmupFraction,
+  };
   return {
     prepared: { ...prepared, plan: { ...plan, federation, training } },
     options: { ...options, ...numbers, batch, together: 'steps' },

@@ -1,8 +1,10 @@
 // Whatever the table marks as recorded changes the plan, the report and the terms: none can be forgotten in one of them.
 
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
 import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { choicesOf } from '../../src-enclave/cli/study-choices.ts';
@@ -32,46 +34,35 @@ const recorded = Object.entries<Option>({ ...adapterOptions, ...trainingOptions 
   ([, entry]) => entry.recorded,
 );
 
-async function setUp() {
-  const root = temporaryFolder();
-  const data = join(root, 'rows.csv');
-  writeFileSync(data, ['text,label', ...Array.from({ length: 20 }, (_, row) => `case ${row},${row % 2}`)].join('\n'));
-  const model = await writeTinyModel(join(root, 'tiny'));
+let [root, model] = ['', ''];
+beforeAll(async () => {
+  root = mkdtempSync(join(tmpdir(), 'cloister-options-'));
+  writeFileSync(
+    join(root, 'rows.csv'),
+    ['text,label', ...Array.from({ length: 20 }, (_, row) => `case ${row},${row % 2}`)].join('\n'),
+  );
+  model = await writeTinyModel(join(root, 'tiny'));
+});
+afterAll(() => rmSync(root, { recursive: true }));
+
+async function recordsOf(flags: GivenFlags) {
   const context = { ...fakeContext(), storeRoot: root };
-  const planOf = async (flags: GivenFlags) => {
-    const rows = {
-      data,
-      model,
-      task: 'classification',
-      text: 'text',
-      label: 'label',
-      engine: 'onnx',
-      arithmetic: 'float32',
-    };
-    const prepared = await prepareRun(parseTrainOptions({ ...rows, ...flags }, context), null);
-    await prepared.dispose();
-    return planSchema.parse(prepared.plan);
-  };
-  const termsOf = async (flags: GivenFlags) => {
-    const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', licence: 'MIT', rounds: '1', model };
-    return await createStudy(join(temporaryFolder(), 'study'), await choicesOf({ ...study, ...flags }, context));
-  };
-  return { planOf, termsOf };
+  const rows = { data: join(root, 'rows.csv'), task: 'classification', text: 'text', label: 'label' };
+  const computed = { model, engine: 'onnx', arithmetic: 'float32' };
+  const prepared = await prepareRun(parseTrainOptions({ ...rows, ...computed, ...flags }, context), null);
+  await prepared.dispose();
+  const plan = planSchema.parse(prepared.plan);
+  const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', licence: 'MIT', rounds: '1', model };
+  const terms = await createStudy(join(temporaryFolder(), 'study'), await choicesOf({ ...study, ...flags }, context));
+  const report = renderReport([{ kind: 'started', startedAt: '2025-01-01T00:00:00Z', resumed: false, plan }]);
+  return { plan, report, recipe: terms.recipe };
 }
 
-describe.each(recorded)('the option %s', (name, option) => {
-  const usual = beside[name] ?? {};
-  const changed = { ...usual, [name]: otherValue(option) };
+let plain: ReturnType<typeof recordsOf> | null = null;
 
-  it('changes the plan and its report', async () => {
-    const { planOf } = await setUp();
-    const reportOf = async (flags: GivenFlags) =>
-      renderReport([{ kind: 'started', startedAt: '2025-01-01T00:00:00Z', resumed: false, plan: await planOf(flags) }]);
-    expect(await reportOf(changed)).not.toBe(await reportOf(usual));
-  });
-
-  it('changes the terms', async () => {
-    const { termsOf } = await setUp();
-    expect((await termsOf(changed)).recipe).not.toEqual((await termsOf(usual)).recipe);
-  });
+it.each(recorded)('the option %s changes plan, report and terms', async (name, option) => {
+  const usual = beside[name];
+  const before = new Map(Object.entries(await (usual ? recordsOf(usual) : (plain ??= recordsOf({})))));
+  const after = await recordsOf({ ...usual, [name]: otherValue(option) });
+  expect(Object.entries(after).filter(([record, value]) => isDeepStrictEqual(value, before.get(record)))).toEqual([]);
 });

@@ -94,6 +94,16 @@ export const trainingOptions = {
     otherwise: '0.005; adapter head 0.02',
     recorded: 'always',
   }),
+  warmup: real(0, 1, 'share of the steps in which the learning rates rise from 0; then they fall to 0', {
+    value: '<share>',
+    otherwise: '0.06; 0 in rounds and for a split model',
+    recorded: 'if-chosen',
+    isShare: true,
+  }),
+  weightDecay: real(0, 1, "AdamW's decoupled weight decay, on every trained tensor", {
+    default: 0,
+    recorded: 'if-chosen',
+  }),
   maxTokens: whole(8, 65_536, 'longer texts are cut, and the result says how much', {
     otherwise: 'none: texts are read whole',
   }),

@@ -110,8 +110,6 @@ function trainingGroup(view: RunView): Html {
         // A model that writes answers has no head of its own.
         ...(writes(plan.data.task) && { headLearningRate: null }),
       }),
-      [say.warmup, numbers.percent(training.warmupFraction, 0)],
-      [say.decay, numbers.significant(training.weightDecay)],
       [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],
       [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
     ]),

@@ -280,8 +280,6 @@ export const de: ReportWords = {
       `${counted('Schicht', 'Schichten')(cut)} bei den Krankenhäusern, der Rest beim Server; Zustände als ${format}, ${noise === 0 ? 'ohne Rauschen' : `mit Rauschen ${number(noise)}`}`,
     frozen: 'Eingefrorene Schichten',
     frozenValue: (layers) => `die ersten ${count(layers)}, einmal berechnet`,
-    warmup: 'Anlauf',
-    decay: 'Gewichtsabnahme',
     norm: 'Norm der Gradienten',
     atMost: (value) => `höchstens ${value}`,
     shielded: 'Abgeschirmter Beschleuniger',

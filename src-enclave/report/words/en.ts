@@ -280,8 +280,6 @@ export const en = {
       `${counted('layer', 'layers')(cut)} at hospitals, the rest at the server; hidden states as ${format}, ${noise === 0 ? 'without noise' : `with noise ${number(noise)}`}`,
     frozen: 'Frozen layers',
     frozenValue: (layers: number) => `the first ${count(layers)}, computed once`,
-    warmup: 'Warm-up',
-    decay: 'Weight decay',
     norm: 'Gradient norm',
     atMost: (value: string) => `at most ${value}`,
     shielded: 'Shielded accelerator',

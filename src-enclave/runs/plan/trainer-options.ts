@@ -4,6 +4,7 @@
 import { linearSchedule } from '../../training/optimizer/schedule.ts';
 import { maxGradientNorm, type TrainingNumbers } from '../../training/recipe.ts';
 import type { TrainerOptions } from '../../training/trainer.ts';
+import type { TrainOptions } from '../../protocol/options/run-options.ts';
 
 type Numbers = TrainingNumbers & {
   readonly seed: number;
@@ -31,3 +32,11 @@ export function trainerOptions(recipe: Numbers, steps: number, stream = 0, round
     schedule: linearSchedule(steps, warmup),
   };
 }
+
+/** Somebody chose how the optimiser works, or for how long: it runs, however little a fitted head leaves to learn. */
+export const isTuningChosen = ({
+  open,
+  warmup,
+  weightDecay,
+}: Pick<TrainOptions, 'open' | 'warmup' | 'weightDecay'>): boolean =>
+  !open.includes('epochs') || warmup !== null || weightDecay > 0;

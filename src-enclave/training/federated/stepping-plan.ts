@@ -20,6 +20,7 @@ type ToTrain = {
   readonly open: readonly TrainingNumber[];
   /** As in a recipe; a server does not know. */
   readonly isLong?: boolean;
+  readonly warmup?: number | undefined;
   /** The server sees sums only. */
   readonly isMasked?: boolean;
 };
@@ -34,11 +35,20 @@ type StepLength = {
   readonly rateShare: number;
 };
 
-export function steppingPlan({ task, rounds, passes, batch: given, open, isLong = false, isMasked = false }: ToTrain) {
+export function steppingPlan({
+  task,
+  rounds,
+  passes,
+  batch: given,
+  open,
+  isLong = false,
+  isMasked = false,
+  warmup = warmupFraction,
+}: ToTrain) {
   const leastBatch = isMasked ? fewestRowsInSum : smallestBatch;
   return {
     leastRows,
-    warmupFraction,
+    warmupFraction: warmup,
     lengthFor: (rows: number): StepLength => {
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
