@@ -24,6 +24,11 @@ const byteLevelSchema = z.looseObject({
   add_prefix_space: z.literal(false),
   use_regex: z.literal(true).default(true),
 });
+const metaspaceSchema = z.looseObject({
+  type: z.literal('Metaspace'),
+  replacement: z.literal('▁').default('▁'),
+  split: z.literal(true).default(true),
+});
 const sequenceSchema = z.looseObject({ type: z.literal('Sequence'), pretokenizers: z.array(z.unknown()).max(32) });
 
 /** The pre_tokenizer of a tokenizer.json with the same meaning, in parts that the library has right. */
@@ -37,6 +42,9 @@ export function correctedPreTokenizer(config: unknown): unknown {
   const byteLevel = byteLevelSchema.safeParse(config);
   if (byteLevel.success)
     return { type: 'Sequence', pretokenizers: [isolated(GPT2_PATTERN), { ...byteLevel.data, use_regex: false }] };
+  // The library ignores `split`, and so finds pieces across words, and other ones where two ways to cut a word are as likely.
+  if (metaspaceSchema.safeParse(config).success)
+    return { type: 'Sequence', pretokenizers: [config, isolated('▁[^▁]*')] };
   return config;
 }
 
