@@ -131,7 +131,7 @@ function sortCollateral(files: readonly Uint8Array[]): Sorted {
     dcap,
     snp: { vcek: leaf, vlek: leaf, issuers: pem(authorities), crl },
     keys,
-    certificates: pem(certificates),
+    certificates: pem(leaf === null ? authorities : [leaf, ...authorities]),
   };
 }
 

@@ -46,7 +46,7 @@ const components = z.array(z.object({ svn })).length(16);
 const isvLevel = z.object({ tcb: z.object({ isvsvn: svn }), ...judged });
 const moduleFields = { mrsigner: hexText, attributes: hexText, attributesMask: hexText };
 
-const tcbInfoSchema = z.object({
+const tcbInfoFields = z.object({
   id: z.enum(['SGX', 'TDX']),
   version: z.literal(3),
   issueDate: moment,
@@ -68,6 +68,24 @@ const tcbInfoSchema = z.object({
     )
     .max(1000),
 });
+
+/** Version 2, which version 3 of Intel's PCS API gives: of SGX alone, with a field for each component (`sgxtcbcomp01svn`). */
+const earlierTcbInfo = z
+  .looseObject({
+    version: z.literal(2),
+    tcbLevels: z.array(z.looseObject({ tcb: z.record(z.string(), svn) })).max(1000),
+  })
+  .transform((info): unknown => ({
+    ...info,
+    id: 'SGX',
+    version: 3,
+    tcbLevels: info.tcbLevels.map(({ tcb, ...level }) => {
+      const componentAt = (index: number) => ({ svn: tcb[`sgxtcbcomp${String(index + 1).padStart(2, '0')}svn`] });
+      const sgxtcbcomponents = Array.from({ length: 16 }, (_, index) => componentAt(index));
+      return { ...level, tcb: { sgxtcbcomponents, pcesvn: tcb['pcesvn'] } };
+    }),
+  }));
+const tcbInfoSchema = z.union([tcbInfoFields, earlierTcbInfo.pipe(tcbInfoFields)]);
 export type TcbInfo = z.infer<typeof tcbInfoSchema>;
 
 const qeIdentitySchema = z.object({
