@@ -1,13 +1,15 @@
-// Can this installation tell a genuine server from any other? The roots of trust are what they must be, and a genuine
-// document, kept with them, is accepted as of its day. It needs no network, and takes milliseconds.
+// Can this installation tell a genuine server from any other? The roots of trust are what they must be, and a made-up
+// document is accepted under its own root and under no maker's. It needs no network, and takes milliseconds.
 
 import { readFileSync } from 'node:fs';
 import { assetPath } from '../base/assets.ts';
-import { verifyEvidenceFile } from './evidence-file.ts';
+import { verifyNitro } from './aws-nitro/verify.ts';
+import { readCertificates } from './certificates.ts';
+import { VerificationError } from './errors.ts';
 import { pinnedLogKey, pinnedRoots } from './pinned-roots.ts';
 
-/** Its certificates lived for three hours. */
-const sample = { name: 'nitro-2022-10-13.cose', kind: 'aws-nitro', at: '2022-10-13T10:00:00Z' } as const;
+const day = '2026-01-01';
+const read = (name: string): Uint8Array => new Uint8Array(readFileSync(assetPath('attestation', 'self-test', name)));
 
 /** How many there are. @throws What reading them throws, where one is missing or was changed. */
 export function readRootsOfTrust(): number {
@@ -15,9 +17,15 @@ export function readRootsOfTrust(): number {
 }
 
 /** The day of the document that was accepted. @throws VerificationError, PolicyError, and what reading it throws. */
-export function verifyGenuineDocument(): string {
-  const evidence = new Uint8Array(readFileSync(assetPath('attestation', 'sample', sample.name)));
-  const context = { atMs: Date.parse(sample.at), binding: {}, policy: {} };
-  verifyEvidenceFile(sample.kind, { evidence, collateral: [] }, context);
-  return sample.at.slice(0, 10);
+export function verifyTestDocument(): string {
+  const document = read('document.cose');
+  const context = { atMs: Date.parse(day), binding: {}, policy: {} };
+  verifyNitro(document, { ...context, roots: readCertificates(read('root.pem')) });
+  try {
+    verifyNitro(document, { ...context, roots: pinnedRoots('aws') });
+  } catch (error) {
+    if (error instanceof VerificationError && error.code === 'root-not-pinned') return day;
+    throw error;
+  }
+  throw new TypeError('a made-up document passed for a genuine one');
 }

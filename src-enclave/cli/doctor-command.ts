@@ -30,7 +30,7 @@ async function testEngine() {
 
 const installation = {
   roots: async () => (await import('../attestation/self-test.ts')).readRootsOfTrust(),
-  document: async () => (await import('../attestation/self-test.ts')).verifyGenuineDocument(),
+  document: async () => (await import('../attestation/self-test.ts')).verifyTestDocument(),
   hasKeystore: async () => await (await import('../storage/keystore.ts')).systemKeystore().isAvailable(),
 };
 

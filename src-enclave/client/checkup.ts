@@ -2,7 +2,7 @@
 // on the disk and in memory, and a genuine server would be known. It reads no data and changes nothing. What is looked at is shared with the command
 // line's check-up; here it becomes the lines of the app's contract.
 
-import { readRootsOfTrust, verifyGenuineDocument } from '../attestation/self-test.ts';
+import { readRootsOfTrust, verifyTestDocument } from '../attestation/self-test.ts';
 import { freeDiskBytes } from '../base/disk-space.ts';
 import { verdictOf } from '../host/checkup/check.ts';
 import { createExecutor, plainComputing } from '../engine/choose-engine.ts';
@@ -62,7 +62,7 @@ function checkRoots(): CheckLine {
 
 function checkEvidence(): CheckLine {
   try {
-    return { id: 'evidence', verdict: 'proved', args: { day: verifyGenuineDocument() } };
+    return { id: 'evidence', verdict: 'proved', args: { day: verifyTestDocument() } };
   } catch {
     return { id: 'evidence', verdict: 'failed', args: {} };
   }

@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { pemBlocks, readCertificate, verifyChain } from '../../src-enclave/attestation/certificates.ts';
 import { derChildren, integerOf, oidOf, readDer, timeOf } from '../../src-enclave/attestation/der.ts';
+import { makeCertificate } from '../support/made-certificates.ts';
 
-const folder = join(import.meta.dirname, '../fixtures/evidence/roots');
+const folder = join(import.meta.dirname, '../../assets/attestation');
 const certificatesIn = (name: string) => pemBlocks(readFileSync(join(folder, name), 'utf8'));
 const bytes = (...values: readonly number[]): Uint8Array => Uint8Array.from(values);
 
@@ -79,9 +80,9 @@ describe('a certificate', () => {
   });
 
   it('leads to a root by its key, not by its name', () => {
-    const [ask, ark] = certificatesIn('amd-ask-ark-milan.pem').map(readCertificate);
-    const [other] = certificatesIn('amd-ark-genoa.pem').map(readCertificate);
-    if (ask === undefined || ark === undefined || other === undefined) throw new TypeError('the chain is not there');
+    const root = makeCertificate('root', true);
+    const [ask, ark] = [makeCertificate('issuer', true, root).certificate, root.certificate];
+    const other = makeCertificate('other', true).certificate;
     expect(verifyChain([ask], [ark], Date.UTC(2026, 0, 1))).toEqual([ask, ark]);
     const renamed = { ...other, subject: ark.subject };
     expect(() => verifyChain([ask], [renamed], Date.UTC(2026, 0, 1))).toThrow(

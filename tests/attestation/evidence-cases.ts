@@ -1,9 +1,9 @@
 // The corpus of genuine evidence as a test reads it: CASES.json, its files decoded, changed as a case says, and handed to
-// the verifier of its kind. $EVIDENCE_DIR names another folder of the same layout.
+// the verifier of its kind.
 
 import { createHmac, createPrivateKey, createSign, generateKeyPairSync, createPublicKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { verifyNitro } from '../../src-enclave/attestation/aws-nitro/verify.ts';
 import { verifySnp } from '../../src-enclave/attestation/amd-snp/verify.ts';
@@ -21,8 +21,7 @@ import { verifyDcap } from '../../src-enclave/attestation/intel-dcap/verify.ts';
 import type { Proved } from '../../src-enclave/attestation/proved.ts';
 import { verifyRekor } from '../../src-enclave/attestation/rekor/verify.ts';
 import { readTpmEvidence, verifyTpm } from '../../src-enclave/attestation/tpm2/verify.ts';
-
-export const evidenceFolder = resolve(process.env['EVIDENCE_DIR'] ?? join(import.meta.dirname, '../fixtures/evidence'));
+import { evidenceFolder, hasCases } from '../support/genuine-evidence.ts';
 
 const strings = z.record(z.string(), z.string());
 const mutationSchema = z.object({
@@ -60,7 +59,9 @@ const caseSchema = z.object({
 });
 export type EvidenceCase = z.infer<typeof caseSchema>;
 
+/** None where there is no corpus. */
 export function readCases(): readonly EvidenceCase[] {
+  if (!hasCases) return [];
   return z.array(caseSchema).parse(JSON.parse(readFileSync(join(evidenceFolder, 'CASES.json'), 'utf8')));
 }
 
@@ -80,6 +81,10 @@ function readFile(path: string): Uint8Array {
 
 const utf8 = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'utf8'));
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('utf8');
+
+/** A certificate of another issuer carries it in hexadecimal, as a name. */
+const documentIn = (certificate: Uint8Array): Uint8Array =>
+  new Uint8Array(Buffer.from(/8444a1(?:[0-9a-f]{2}){500,}/.exec(textOf(certificate))?.[0] ?? '', 'hex'));
 
 /** Roles of a bundle, and of what signs them. */
 const bundleRoles: Readonly<Record<string, readonly [text: string, isHex: boolean]>> = {
@@ -287,12 +292,17 @@ export function verifyFiles(one: EvidenceCase, files: Files): Proved {
   const issuers = get('askArk') ?? get('ask');
   switch (one.kind) {
     case 'intel-dcap':
-      return verifyDcap(main('quote'), get('pckCertChain') ?? get('pckCert'), dcapCollateral(files), context);
+      return verifyDcap(
+        main('quote'),
+        Buffer.concat([main('pckCert'), main('pckCertChain')]),
+        dcapCollateral(files),
+        context,
+      );
     case 'amd-snp':
       return verifySnp(main('report'), { vcek: get('vcek'), vlek: get('vlek'), issuers, crl: get('crl') }, context);
     case 'aws-nitro':
       return verifyNitro(
-        main('certificateWithDocument' in one.evidence ? 'certificateWithDocument' : 'document'),
+        files.has('certificateWithDocument') ? documentIn(main('certificateWithDocument')) : main('document'),
         context,
       );
     case 'azure-vtpm':

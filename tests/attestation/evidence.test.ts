@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { AttestationError, PolicyError } from '../../src-enclave/attestation/errors.ts';
 import type { Check, Proved } from '../../src-enclave/attestation/proved.ts';
+import { hasCases } from '../support/genuine-evidence.ts';
 import { readCases, verifyCase, type EvidenceCase } from './evidence-cases.ts';
 
 type Outcome = {
@@ -23,6 +24,10 @@ function outcomeOf(one: EvidenceCase): Outcome {
 }
 
 const cases = readCases();
+
+it.runIf(hasCases)('there is genuine evidence (skipped without ../shared/evidence)', () => {
+  expect(cases.length).toBeGreaterThan(0);
+});
 
 describe.each([...new Set(cases.map(({ kind }) => kind))])('%s', (kind) => {
   it.each(cases.filter((one) => one.kind === kind).map((one) => [one.name, one] as const))('%s', (_name, one) => {

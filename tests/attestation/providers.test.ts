@@ -1,8 +1,6 @@
 // What a provider's own layer adds to the chip's report: who may vouch for a virtual TPM, and what a token has to say.
 
 import { createHash, generateKeyPairSync, sign } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { verifySnp } from '../../src-enclave/attestation/amd-snp/verify.ts';
 import { readAzureEvidence } from '../../src-enclave/attestation/azure-vtpm/evidence.ts';
@@ -13,6 +11,7 @@ import {
   readPinnedKeys,
   verifyConfidentialSpace,
 } from '../../src-enclave/attestation/google-confidential-space/verify.ts';
+import { genuine, hasGenuineEvidence } from '../support/genuine-evidence.ts';
 import { chip, chipId, makeReport, measurement } from '../support/made-snp-reports.ts';
 
 const atMs = Date.parse('2026-12-01T00:00:00Z');
@@ -94,26 +93,27 @@ describe('the virtual TPM of Azure', () => {
     for (const vmpl of [1, 2, 3]) expect(() => judged(vmpl)).toThrow(refusal('vmpl-not-allowed'));
   });
 
-  it('is read from the first form of its evidence too: lists of bytes, and a certificate in PEM', () => {
-    const later = readFileSync(
-      join(import.meta.dirname, '../fixtures/evidence/azure-vtpm/az-snp-vtpm-evidence-v1.json'),
-    );
-    const read = readAzureEvidence(later);
-    const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(read.vcek ?? []).toString('base64')}\n-----END CERTIFICATE-----\n`;
-    const first = Buffer.from(
-      JSON.stringify({
-        quote: {
-          signature: [...read.quote.signature],
-          message: [...read.quote.message],
-          pcrs: read.quote.pcrs.map((register) => [...register]),
-        },
-        report: [...read.hclReport],
-        vcek: pem,
-      }),
-    );
-    expect(kindOfEvidence(first)).toBe('azure-vtpm');
-    expect(readAzureEvidence(first)).toEqual(read);
-  });
+  it.runIf(hasGenuineEvidence)(
+    'is read from the first form of its evidence too: lists of bytes, and a certificate in PEM',
+    () => {
+      const later = genuine('azure-vtpm/az-snp-vtpm-evidence-v1.json');
+      const read = readAzureEvidence(later);
+      const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(read.vcek ?? []).toString('base64')}\n-----END CERTIFICATE-----\n`;
+      const first = Buffer.from(
+        JSON.stringify({
+          quote: {
+            signature: [...read.quote.signature],
+            message: [...read.quote.message],
+            pcrs: read.quote.pcrs.map((register) => [...register]),
+          },
+          report: [...read.hclReport],
+          vcek: pem,
+        }),
+      );
+      expect(kindOfEvidence(first)).toBe('azure-vtpm');
+      expect(readAzureEvidence(first)).toEqual(read);
+    },
+  );
 });
 
 describe('a token of Google', () => {

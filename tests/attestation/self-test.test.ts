@@ -10,7 +10,7 @@ const place = { assets: '' };
 // Other files share this process and have loaded the sources: they are loaded anew here, and again by whoever comes next.
 vi.doMock(assets, () => ({ assetPath: (...parts: readonly string[]) => join(place.assets, ...parts) }));
 vi.resetModules();
-const { readRootsOfTrust, verifyGenuineDocument } = await import('../../src-enclave/attestation/self-test.ts');
+const { readRootsOfTrust, verifyTestDocument } = await import('../../src-enclave/attestation/self-test.ts');
 afterAll(() => {
   vi.doUnmock(assets);
   vi.resetModules();
@@ -23,10 +23,10 @@ function installation(): string {
   return join(place.assets, 'attestation');
 }
 
-it('an installation that is whole knows its roots and accepts a genuine document', () => {
+it('an installation that is whole knows its roots and accepts its test document', () => {
   installation();
   expect(readRootsOfTrust()).toBe(7);
-  expect(verifyGenuineDocument()).toBe('2022-10-13');
+  expect(verifyTestDocument()).toBe('2026-01-01');
 });
 
 it.each([
@@ -39,9 +39,9 @@ it.each([
 });
 
 it('a document of which one byte was changed is refused', () => {
-  const path = join(installation(), 'sample', 'nitro-2022-10-13.cose');
+  const path = join(installation(), 'self-test', 'document.cose');
   const bytes = readFileSync(path);
   bytes[bytes.length - 1] = (bytes.at(-1) ?? 0) ^ 1;
   writeFileSync(path, bytes);
-  expect(() => verifyGenuineDocument()).toThrow('signature is wrong');
+  expect(() => verifyTestDocument()).toThrow('signature is wrong');
 });

@@ -7,11 +7,11 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { keyIdOf, policyBytes } from '../../src-enclave/attestation/policy-file.ts';
 import { runProgram } from '../../src-enclave/cli/program.ts';
+import { genuinePath as at, hasGenuineEvidence } from '../support/genuine-evidence.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
 
-const corpus = join(import.meta.dirname, '../fixtures/evidence');
-const at = (path: string): string => join(corpus, path);
+const madeUp = join(import.meta.dirname, '../../assets/attestation/self-test/document.cose');
 const tdx = [at('intel-tdx/phala-tdx-v4.bin'), '--collateral', at('intel-tdx/phala-tdx-v4.collateral.json')] as const;
 const snp = [
   at('amd-sev-snp/ms-milan.report.bin'),
@@ -59,7 +59,7 @@ function policyFile(accept: Accept, change: Readonly<Record<string, unknown>> = 
   return { file, keys };
 }
 
-describe('cloister verify', () => {
+describe.runIf(hasGenuineEvidence)('cloister verify, on genuine evidence', () => {
   it('accepts genuine evidence at the time it was made, and says what it proves', async () => {
     const { exitCode, verdict, evidence } = await verify(...tdx, ...then);
     expect({ exitCode, verdict }).toEqual({ exitCode: 0, verdict: 'accepted' });
@@ -117,20 +117,6 @@ describe('cloister verify', () => {
     expect(refusals.map(({ exitCode, code }) => [exitCode, code])).toEqual(refusals.map(() => [2, 'option-invalid']));
   });
 
-  it.each([
-    [['nothing-here'], 'cannot be read'],
-    [[join(corpus, 'README.md')], 'is no evidence'],
-    [[...tdx, '--at', 'yesterday'], '--at must be'],
-    [[...tdx, '--report-data', 'xyz'], '--report-data must be'],
-    [[...tdx, '--policy-keys', 'x'], 'needs --policy'],
-  ])('refuses %j with what to do', async (args, words) => {
-    expect(await verify(...args)).toMatchObject({
-      exitCode: 2,
-      kind: 'error',
-      message: expect.stringContaining(words),
-    });
-  });
-
   it('prints the checks in words', async () => {
     const context = fakeContext();
     expect(await runProgram(['verify', ...tdx, ...then], context)).toBe(0);
@@ -146,5 +132,29 @@ describe('cloister verify', () => {
       evidence: { kind: 'rekor' },
     });
     expect(await verify(log('logentry.json'), ...time)).toMatchObject({ exitCode: 3 });
+  });
+});
+
+describe('cloister verify', () => {
+  it.each([
+    [['nothing-here'], 'cannot be read'],
+    [[import.meta.filename], 'is no evidence'],
+    [[madeUp, '--at', 'yesterday'], '--at must be'],
+    [[madeUp, '--report-data', 'xyz'], '--report-data must be'],
+    [[madeUp, '--policy-keys', 'x'], 'needs --policy'],
+  ])('refuses %j with what to do', async (args, words) => {
+    expect(await verify(...args)).toMatchObject({
+      exitCode: 2,
+      kind: 'error',
+      message: expect.stringContaining(words),
+    });
+  });
+
+  it('takes no document of a maker that does not exist', async () => {
+    expect(await verify(madeUp, ...then)).toMatchObject({
+      exitCode: 3,
+      verdict: 'evidence-bad',
+      code: 'root-not-pinned',
+    });
   });
 });

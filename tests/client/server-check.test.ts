@@ -98,40 +98,44 @@ it('knows policies that no server could meet', () => {
     expect(approvesSoftware(policy)).toBe(true);
 });
 
-describe('genuine hardware counts only with its whole software approved', () => {
-  const judged = (name: string, policy: Policy) => (): void => {
-    const [one] = casesNamed(name);
-    if (one === undefined) throw new TypeError('no such case');
-    expectProved(sampleTerms({ isSimulated: false }), verifyCase({ ...one, policy: { ...one.policy, ...policy } }));
-  };
-  const refused = expect.objectContaining({ code: 'measurement-not-allowed' });
-  const nitroImage = 'f4d48b81a460c9916d1e685119074bf24660afd3e34fae9fca0a0d28d9d5599936332687e6f66fc890ac8cf150142d8b';
+describe.runIf(casesNamed('azure-snp').length > 0)(
+  'genuine hardware counts only with its whole software approved',
+  () => {
+    const judged = (name: string, policy: Policy) => (): void => {
+      const [one] = casesNamed(name);
+      if (one === undefined) throw new TypeError('no such case');
+      expectProved(sampleTerms({ isSimulated: false }), verifyCase({ ...one, policy: { ...one.policy, ...policy } }));
+    };
+    const refused = expect.objectContaining({ code: 'measurement-not-allowed' });
+    const nitroImage =
+      'f4d48b81a460c9916d1e685119074bf24660afd3e34fae9fca0a0d28d9d5599936332687e6f66fc890ac8cf150142d8b';
 
-  it('and not where the policy lists that of another kind of machine', () => {
-    const name = 'nitro-leaf-not-before-plus-1s';
-    expect(judged(name, { mrTd: [nitroImage], measurement: [nitroImage] })).toThrow(refused);
-    expect(judged(name, { pcrs: { 0: [nitroImage] } })).not.toThrow();
-  });
+    it('and not where the policy lists that of another kind of machine', () => {
+      const name = 'nitro-leaf-not-before-plus-1s';
+      expect(judged(name, { mrTd: [nitroImage], measurement: [nitroImage] })).toThrow(refused);
+      expect(judged(name, { pcrs: { 0: [nitroImage] } })).not.toThrow();
+    });
 
-  it('of a TDX guest with what its firmware started', () => {
-    const [one] = casesNamed('tdx-v4-up-to-date');
-    const { mrTd, rtmrs } = z
-      .object({ mrTd: z.string(), rtmrs: z.array(z.string()) })
-      .parse(one === undefined ? null : verifyCase(one).facts);
-    const kernel = rtmrs[1] ?? '';
-    expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd] })).toThrow(refused);
-    expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd], rtmrs: { 1: [mrTd] } })).toThrow(refused);
-    expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd], rtmrs: { 1: [kernel] } })).not.toThrow();
-  });
+    it('of a TDX guest with what its firmware started', () => {
+      const [one] = casesNamed('tdx-v4-up-to-date');
+      const { mrTd, rtmrs } = z
+        .object({ mrTd: z.string(), rtmrs: z.array(z.string()) })
+        .parse(one === undefined ? null : verifyCase(one).facts);
+      const kernel = rtmrs[1] ?? '';
+      expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd] })).toThrow(refused);
+      expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd], rtmrs: { 1: [mrTd] } })).toThrow(refused);
+      expect(judged('tdx-v4-up-to-date', { mrTd: [mrTd], rtmrs: { 1: [kernel] } })).not.toThrow();
+    });
 
-  it('of Azure with the firmware that keeps its registers: any guest can make up a virtual TPM', () => {
-    const [one] = casesNamed('azure-snp');
-    const { measurement } = z
-      .object({ measurement: z.string() })
-      .parse(one === undefined ? null : verifyCase(one).facts);
-    const register = Buffer.from((one === undefined ? null : filesOf(one).get('pcrs:4')) ?? []).toString('hex');
-    expect(judged('azure-snp', { pcrs: { 4: [register] } })).toThrow(refused);
-    expect(judged('azure-snp', { measurement: [measurement] })).toThrow(refused);
-    expect(judged('azure-snp', { measurement: [measurement], pcrs: { 4: [register] } })).not.toThrow();
-  });
-});
+    it('of Azure with the firmware that keeps its registers: any guest can make up a virtual TPM', () => {
+      const [one] = casesNamed('azure-snp');
+      const { measurement } = z
+        .object({ measurement: z.string() })
+        .parse(one === undefined ? null : verifyCase(one).facts);
+      const register = Buffer.from((one === undefined ? null : filesOf(one).get('pcrs:4')) ?? []).toString('hex');
+      expect(judged('azure-snp', { pcrs: { 4: [register] } })).toThrow(refused);
+      expect(judged('azure-snp', { measurement: [measurement] })).toThrow(refused);
+      expect(judged('azure-snp', { measurement: [measurement], pcrs: { 4: [register] } })).not.toThrow();
+    });
+  },
+);

@@ -31,7 +31,10 @@ const families = new Map(goldenModels().map(({ modelType, name }) => [modelType,
 it.each([...families])('%s has the gradients of float32, with each adapter', async (family, name) => {
   const checkpoint = openGolden(name);
   const head = isEncoder(checkpoint.config) ? meanHead(0.1) : languageModel;
-  const texts = tinyTexts(head, 4);
+  const texts = tinyTexts(head, 4).map((text) => ({
+    ...text,
+    ids: Array.from(text.ids, (id) => id % checkpoint.config.vocabSize),
+  }));
   const stepsIn = async (arithmetic: Arithmetic): Promise<readonly Float32Array[]> => {
     const executor = processorExecutor(arithmetic, weightSource(checkpoint.weights), { threads: 1 });
     onTestFinished(async () => await executor.dispose());

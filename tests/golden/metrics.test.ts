@@ -8,7 +8,7 @@ import { f1ByClass, macroF1OfOccurring } from '../../src-enclave/training/evalua
 import { binaryAuroc, classificationMetrics } from '../../src-enclave/training/evaluation/metrics.ts';
 import { exactMatch, normaliseAnswer, rougeL, rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
 import type { PrecisionRecall } from '../../src-enclave/training/evaluation/text-metrics.ts';
-import { goldenJson } from '../support/golden.ts';
+import { goldenJson, publicGoldenJson } from '../support/golden.ts';
 import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
 
 const tolerance = 1e-9;
@@ -103,7 +103,7 @@ const rougeFile = z
       z.object({ reference: z.string(), prediction: z.string(), plain: scoresSchema, stemmed: scoresSchema }),
     ),
   })
-  .parse(goldenJson('metrics', 'rouge.json'));
+  .parse(publicGoldenJson('metrics', 'rouge.json') ?? goldenJson('metrics', 'rouge.json'));
 
 const rougeKinds: Readonly<Record<string, (prediction: string, reference: string) => PrecisionRecall>> = {
   rouge1: (prediction, reference) => rougeN(prediction, reference, 1),

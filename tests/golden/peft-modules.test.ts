@@ -1,6 +1,6 @@
 // A PEFT adapter that trained whole modules of the base beside its classifier (`modules_to_save`): they take the place of the base's own.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { joinParameters, sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
@@ -20,8 +20,9 @@ import {
 } from '../support/golden-models.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('gives PEFT’s logits, and is saved with those modules', async () => {
-  const folder = goldenPath('peft', 'roberta', 'seqcls_modules');
+const folder = goldenPath('peft', 'roberta', 'seqcls_modules');
+
+it.runIf(existsSync(folder))('gives PEFT’s logits, and is saved with those modules', async () => {
   const checkpoint = openGolden('roberta');
   const loaded = loadAdapter(folder, checkpoint.config, checkpoint.weights);
   const { definition, parameters, changed } = loaded;

@@ -122,13 +122,13 @@ describe.each(executorKinds)('on %s', (kind) => {
 
 it('noise has the deviation that was asked for, and is divided like the sum', () => {
   const file = readSafetensorsFile(goldenPath('dp', 'per_example_mlp.safetensors'));
-  const { noised } = z
-    .object({ noised: z.object({ clip: z.number(), sigma: z.number() }) })
+  const { noised, batch } = z
+    .object({ batch: z.int(), noised: z.object({ clip: z.number(), sigma: z.number() }) })
     .parse(goldenJson('dp', 'per_example_mlp.json'));
   for (const name of ['0.weight', '0.bias', '2.weight', '2.bias']) {
     const sum = floats(file, `clip1.0.sum.${name}`).slice();
     const drawn = floats(file, `noise.${name}`);
-    addNoise(sum, { deviation: noised.sigma * noised.clip, people: 8 }, (index) => drawn[index] ?? 0);
+    addNoise(sum, { deviation: noised.sigma * noised.clip, people: batch }, (index) => drawn[index] ?? 0);
     expect(largestDifference(sum, floats(file, `noised_mean.${name}`))).toBeLessThan(1e-6);
   }
 });

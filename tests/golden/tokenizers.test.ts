@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure } from '../../src-enclave/base/failure.ts';
 import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
 import type { PairCut, TextTokenizer } from '../../src-enclave/model/tokenizer/text-tokenizer.ts';
-import { goldenJson, goldenNames } from '../support/golden.ts';
+import { goldenJson, goldenNames, publicGoldenJson } from '../support/golden.ts';
 
 const ids = z.array(z.int());
 
@@ -72,6 +72,12 @@ describe.each(names)('tokenizer %s', (name) => {
   it(`gives the ids of all ${golden.cases.length} texts`, () => {
     for (const { text, ids: expected } of golden.cases)
       expect(tokenizer.encode(text, { addSpecialTokens: false }), text).toEqual({ ids: expected, truncated: false });
+  });
+
+  const ofPublicSets = casesSchema.nullable().parse(publicGoldenJson('tokenizers', `${name}.cases.json`));
+  it.runIf(ofPublicSets)('gives the ids of texts of public sets', () => {
+    for (const { text, ids: expected } of ofPublicSets?.cases ?? [])
+      expect(tokenizer.encode(text, { addSpecialTokens: false }).ids).toEqual(expected);
   });
 
   it('adds the special tokens of the model', () => {

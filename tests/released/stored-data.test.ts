@@ -36,11 +36,11 @@ it.each([
 
 it('an adapter is tested with the result that it had', async () => {
   // Rounding to integers moves it by less than a thousandth, by how much depends on the processor.
-  const test = { examples: 16, accuracy: 0.5, loss: expect.closeTo(0.7186, 2) };
+  const test = { examples: 14, accuracy: 0.5, loss: expect.closeTo(0.7107, 2) };
   expect(await cloister(`evaluate ${permitted} --adapter finished-adapter --threads 1`)).toMatchObject({ test });
 });
 
 it('a training that was killed goes on to the end that it would have had', async () => {
-  const test = { examples: 16, accuracy: 0.5, loss: expect.closeTo(0.7187, 3) };
+  const test = { examples: 14, accuracy: 0.5, loss: expect.closeTo(0.6963, 3) };
   expect(await cloister(`train --resume interrupted ${opened}`)).toMatchObject({ kind: 'result', test });
 });

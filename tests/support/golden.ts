@@ -5,6 +5,14 @@ import { join } from 'node:path';
 
 export const goldenDir = process.env['GOLDEN_DIR'] ?? join(import.meta.dirname, '../fixtures/golden');
 
+const withPublicTexts = join(import.meta.dirname, '../../../shared/golden');
+
+/** The same file with texts of public sets, which are no part of the project; null where it is not at hand. */
+export function publicGoldenJson(...parts: readonly string[]): unknown {
+  const path = join(withPublicTexts, ...parts);
+  return process.env['GOLDEN_DIR'] === undefined && existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : null;
+}
+
 export function goldenPath(...parts: readonly string[]): string {
   return join(goldenDir, ...parts);
 }

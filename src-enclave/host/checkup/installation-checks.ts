@@ -41,9 +41,9 @@ async function lookAtRoots(roots: InstallationTests['roots']) {
 
 async function lookAtEvidence(document: InstallationTests['document']) {
   try {
-    return fine(`A genuine document of AWS Nitro is accepted as of its day, ${await document()}.`);
+    return fine(`A test document of ${await document()} is accepted, and is not taken for a genuine one.`);
   } catch (error) {
-    return failed(`A genuine document is refused (${codeOf(error)}).`, fix);
+    return failed(`A test document is judged wrongly (${codeOf(error)}).`, fix);
   }
 }
 

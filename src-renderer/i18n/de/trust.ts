@@ -283,9 +283,9 @@ export const trust: Texts<typeof english> = {
       evidence: {
         title: 'Nachweis eines Servers',
         why: 'Ein Server einer Studie weist nach, was auf ihm läuft, bevor etwas an ihn gesendet wird.',
-        proved: 'Ein echtes Dokument von AWS Nitro wird für seinen Tag, {{day}}, angenommen.',
-        caution: 'Ein echtes Dokument wird unter Vorbehalt angenommen.',
-        failed: 'Ein echtes Dokument wird abgelehnt. Keiner Studie kann beigetreten werden.',
+        proved: 'Ein Testdokument vom {{day}} wird angenommen und nicht für ein echtes gehalten.',
+        caution: 'Ein Testdokument wird unter Vorbehalt angenommen.',
+        failed: 'Ein Testdokument wird falsch beurteilt. Keiner Studie kann beigetreten werden.',
         'not-checked': 'Es wurde kein Dokument angesehen.',
         fix: 'Bitte installieren Sie Cloister neu und prüfen Sie, ob ein Sicherheitsprogramm Dateien seines Ordners „assets“ zurückhält oder verändert.',
       },

@@ -269,9 +269,9 @@ export const trust = defineTexts({
       evidence: {
         title: 'Proof of a server',
         why: 'A server of a study proves what it runs before anything is sent to it.',
-        proved: 'A genuine document of AWS Nitro is accepted as of its day, {{day}}.',
-        caution: 'A genuine document is accepted with reservations.',
-        failed: 'A genuine document is refused. No study can be joined.',
+        proved: 'A test document of {{day}} is accepted, and is not taken for a genuine one.',
+        caution: 'A test document is accepted with reservations.',
+        failed: 'A test document is judged wrongly. No study can be joined.',
         'not-checked': 'No document was looked at.',
         fix: 'Please install Cloister again, and check whether a security program holds back or changes files of its folder “assets”.',
       },

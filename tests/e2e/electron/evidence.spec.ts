@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { build } from 'vite';
 import { electronProgram } from '../../support/electron-app.ts';
+import { evidenceFolder, hasCases } from '../../support/genuine-evidence.ts';
 
 test('every case of the evidence corpus has its verdict in Electron', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-evidence-'));
@@ -24,12 +25,12 @@ test('every case of the evidence corpus has its verdict in Electron', async () =
         rollupOptions: { output: { format: 'es', entryFileNames: 'evidence.mjs' } },
       },
     });
-    const evidence = process.env['EVIDENCE_DIR'] ?? join(import.meta.dirname, '../../fixtures/evidence');
     const { stdout } = await promisify(execFile)(electronProgram(), [join(folder, 'evidence.mjs')], {
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1', EVIDENCE_DIR: evidence },
+      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1', EVIDENCE_DIR: evidenceFolder },
     });
     const result: unknown = JSON.parse(stdout);
     expect(result).toMatchObject({ electron: expect.stringMatching(/^\d/), wrong: [], primitives: [] });
+    test.skip(!hasCases, 'Without ../shared/evidence only the primitives were tried.');
     expect(result).not.toMatchObject({ cases: 0 });
   } finally {
     await rm(folder, { recursive: true, force: true });

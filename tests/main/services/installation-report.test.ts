@@ -29,7 +29,7 @@ async function report(enclaveModule: string, more: { server?: URL; hasSimulation
   return { passed, states: Object.fromEntries(checks.map(({ id, state }) => [id, state])), checks };
 }
 
-it('an installation that is whole passes: engine, roots of trust, a genuine document, keystore, data folder, a run', async () => {
+it('an installation that is whole passes: engine, roots of trust, a test document, keystore, data folder, a run', async () => {
   setProxies({});
   const { passed, states, checks } = await report(enclave, { hasSimulation: true });
   expect(passed).toBe(true);

@@ -3,7 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCertificateTable } from '../../../src-enclave/server/evidence/certificate-table.ts';
-import { certificateTable, fixture, guids } from './fake-kernel.ts';
+import { makeReport } from '../../support/made-snp-reports.ts';
+import { certificateTable, guids } from './fake-kernel.ts';
 
 const bytes = (length: number, value: number): Uint8Array => new Uint8Array(length).fill(value);
 const both = [
@@ -34,8 +35,9 @@ describe('a certificate table', () => {
 
   it('gives the leaf that signed the report, and both for bytes that are no report', () => {
     const table = certificateTable(both);
-    const byVcek = fixture('amd-sev-snp/ms-milan.report.bin');
-    const byVlek = fixture('amd-sev-snp/aws-milan-v3-vlek.report.bin');
+    const byVcek = makeReport();
+    // Bits 2 to 4 at 0x48 name the key that signed.
+    const byVlek = makeReport().fill(1 << 2, 0x48, 0x49);
     expect(readCertificateTable(table, byVcek)).toEqual([bytes(30, 1)]);
     expect(readCertificateTable(table, byVlek)).toEqual([bytes(31, 2)]);
     expect(readCertificateTable(table, bytes(10, 0))).toHaveLength(2);

@@ -2,17 +2,14 @@
 // that is interfered with is served by a process of its own, since a file cannot notice that it is read.
 
 import { spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { pemBlocks } from '../../../src-enclave/attestation/certificates.ts';
 import type { ReportEntries } from '../../../src-enclave/server/evidence/tsm.ts';
+import { genuine } from '../../support/genuine-evidence.ts';
 
-const fixtures = join(import.meta.dirname, '../../fixtures/evidence');
-
-export const fixturePath = (name: string): string => join(fixtures, name);
-export const fixture = (name: string): Buffer => readFileSync(fixturePath(name));
-export const certificates = (name: string): readonly Uint8Array[] => pemBlocks(fixture(name).toString('latin1'));
+export const certificates = (name: string): readonly Uint8Array[] => pemBlocks(genuine(name).toString('latin1'));
 
 /** A null is a folder in place of the file: it cannot be read, whoever asks. */
 export type EntryFiles = Readonly<Record<string, string | Uint8Array | null>>;

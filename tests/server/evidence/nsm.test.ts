@@ -1,27 +1,27 @@
-// The helper of a Nitro enclave: real programs, run as the server runs its own. The documents are genuine.
+// The helper of a Nitro enclave: real programs, run as the server runs its own.
 
 import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { bindingFor } from '../../../src-enclave/attestation/connection-binding.ts';
-import { verifyEvidenceFile } from '../../../src-enclave/attestation/evidence-file.ts';
+import { verifyNitro } from '../../../src-enclave/attestation/aws-nitro/verify.ts';
 import { nsmProvider } from '../../../src-enclave/server/evidence/nsm.ts';
 import { openProvider } from '../../../src-enclave/server/evidence/provider.ts';
+import { makeNitroDocument, nitroRoot } from '../../support/made-nitro.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { fixturePath } from './fake-kernel.ts';
 
 const refusal = (code: string, message: RegExp = /./): unknown =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });
 const reportData = new Uint8Array(64).map((_, index) => index);
 const nonce = new Uint8Array(32).fill(9);
-const documentPath = fixturePath('aws-nitro/valid-2022-10-13.cose');
+const documentHex = Buffer.from(makeNitroDocument()).toString('hex');
 
 /** A Node script as a program of its own; `document`, `folder` and `fs` are in its reach. */
 function helper(body: string, name = 'helper'): string {
   const folder = temporaryFolder();
   const file = join(folder, name);
   const head = `const fs = require('node:fs'), folder = ${JSON.stringify(folder)};
-    const document = fs.readFileSync(${JSON.stringify(documentPath)});`;
+    const document = Buffer.from('${documentHex}', 'hex');`;
   writeFileSync(file, `#!${process.execPath}\n${head}\n${body}\n`);
   chmodSync(file, 0o755);
   return file;
@@ -33,16 +33,16 @@ process.stdout.write(document);`;
 const asked = (file: string): unknown => JSON.parse(readFileSync(join(file, '..', 'asked.json'), 'utf8'));
 
 describe('the helper for /dev/nsm', () => {
-  it('gives a genuine document, which verifies and answers its own question alone', async () => {
+  it('gives a document, which verifies and answers its own question alone', async () => {
     const nsmHelper = helper(recording);
     const provider = await openProvider('nsm', { tsmFolder: '/nowhere', collateralFiles: [], nsmHelper });
     const made = await provider.make(reportData, nonce);
     expect(made).toMatchObject({ kind: 'aws-nitro', collateral: [] });
-    const given = { atMs: Date.parse('2022-10-13T10:00:00Z'), policy: {} };
-    expect(verifyEvidenceFile(made.kind, made, { ...given, binding: {} })).toMatchObject({ kind: 'aws-nitro' });
-    expect(() =>
-      verifyEvidenceFile(made.kind, made, { ...given, binding: bindingFor(made.kind, reportData, nonce) }),
-    ).toThrow(refusal('binding-mismatch'));
+    const given = { roots: [nitroRoot], atMs: Date.UTC(2026, 0, 1), policy: {} };
+    expect(verifyNitro(made.evidence, { ...given, binding: {} })).toMatchObject({ kind: 'aws-nitro' });
+    expect(() => verifyNitro(made.evidence, { ...given, binding: bindingFor(made.kind, reportData, nonce) })).toThrow(
+      refusal('binding-mismatch'),
+    );
   });
 
   it('is given both values in hexadecimal, and nothing of the server’s environment', async () => {

@@ -8,14 +8,15 @@ import { verifyEvidenceFile } from '../../../src-enclave/attestation/evidence-fi
 import type { EvidenceMessage } from '../../../src-enclave/channel/evidence-message.ts';
 import { openProvider } from '../../../src-enclave/server/evidence/provider.ts';
 import { tsmProvider, type ReportEntries } from '../../../src-enclave/server/evidence/tsm.ts';
+import { genuine, hasGenuineEvidence } from '../../support/genuine-evidence.ts';
+import { makeQuote } from '../../support/made-quotes.ts';
+import { makeReport } from '../../support/made-snp-reports.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import {
   certificates,
   certificateTable,
   contestedEntries,
   entriesOf,
-  fixture,
-  fixturePath,
   guids,
   littleEndian,
   type EntryFiles,
@@ -33,7 +34,7 @@ const boundTo = Buffer.from(
 const milan = 'amd-sev-snp/gcp-milan-v5-x25519-bound';
 const [vcek = new Uint8Array()] = certificates(`${milan}.vcek.pem`);
 const [ask = new Uint8Array(), ark = new Uint8Array()] = certificates(`${milan}.cert-chain.pem`);
-const vlek = fixture('amd-sev-snp/aws-milan-v3-vlek.vlek.der');
+const vlek = genuine('amd-sev-snp/aws-milan-v3-vlek.vlek.der');
 const milanTable = [
   [guids.vlek, vlek],
   [guids.vcek, vcek],
@@ -43,14 +44,19 @@ const milanTable = [
 const milanFiles: EntryFiles = {
   generation: '0\n',
   provider: 'sev_guest\n',
-  outblob: fixture(`${milan}.report.bin`),
+  outblob: hasGenuineEvidence ? genuine(`${milan}.report.bin`) : makeReport(),
   auxblob: certificateTable(milanTable),
 };
-const quotePath = fixturePath('intel-tdx/phala-tdx-v4.bin');
+const quote = makeQuote();
+const quoteFile = (): string => {
+  const path = join(temporaryFolder(), 'quote');
+  writeFileSync(path, quote);
+  return path;
+};
 const quoteFiles: EntryFiles = {
   generation: '0\n',
   provider: 'tdx_guest\n',
-  outblob: fixture('intel-tdx/phala-tdx-v4.bin'),
+  outblob: quote,
 };
 const quoteAnswers = Buffer.from(
   '9a9d48e7f6799642d3d1b34e1e5e1742d4bb02dd6ddd551862c1211d35c304f9eca3efdbb481601c163cf52493d6e44aed55d51ec39b7e518fadb92c2b523f20',
@@ -79,7 +85,7 @@ const judge = (made: EvidenceMessage, reportData: Uint8Array, at: string, policy
     policy,
   });
 
-describe('a genuine report of an SEV-SNP guest', () => {
+describe.runIf(hasGenuineEvidence)('a genuine report of an SEV-SNP guest', () => {
   const policy = { requireAmdCrl: false, allowMilan: true };
 
   it.each([
@@ -96,7 +102,7 @@ describe('a genuine report of an SEV-SNP guest', () => {
 
   it('that a VLEK signed goes with the VLEK, whatever else the host has', async () => {
     const [asvk = new Uint8Array(), root = new Uint8Array()] = certificates('roots/amd-asvk-ark-milan.pem');
-    const outblob = fixture('amd-sev-snp/aws-milan-v3-vlek.report.bin');
+    const outblob = genuine('amd-sev-snp/aws-milan-v3-vlek.report.bin');
     const auxblob = certificateTable([
       [guids.vcek, vcek],
       [guids.vlek, vlek],
@@ -126,16 +132,19 @@ describe('a genuine report of an SEV-SNP guest', () => {
   });
 });
 
-describe('a genuine quote of a TDX guest', () => {
+describe.runIf(hasGenuineEvidence)('a genuine quote of a TDX guest', () => {
   it('verifies with the bundle that the operator keeps, read anew for each', async () => {
     const [tsmFolder, beside] = [temporaryFolder(), temporaryFolder()];
     const bundle = join(beside, 'collateral.json');
     writeFileSync(bundle, '{"tcb_info": "of another machine"}');
-    const provider = await tsmProvider({ tsmFolder, collateralFiles: [bundle] }, entriesOf(quoteFiles));
+    const provider = await tsmProvider(
+      { tsmFolder, collateralFiles: [bundle] },
+      entriesOf({ ...quoteFiles, outblob: genuine('intel-tdx/phala-tdx-v4.bin') }),
+    );
     const at = '2025-07-04T00:00:00Z';
     const stale = await provider.make(quoteAnswers);
     expect(() => judge(stale, quoteAnswers, at, {})).toThrow(refusal('collateral-missing'));
-    writeFileSync(`${bundle}.new`, fixture('intel-tdx/phala-tdx-v4.collateral.json'));
+    writeFileSync(`${bundle}.new`, genuine('intel-tdx/phala-tdx-v4.collateral.json'));
     renameSync(`${bundle}.new`, bundle);
     const made = await provider.make(quoteAnswers);
     expect(made).toMatchObject({ kind: 'intel-dcap' });
@@ -150,7 +159,7 @@ describe('an entry that somebody else writes to', () => {
   it('is asked again until only this server wrote to it', async () => {
     const tsmFolder = temporaryFolder();
     const seen: string[] = [];
-    const entries = contestedEntries(quoteFiles, quotePath, [2, 3, 1]);
+    const entries = contestedEntries(quoteFiles, quoteFile(), [2, 3, 1]);
     const provider = await tsmProvider(
       { tsmFolder, collateralFiles: [] },
       {
@@ -162,13 +171,13 @@ describe('an entry that somebody else writes to', () => {
       },
     );
     const made = await provider.make(someReportData);
-    expect(Buffer.from(made.evidence).equals(fixture('intel-tdx/phala-tdx-v4.bin'))).toBe(true);
+    expect(Buffer.from(made.evidence).equals(quote)).toBe(true);
     expect(seen.sort()).toEqual(['asked-2', 'asked-5', 'asked-6']);
     expect(readdirSync(tsmFolder)).toEqual([]);
   });
 
   it('is given up when that does not end', async () => {
-    const entries = contestedEntries(quoteFiles, quotePath, [2, 2, 2, 2, 2]);
+    const entries = contestedEntries(quoteFiles, quoteFile(), [2, 2, 2, 2, 2]);
     await expect(makeWith(entries, someReportData)).rejects.toEqual(refusal('server-failed', /Another program/));
   });
 });
@@ -230,7 +239,17 @@ describe('a report that cannot be had', () => {
     ['a report without end', { ...milanFiles, outblob: new Uint8Array(1 << 18) }, kernel],
     ['certificates that cannot be read', { ...milanFiles, auxblob: null }, kernel],
     ['no count of writes', { ...milanFiles, generation: 'none' }, kernel],
-    ['a broken table', { ...milanFiles, auxblob: certificateTable([...milanTable, [guids.ask, ask]]) }, kernel],
+    [
+      'a broken table',
+      {
+        ...milanFiles,
+        auxblob: certificateTable([
+          [guids.ask, nonce],
+          [guids.ask, nonce],
+        ]),
+      },
+      kernel,
+    ],
   ])('because of %s is told, and the entry removed', async (_, files, message) => {
     await expect(makeWith(entriesOf(files), boundTo)).rejects.toEqual(refusal('server-failed', message));
   });
