@@ -4,7 +4,7 @@ import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { isReadWhole } from '../protocol/options/reading.ts';
 import { mostHeadRows, trainsWords, type StudyTerms } from '../protocol/study/study.ts';
 import { describeCombining, describeMostRows } from '../report/describe-combining.ts';
-import { describeUnit, describeWanted } from '../report/describe-privacy.ts';
+import { describeSchedule, describeUnit, describeWanted } from '../report/describe-privacy.ts';
 import { adapterName } from '../report/adapter-name.ts';
 import { formatBytes, formatDuration, plural } from '../report/format.ts';
 
@@ -62,7 +62,13 @@ function trained({ recipe }: StudyTerms): string {
 function trainsInRounds(terms: StudyTerms): string {
   const { rounds, recipe } = terms;
   const passes = `${plural(rounds, 'round', 'rounds')} of ${plural(recipe.epochs, 'pass', 'passes')}`;
-  const batches = `batches of ${recipe.batch}${recipe.hasSmallerBatches === true ? ', or fewer for few rows' : ''}`;
+  const few =
+    recipe.privacy === undefined ? `batches of ${recipe.batch}, or fewer for few rows` : 'batches of 32 to 512 people';
+  const batches = recipe.dpSgd
+    ? describeSchedule(recipe.dpSgd)
+    : recipe.hasSmallerBatches === true
+      ? few
+      : `batches of ${recipe.batch}`;
   return `Trains    ${trained(terms)}, ${passes} over your data, ${batches}`;
 }
 

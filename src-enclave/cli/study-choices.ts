@@ -3,6 +3,7 @@
 import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { samples } from '../protocol/datasets/samples.ts';
+import { withDpRecipe } from '../runs/plan/dp-options.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
@@ -43,18 +44,20 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   return { ...given, aggregate: typeof aggregate === 'string' ? `${aggregate},secure` : 'secure' };
 }
 
-/** How hospitals train is resolved as for `cloister train`, with one pass in a round. */
-function trainingOf(given: GivenFlags, context: CliContext): TrainOptions {
+/** How hospitals train is resolved as for `cloister train`, with one pass in a round where no noise asks for more. */
+async function trainingOf(given: GivenFlags, chosen: Chosen, context: CliContext): Promise<TrainOptions> {
+  const { task, epsilon, rounds, cut } = chosen;
   const own = Object.entries(given).filter(([name]) => name in adapterOptions || name in trainingOptions);
-  return parseTrainOptions({ epochs: '1', ...Object.fromEntries(own) }, context);
+  const asked = parseTrainOptions({ ...(epsilon === null && { epochs: '1' }), ...Object.fromEntries(own) }, context);
+  return await withDpRecipe({ ...asked, task, epsilon, newHead: true }, { rounds, isSplit: cut !== null });
 }
 
 /** What the office chooses, from its flags. @throws Failure option-invalid. */
 export async function choicesOf(flags: GivenFlags, context: CliContext): Promise<StudyChoices> {
   const given = withSecure(flags);
   const chosen = parse(studySchema, given);
-  const { title, office, purpose, task, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
-  const training = { ...trainingOf(given, context), task };
+  const { title, office, purpose, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
+  const training = await trainingOf(given, chosen, context);
   const { open, restarts } = training;
   const hospitals = chosen.hospitals.split(',').map((name) => name.trim());
   const together = chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : 'steps');
@@ -94,7 +97,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
         ...(epsilon !== null && { privacy: { epsilon, delta: delta ?? usualDelta } }),
       }),
       maxTokens: training.maxTokens,
-      ...(training.headFirst && cut !== null && { headFirst: true }),
+      ...(training.headFirst && cut !== null && epsilon === null && { headFirst: true }),
       ...(open.includes('batch') && { hasSmallerBatches: true }),
     },
   };

@@ -4,7 +4,8 @@
 import { epsilonInTwo, usualGuesses } from '../protocol/dp/gaussian-noise.ts';
 import { noiseCostOf } from '../protocol/dp/noise-costs.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
-import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import { rightOfHundred, type DpSchedule, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import { plural } from './format.ts';
 import { en, type ReportWords } from './words/en.ts';
 
 const { epsilon: written } = formatIn('en');
@@ -48,4 +49,8 @@ export function describeUnit({ epsilon, delta }: WantedPrivacy, isOneSum: boolea
 export function describeHidden(wanted: WantedPrivacy, isByPerson: boolean): string {
   const noise = `Noise: whoever gets the model ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
   return isByPerson ? noise : `${noise} ${en.people.onlyRows}`;
+}
+
+export function describeSchedule({ sampleRate, steps }: DpSchedule): string {
+  return `${plural(steps, 'step', 'steps')} in all, each of which draws ${Math.round(100 * sampleRate)} in 100 people`;
 }

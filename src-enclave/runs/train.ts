@@ -16,6 +16,7 @@ import { gentlerRate } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates, statesFolder } from './split/compute-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
+import { withDpRecipe } from './plan/dp-options.ts';
 import { trainerOptions, isTuningChosen } from './plan/trainer-options.ts';
 import { withRecipe } from './plan/fitting-batch.ts';
 import { learnInOnePlace, readOnce } from './centralised.ts';
@@ -45,7 +46,8 @@ async function* trainToEnd(
   const steps = options.epochs * Trainer.stepsPerEpoch(texts.length, options.batch);
   const { privacy } = plan;
   const noisy = privacy?.parties[name];
-  const hidden = noisy && hiding(noisy, await noiseKeyIn(context.folder.path));
+  const hidden =
+    privacy && noisy && hiding(noisy, { clipNorm: privacy.mostLength, key: await noiseKeyIn(context.folder.path) });
   const asked = {
     ...trainerOptions({ ...plannedRecipe(plan), epochs: options.epochs }, hidden?.privacy.steps ?? steps),
     ...hidden,
@@ -129,7 +131,7 @@ export async function* train(
   onReading?: DataControls['onReading'],
   { pausePoint = async () => undefined, onSign }: Partial<Omit<RunHandles, 'signal'>> = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const { options: asked, resumed } = await chosenOptions(given);
+  const { options: asked, resumed } = await chosenOptions(await withDpRecipe(given));
   const ready = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
   const { prepared, options } =
     asked.epsilon === null ? withRecipe(ready, asked) : await withPersonalPrivacy(ready, asked);

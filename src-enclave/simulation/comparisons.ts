@@ -45,8 +45,9 @@ async function* tried(
     const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });
     return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
   }
-  // Whoever names rounds has chosen the passes.
-  const open = options.open.filter((number) => number !== 'epochs' || options.together === 'steps');
+  // Whoever names rounds has chosen the passes, unless the recipe under noise has.
+  const arePassesOpen = options.together === 'steps' || options.dpSgd !== undefined;
+  const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
   const usual = usualNumbers(options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   const numbers = (own: readonly EncodedText[]): TrainingNumbers =>

@@ -9,6 +9,7 @@ import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { aloneRows, evaluationBatch, glanceRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
+import { withDpRecipe } from '../runs/plan/dp-options.ts';
 import { withHiddenHospitals } from '../runs/plan/plan-dp-sgd.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
@@ -119,7 +120,8 @@ export async function* simulate(
     onReading,
   }: SimulationParts = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const { options: asked, resumed } = await chosenOptions(given);
+  const training = { rounds: given.rounds, isSplit: given.method === 'split' };
+  const { options: asked, resumed } = await chosenOptions(await withDpRecipe(given, training));
   const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
   const whole = await withHiddenHospitals(await withWayTogether({ prepared: ready, options: asked }));
   // A run that goes on keeps its plan.

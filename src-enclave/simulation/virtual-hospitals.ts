@@ -60,7 +60,7 @@ async function* trainRound(
   const hidden = await hiddenRound(plan, { folder: folder.path, hospital: id, round, rounds });
   const start = flatParameters(definition.layout, adapter);
   const classes = prepared.labels.length;
-  const steps = rounds * epochs * Trainer.stepsPerEpoch(texts.length, batch);
+  const steps = hidden?.steps ?? rounds * epochs * Trainer.stepsPerEpoch(texts.length, batch);
   const options = {
     ...trainerOptions(plannedRecipe(plan), steps, index, round),
     ...roundRules(aggregate, { round, start, texts, allLabels }, classes),

@@ -73,6 +73,7 @@ export function recipeOf(
     ...recipeOptions(options),
     ...(options.readsMean ? { readsMean: true } : {}),
     ...sparseOf(options),
+    ...(options.dpSgd && { dpSgd: options.dpSgd }),
     ...more,
   };
 }

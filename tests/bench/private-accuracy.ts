@@ -19,7 +19,7 @@ import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/ada
 import { predictedClass } from '../../src-enclave/training/evaluation/metrics.ts';
 import { judgeAttack, type AttackResult } from '../../src-enclave/training/dp/membership.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { personalPasses } from '../../src-enclave/training/dp/dp-recipe.ts';
+import { dpPasses } from '../../src-enclave/training/dp/dp-recipe.ts';
 import { softmax } from '../../src-enclave/tasks/single-label/decision.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
 import { classOf } from '../../src-enclave/model/objectives/objective.ts';
@@ -97,7 +97,7 @@ function tried(
   // As the recipe has it, but for its rounding to a power of two.
   const sampleRate = 1 / 16;
   const isByHeart = way === 'byHeart';
-  const steps = Math.round((isByHeart ? 200 : personalPasses) / sampleRate);
+  const steps = Math.round((isByHeart ? 200 : dpPasses(false)) / sampleRate);
   const noise = typeof way === 'number' ? planNoise({ sampleRate, steps }, way, 1e-5).noiseMultiplier : 0;
   const mostLength = isByHeart ? 1e9 : 0.1;
   const random = createRandom(seed, 'head');

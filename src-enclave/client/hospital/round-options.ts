@@ -4,7 +4,7 @@
 import { Failure } from '../../base/failure.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
-import type { Learning, NoisyTraining, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import type { Learning, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import { trainerOptions } from '../../runs/plan/trainer-options.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from '../../runs/plan/plan-dp-sgd.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
-import { personalBatch } from '../../training/dp/dp-recipe.ts';
+import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import { roundRules } from '../../training/federated/round-rules.ts';
 import { Trainer } from '../../training/trainer.ts';
 import type { HospitalModel } from './hospital-model.ts';
@@ -62,14 +62,10 @@ export function roundOptions({ invitation: { terms, hospital }, job, model, fold
   const { train: texts, labels, definition } = model;
   const wanted = privacyHere(terms, job);
   const batchSize = batchInStudy(terms, texts.length);
-  const noisy = (): NoisyTraining | null => {
-    if (wanted === null) return null;
-    expectDpCompatible(definition);
-    const people = textsByPerson(texts).length;
-    const batch = recipe.hasSmallerBatches === true ? personalBatch(people) : recipe.batch;
-    return planDpSgd(people, { batch, passes: epochs, rounds }, wanted);
-  };
-  const noise = noisy();
+  const people = textsByPerson(texts).length;
+  const schedule = scheduleOf(recipe, people, rounds);
+  if (wanted !== null) expectDpCompatible(definition);
+  const noise = wanted && planDpSgd(people, schedule, wanted);
   const steps = noise?.steps ?? rounds * epochs * Trainer.stepsPerEpoch(texts.length, batchSize);
   const ofRound: Rounds['trainerOptions'] = async (round, start, allLabels) => {
     if (noise !== null && round > rounds)
@@ -80,7 +76,7 @@ export function roundOptions({ invitation: { terms, hospital }, job, model, fold
     return {
       ...trainerOptions({ ...recipe, batch: batchSize }, steps, hospitals.indexOf(hospital), round),
       ...roundRules(terms.aggregation, { round, start, texts, allLabels }, labels.length),
-      ...(noise && hiding(noise, await noiseKeyIn(folder), rounds)),
+      ...(noise && hiding(noise, { clipNorm: schedule.clipNorm, key: await noiseKeyIn(folder), rounds })),
     };
   };
   const learningOf: Rounds['learningOf'] = (round) =>

@@ -53,7 +53,9 @@ export function optionsOf(
   folder: string,
   { cores, modelsFolder, datasetTask }: ChoiceSurroundings,
 ): SimulateOptions | FoldedOptions {
-  const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: [] };
+  // A trial leaves the adapter to the recipe.
+  const named = trial === undefined ? ['adapter'] : [];
+  const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: named };
   const place = {
     sample: 'letters',
     ...(trial === undefined ? {} : rowsOf(trial, folder, choice.kind === 'train' && choice.crossValidates)),
@@ -69,7 +71,7 @@ export function optionsOf(
   const { kind: method, ...ofMethod } = chosen;
   const federation = { ...ofMethod, method, partition: partitions[data], budget: budgetSeconds };
   // The sample letters are different enough where each stays with its hospital.
-  const given = data === 'different' ? [] : ['partition'];
+  const given = data === 'different' ? named : [...named, 'partition'];
   return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), {
     ...surroundings,
     given,

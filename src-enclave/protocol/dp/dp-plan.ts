@@ -14,6 +14,16 @@ export const hidingEpsilonSchema = z.number().min(0.01).max(1000);
 export const wantedPrivacySchema = z.strictObject({ epsilon: z.number().positive(), delta: share });
 export type WantedPrivacy = z.infer<typeof wantedPrivacySchema>;
 
+/** Of DP-SGD; with ε and δ it gives the noise. */
+export const dpScheduleSchema = z.strictObject({
+  /** The chance of each person to be in a step. */
+  sampleRate: share,
+  /** Over the whole training; every round has as many. */
+  steps: z.int().min(1).max(1e8),
+  clipNorm: z.number().positive(),
+});
+export type DpSchedule = z.infer<typeof dpScheduleSchema>;
+
 /** What one party's training does for it. */
 const noisyTrainingSchema = z.strictObject({
   /** Whose texts are kept together; each row is a person where nothing says whose it is. */
@@ -30,13 +40,14 @@ export const plannedPrivacySchema = z.strictObject({
   ...wantedPrivacySchema.shape,
   /** False: each row counts as a person of its own, and a person with several rows is hidden less. */
   isByPerson: z.boolean(),
+  /** The clipping norm. */
   mostLength: z.number().positive(),
   /**
    * How often, of all guesses whether a given person was in the data, the best is right: from 0.5, which is a coin's, to 1. Of
    * somebody who sees the model and knows everything else.
    */
   rightGuesses: z.number().min(0.5).max(1),
-  /** By name of a hospital; `train` where all rows are in one place. */
+  /** By name of a hospital; `train` where all rows are in one place, `server` behind the cut of a split model. */
   parties: z.record(z.string(), noisyTrainingSchema),
 });
 export type PlannedPrivacy = z.infer<typeof plannedPrivacySchema>;

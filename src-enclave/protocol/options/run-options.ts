@@ -4,6 +4,7 @@
 import type { z } from 'zod';
 import { defaultCombining, type Aggregation } from '../wire/aggregation-rule.ts';
 import { checkData, partitionOf, type DataChoice } from './data-options.ts';
+import type { DpSchedule } from '../dp/dp-plan.ts';
 import type { MaskStyle } from '../datasets/masking.ts';
 import { complainTo, type DataSplit } from './option-values.ts';
 import { usualBatch, usualNumbers } from './usual-numbers.ts';
@@ -76,6 +77,8 @@ type OfTraining = {
   readonly keepsPeople: boolean;
   /** Under DP-SGD (data/by-hash.ts). Absent in runs of versions that shuffled. */
   readonly splitsByHash?: true;
+  /** Of runs/plan/dp-options.ts. */
+  readonly dpSgd?: DpSchedule;
   /** Of `maskIdentifiers`. */
   readonly maskStyle: MaskStyle;
 };

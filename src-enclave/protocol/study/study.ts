@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { aggregationSchema, combiningProblem } from '../wire/aggregation-rule.ts';
-import { wantedPrivacySchema } from '../dp/dp-plan.ts';
+import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
 import { base64Of } from '../wire/secure-sum.ts';
@@ -46,6 +46,8 @@ const recipeSchema = z.strictObject({
   sparse: sparseSchema.optional(),
   /** Each hospital hides the people in its data at least so well. Absent: none has to. */
   privacy: wantedPrivacySchema.optional(),
+  /** With `privacy`, the same for all. Absent: it follows from `batch` and the people of each. */
+  dpSgd: dpScheduleSchema.optional(),
   /** Lower layers that stay as they are: each hospital computes them once for each text. Absent in studies without. */
   keptLayers: z.int().min(1).max(1000).optional(),
   /** The model is cut: hospitals send hidden states, the server trains the layers behind the cut. */

@@ -6,16 +6,16 @@ import type { ModelDefinition } from '../../model/model-definition.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import { deltaFor, planNoise } from '../../privacy/plan-noise.ts';
 import { rightGuesses } from '../../privacy/privacy-loss.ts';
-import type { Learning, NoisyTraining, PlannedPrivacy, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import type { DpSchedule, Learning, NoisyTraining, PlannedPrivacy, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { textsByPerson, type PersonalPrivacy } from '../../training/dp/dp-sgd.ts';
-import { personalBatch, personalPasses, personalRecipe } from '../../training/dp/dp-recipe.ts';
+import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 
-/** The longest gradient of one person: the optimiser goes by direction alone, so it only has to be below most. */
-const clipNorm = 0.1;
+/** Who adds the noise behind the cut of a split model. */
+export const serverParty = 'server';
 
 type Chosen = { readonly epsilon: number | null; readonly delta: number | null };
 
@@ -38,22 +38,8 @@ export function expectDpCompatible(definition: ModelDefinition): void {
   }
 }
 
-type Length = {
-  /** People in a step, on average. */
-  readonly batch: number;
-  /** Over the data, in each round. */
-  readonly passes: number;
-  readonly rounds?: number;
-};
-
-export function planDpSgd(
-  people: number,
-  { batch, passes, rounds = 1 }: Length,
-  { epsilon, delta }: WantedPrivacy,
-): NoisyTraining {
-  const sampleRate = Math.min(1, batch / people);
-  const steps = rounds * Math.max(1, Math.round(passes / sampleRate));
-  return { people, ...planNoise({ sampleRate, steps }, epsilon, delta) };
+export function planDpSgd(people: number, schedule: DpSchedule, { epsilon, delta }: WantedPrivacy): NoisyTraining {
+  return { people, ...planNoise(schedule, epsilon, delta) };
 }
 
 /** What hides at least as well as each of them; null where none asks for anything. */
@@ -78,45 +64,45 @@ async function orDispose<Result>(prepared: Pick<PreparedRun, 'dispose'>, plan: (
   }
 }
 
-/** The run with the numbers that suit its noise; what a person chose stays. @throws Failure option-invalid. */
+/** The run with its noise. @throws Failure option-invalid. */
 export async function withPersonalPrivacy(
   prepared: PreparedRun,
   options: TrainOptions,
 ): Promise<{ readonly prepared: PreparedRun; readonly options: TrainOptions }> {
-  return await orDispose(prepared, () => planAlone(prepared, options));
+  const parties = new Map([['train', prepared.texts.train]]);
+  const privacy = await orDispose(prepared, () => planPrivacy(prepared, parties, options, 1));
+  const { plan } = prepared;
+  const own = privacy?.parties['train'];
+  if (privacy === null || own === undefined) return { prepared, options };
+  const training = { ...plan.training, batchSize: Math.max(1, Math.round(own.sampleRate * own.people)) };
+  return { prepared: { ...prepared, plan: { ...plan, training, privacy } }, options };
 }
 
-function planAlone<Prepared extends Pick<PreparedRun, 'plan' | 'definition' | 'texts'>>(
-  prepared: Prepared,
-  options: TrainOptions,
-): { readonly prepared: Prepared; readonly options: TrainOptions } {
-  const { plan, definition, texts } = prepared;
-  const people = textsByPerson(texts.train).length;
-  const wanted = wantedPrivacy(options, people);
-  if (wanted === null) return { prepared, options };
+/** @param parties The texts of each who adds noise. Null without any. */
+function planPrivacy(
+  { definition }: Pick<PreparedRun, 'definition'>,
+  parties: ReadonlyMap<string, readonly EncodedText[]>,
+  options: Chosen & Parameters<typeof scheduleOf>[0],
+  rounds: number,
+): PlannedPrivacy | null {
+  const people = [...parties].map(([id, texts]) => [id, textsByPerson(texts).length] as const);
+  const most = people.reduce((largest, [, count]) => Math.max(largest, count), 1);
+  const wanted = wantedPrivacy(options, most);
+  if (wanted === null) return null;
   expectDpCompatible(definition);
-  const { batch, ...rest } = options.resume.kind === 'no' ? personalRecipe(options, people) : options;
-  const { epochs, learningRate, headLearningRate } = rest;
-  const noise = planDpSgd(people, { batch, passes: epochs }, wanted);
-  const privacy: PlannedPrivacy = {
-    ...wanted,
-    isByPerson: isByPerson(texts.train),
-    mostLength: clipNorm,
-    rightGuesses: rightGuesses([noise]),
-    parties: { train: noise },
-  };
-  // Looking whether it learns, and keeping the best state, would tell of people without noise.
-  const { restarts: _restarts, ...training } = plan.training;
+  const known = new Map<number, NoisyTraining>();
+  const ofEach = people.map(([id, count]) => {
+    const schedule = scheduleOf(options, count, rounds);
+    const noise = known.get(schedule.sampleRate) ?? planDpSgd(count, schedule, wanted);
+    known.set(schedule.sampleRate, noise);
+    return [id, { ...noise, people: count }] as const;
+  });
   return {
-    prepared: {
-      ...prepared,
-      plan: {
-        ...plan,
-        training: { ...training, epochs, learningRate, headLearningRate, batchSize: batch },
-        privacy,
-      },
-    },
-    options: { ...options, epochs, learningRate, headLearningRate, batch, restarts: null },
+    ...wanted,
+    isByPerson: [...parties.values()].some(isByPerson),
+    mostLength: scheduleOf(options, most, rounds).clipNorm,
+    rightGuesses: Math.max(...[...known.values()].map((noise) => rightGuesses([noise]))),
+    parties: Object.fromEntries(ofEach),
   };
 }
 
@@ -135,48 +121,20 @@ export async function withHiddenHospitals<Whole extends { prepared: PreparedRun;
   whole: Whole,
 ): Promise<Whole> {
   const { prepared, options } = whole;
-  return { ...whole, ...(await orDispose(prepared, () => planHospitals(prepared, options))) };
-}
-
-function planHospitals<Prepared extends Pick<PreparedRun, 'plan' | 'definition' | 'hospitals'>>(
-  prepared: Prepared,
-  options: SimulateOptions,
-): { readonly prepared: Prepared; readonly options: SimulateOptions } {
-  const { plan, definition, hospitals } = prepared;
-  const people = [...(hospitals ?? [])].map(([id, texts]) => [id, textsByPerson(texts).length] as const);
-  const wanted = wantedPrivacy(
-    options,
-    people.reduce((most, [, count]) => Math.max(most, count), 1),
-  );
-  if (wanted === null) return { prepared, options };
-  expectDpCompatible(definition);
-  if (options.splitsByHash) expectEachInOne([...(hospitals?.values() ?? [])]);
-  const isOpen = options.resume.kind === 'no' && options.open.includes('epochs');
-  const epochs = isOpen ? Math.ceil(personalPasses / options.rounds) : options.epochs;
-  const known = new Map<number, NoisyTraining>();
-  const ofEach = people.map(([id, count]) => {
-    const batch = options.open.includes('batch') ? personalBatch(count) : options.batch;
-    const noise = known.get(count) ?? planDpSgd(count, { batch, passes: epochs, rounds: options.rounds }, wanted);
-    known.set(count, noise);
-    return [id, noise] as const;
+  const { plan, hospitals, texts } = prepared;
+  const privacy = await orDispose(prepared, () => {
+    if (options.splitsByHash) expectEachInOne([...(hospitals?.values() ?? [])]);
+    const parties = options.method === 'split' ? new Map([[serverParty, texts.train]]) : (hospitals ?? new Map());
+    const hasSmallerBatches = options.open.includes('batch');
+    return planPrivacy(prepared, parties, { ...options, hasSmallerBatches }, options.rounds);
   });
-  const privacy: PlannedPrivacy = {
-    ...wanted,
-    isByPerson: [...(hospitals?.values() ?? [])].some(isByPerson),
-    mostLength: clipNorm,
-    rightGuesses: Math.max(...[...known.values()].map((noise) => rightGuesses([noise]))),
-    parties: Object.fromEntries(ofEach),
-  };
-  return {
-    prepared: { ...prepared, plan: { ...plan, training: { ...plan.training, epochs }, privacy } },
-    options: { ...options, epochs },
-  };
+  return privacy === null ? whole : { ...whole, prepared: { ...prepared, plan: { ...plan, privacy } } };
 }
 
+/** What a trainer needs for one of so many rounds. */
 export function hiding(
   { people: _people, steps, ...noise }: NoisyTraining,
-  key: Uint8Array,
-  rounds = 1,
+  { clipNorm, key, rounds = 1 }: Pick<PersonalPrivacy, 'clipNorm' | 'key'> & { readonly rounds?: number },
 ): { readonly privacy: PersonalPrivacy } {
   return { privacy: { ...noise, steps: steps / rounds, clipNorm, key } };
 }
@@ -195,7 +153,7 @@ export function learningUpTo(
   return { noiseMultiplier, sampleRate, steps, ...who };
 }
 
-/** How a virtual hospital hides its people in a round; null where the run hides nobody. */
+/** How a virtual hospital, or the server of a split model, hides people in a round; null where the run hides nobody. */
 export async function hiddenRound(
   plan: RunPlan,
   {
@@ -205,11 +163,13 @@ export async function hiddenRound(
     rounds,
   }: Readonly<Record<'folder' | 'hospital', string> & Record<'round' | 'rounds', number>>,
 ) {
-  const noise = plan.privacy?.parties[hospital];
-  if (noise === undefined) return null;
+  const { privacy } = plan;
+  const noise = privacy?.parties[hospital];
+  if (privacy === undefined || noise === undefined) return null;
   const steps = (noise.steps / rounds) * round;
   return {
-    options: hiding(noise, await noiseKeyIn(folder), rounds),
+    options: hiding(noise, { clipNorm: privacy.mostLength, key: await noiseKeyIn(folder), rounds }),
+    steps: noise.steps,
     learningOf: () => learningUpTo(noise, whose(plan, hospital), steps),
   };
 }

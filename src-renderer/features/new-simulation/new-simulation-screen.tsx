@@ -1,7 +1,7 @@
 // A run of one's own: on a dataset here, or a simulation with so many hospitals and such data; what is trained. The schema of the
 // contract decides what is allowed; this form only asks.
 
-import { useCallback, useEffect, useState, type ReactElement, type ReactNode } from 'react';
+import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm, type Control, type FieldErrors } from 'react-hook-form';
 import type { z } from 'zod';
@@ -90,7 +90,13 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const cutProblem = useCutProblem(fields.method ?? initial.method, model);
   const blockedReason = isBusy ? t('runs.newSimulation.busy') : (refusal ?? (isSimulation ? cutProblem : undefined));
   const submit = handleSubmit(start);
-  const setEpsilon = useCallback((epsilon: number | null) => setValue('epsilon', epsilon), [setValue]);
+  const setEpsilon = (epsilon: number | null): void => {
+    const [hadNoise, hasNoise] = [(fields.epsilon ?? null) !== null, epsilon !== null];
+    // Few trained values bear noise best.
+    if (hadNoise !== hasNoise && fields.adapter === (hasNoise ? 'lora' : 'head'))
+      setValue('adapter', hasNoise ? 'head' : 'lora');
+    setValue('epsilon', epsilon);
+  };
   return (
     <form className="page" onSubmit={(event) => void submit(event)} noValidate>
       {isSimulation ? (
