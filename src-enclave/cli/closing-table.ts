@@ -17,6 +17,7 @@ import { findingLines } from '../protocol/words/finding-words.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
 import { findingOf, mainMetrics } from '../protocol/results/run-finding.ts';
 import { en } from '../report/words/en.ts';
+import { labelTable } from '../protocol/words/label-words.ts';
 import { printable } from './asked.ts';
 import { settingTitle } from './describe-event.ts';
 
@@ -39,6 +40,7 @@ const caseColumns: readonly Column[] = [
 
 const columns: readonly Column[] = [
   { title: 'accuracy', cell: (metrics) => optional(metrics.accuracy, formatPercent) },
+  { title: 'micro-F1', cell: (metrics) => optional(metrics.microF1, formatPercent) },
   { title: 'macro-F1', cell: (metrics) => optional(metrics.macroF1, formatPercent) },
   { title: 'ROUGE-1', cell: (metrics) => optional(metrics.rouge1, formatPercent) },
   { title: 'ROUGE-L', cell: (metrics) => optional(metrics.rougeL, formatPercent) },
@@ -62,7 +64,7 @@ export function closingTable(result: RunResult): string {
     ['Before training', main?.untrained && { ...main.untrained, answers: main.answers }] as const,
   ].flatMap(([title, metrics]) => (metrics ? [{ title, metrics }] : []));
   const isRare = rareFinding(main) !== null;
-  const shown = (isRare ? [...caseColumns, ...columns.slice(2)] : columns).filter((column) =>
+  const shown = (isRare ? [...caseColumns, ...columns.slice(3)] : columns).filter((column) =>
     models.some((row) => column.cell(row.metrics) !== null),
   );
   const cells = [
@@ -73,8 +75,23 @@ export function closingTable(result: RunResult): string {
     ...alignColumns(cells),
     ...(isRare && main !== null ? ['', ...figureLines(main)] : []),
     ...fieldLines(main),
+    ...labelLines(main),
   ];
   return ['', ...tables.map((line) => `  ${line}`.trimEnd()), '', ...closingLines(result), ''].join('\n');
+}
+
+const mostLabelLines = 30;
+
+function labelLines(metrics: Metrics | null): readonly string[] {
+  const table = labelTable(metrics, 'en');
+  if (table === null) return [];
+  const rest = table.rows.length - mostLabelLines;
+  return [
+    '',
+    ...alignColumns([table.heads, ...table.rows.slice(0, mostLabelLines)].map((row) => row.map(printable))),
+    ...(rest > 0 ? [`… and ${formatCount(rest)} more, in the report and with --json.`] : []),
+    ...(table.help === null ? [] : [table.help]),
+  ];
 }
 
 function fieldLines(metrics: Metrics | null): readonly string[] {

@@ -88,6 +88,7 @@ export function describeMetrics(metrics: Metrics): string {
     return [`“${cases.label}” ${sayCases(cases, 'en')}`, ...area, ...parts].join(', ');
   }
   if (metrics.macroF1 !== undefined) parts.unshift(`macro-F1 ${formatPercent(metrics.macroF1)}`);
+  if (metrics.microF1 !== undefined) parts.unshift(`micro-F1 ${formatPercent(metrics.microF1)}`);
   const { accuracy, commonest, examples } = metrics;
   if (accuracy === undefined) return parts.join(', ');
   const isFew = areTooFewToTell(examples);

@@ -69,7 +69,8 @@ export function findMain(view: RunView): Finding {
   const [large] = largeFigures(main.metrics, view.language) ?? [];
   const figure = figureOf(found, view);
   // A gain of a rare finding stands behind the cases that were found.
-  if (large === undefined || ('difference' in found && found.cases === undefined)) return { ...figure, ...said };
+  if (large === undefined || ('difference' in found && found.cases === undefined && found.labelled === undefined))
+    return { ...figure, ...said };
   const written = large.unit === undefined ? large.figure : `${large.figure} ${large.unit}`;
   return { verdict: figure.verdict, figure: written, figureLabel: large.label, ...said };
 }

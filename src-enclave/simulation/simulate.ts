@@ -14,7 +14,7 @@ import { withHiddenHospitals } from '../runs/plan/plan-dp-sgd.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
-import { evenlySpread } from '../training/evaluation/evaluation.ts';
+import { evenlySpread, type Said } from '../training/evaluation/evaluation.ts';
 import { classOf } from '../model/objectives/objective.ts';
 import { eachAlone, inOnePlace } from './comparisons.ts';
 import { worseThanAlone } from './early-comparison.ts';
@@ -29,7 +29,7 @@ class Simulation {
   readonly #context: RunContext;
   readonly #options: SimulateOptions;
   /** What the shared model says to the test rows that hospitals are tried on alone. */
-  #sharedSaid: readonly number[] = [];
+  #sharedSaid: readonly Said[] = [];
 
   constructor(context: RunContext, options: SimulateOptions) {
     this.#context = context;

@@ -27,6 +27,7 @@ export * from '../../src-enclave/protocol/results/tried-models.ts';
 export { sayPredicted } from '../../src-enclave/protocol/words/prediction-words.ts';
 export { tableFormats, type FileColumns, type TableFormat } from '../../src-enclave/protocol/results/predictions.ts';
 export * from '../../src-enclave/protocol/datasets/records.ts';
+export { labelTable, type LabelTable } from '../../src-enclave/protocol/words/label-words.ts';
 export { sayRefusal } from '../../src-enclave/protocol/words/refusal-words.ts';
 export {
   simulationChoiceSchema,

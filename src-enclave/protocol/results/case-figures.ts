@@ -63,7 +63,7 @@ export function withConfusion(metrics: Metrics, confusion: Confusion | null | un
   };
 }
 
-type Judged = Pick<Metrics, 'accuracy' | 'macroF1' | 'commonest' | 'finding'>;
+type Judged = Pick<Metrics, 'accuracy' | 'macroF1' | 'microF1' | 'commonest' | 'finding'>;
 
 /** The figures of the finding where it is rare: cases found and false alarms are the headline then. */
 export function rareFinding(metrics: Pick<Metrics, 'finding'> | null | undefined): CaseFigures | null {
@@ -73,6 +73,7 @@ export function rareFinding(metrics: Pick<Metrics, 'finding'> | null | undefined
 
 /** Accuracy, but not where the commonest label alone would reach most of it. */
 export function measureOf(metrics: Judged | null | undefined): Measure {
+  if (metrics?.microF1 !== undefined) return 'microF1';
   if (rareFinding(metrics) !== null) return 'f1';
   return metrics?.macroF1 !== undefined && (metrics.commonest ?? 0) > 1 - rareBelow ? 'macroF1' : 'accuracy';
 }
@@ -95,8 +96,8 @@ export function withLabelWords(metrics: Metrics | null, wordOf: (label: string) 
   };
 }
 
-/** Without curves and thresholds, which only the result of a run needs. */
-export function briefly(metrics: Metrics): Metrics {
+/** Without curves, thresholds and the table by label, which only the result of a run needs. */
+export function briefly({ byLabel: _byLabel, ...metrics }: Metrics): Metrics {
   if (metrics.finding === undefined) return metrics;
   const { curves: _curves, choices: _choices, ...finding } = metrics.finding;
   return { ...metrics, finding };

@@ -40,8 +40,20 @@ const caseFiguresSchema = z.object({
 });
 export type CaseFigures = z.infer<typeof caseFiguresSchema>;
 
+/** Of one label where a text may have several: how often it was wanted, given rightly and given wrongly. */
+const labelFiguresSchema = z.object({
+  label: z.string(),
+  cases: count,
+  found: count,
+  falseAlarms: count,
+  f1: z.number(),
+  /** It is given from this probability on. */
+  threshold: z.number().optional(),
+});
+export type LabelFigures = z.infer<typeof labelFiguresSchema>;
+
 /** What classifiers are compared by; `f1` is that of the finding. */
-const measureSchema = z.enum(['accuracy', 'f1', 'macroF1']);
+const measureSchema = z.enum(['accuracy', 'f1', 'macroF1', 'microF1']);
 export type Measure = z.infer<typeof measureSchema>;
 
 /** Another model on the same rows: its `score`, and by how much the model of the result is better, with a 95% interval. */
@@ -58,9 +70,15 @@ export const metricsSchema = z.object({
   examples: z.int().nonnegative(),
   loss: z.number(),
   accuracy: z.number().optional(),
-  /** Share of the commonest true answer among these rows: what always giving it would reach. Absent in runs of older versions. */
+  /** Share of the commonest true answer among these rows: what always giving it would reach, in accuracy or micro-F1. Absent in runs of older versions. */
   commonest: z.number().optional(),
   macroF1: z.number().optional(),
+  /** Where a text may have several labels: over all that were wanted and given. The interval is of 95%. */
+  microF1: z.number().optional(),
+  microF1Interval: z.object({ low: z.number(), high: z.number() }).optional(),
+  microPrecision: z.number().optional(),
+  microRecall: z.number().optional(),
+  byLabel: z.array(labelFiguresSchema).optional(),
   matthews: z.number().optional(),
   auroc: z.number().nullable().optional(),
   expectedCalibrationError: z.number().optional(),
@@ -77,7 +95,8 @@ export const metricsSchema = z.object({
   /** TF-IDF and logistic regression, trained and tested on the same rows. */
   baseline: z
     .object({
-      accuracy: z.number(),
+      accuracy: z.number().optional(),
+      microF1: z.number().optional(),
       macroF1: z.number(),
       auroc: z.number().nullable(),
       finding: caseFiguresSchema.optional(),

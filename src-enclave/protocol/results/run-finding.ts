@@ -19,11 +19,19 @@ const clearShare = 0.01;
 /** Fewer rows may all get one label by chance. */
 const fewestAlike = 10;
 
-type Measured = Pick<Metrics, 'accuracy' | 'examples' | 'commonest' | 'besideShared' | 'finding'>;
+type Measured = Pick<
+  Metrics,
+  'accuracy' | 'microF1' | 'microF1Interval' | 'examples' | 'commonest' | 'besideShared' | 'finding'
+>;
 
 /** A share of some metrics, or null where they have no accuracy (generation). */
 export function accuracyOf(metrics: Measured | null | undefined): MeasuredShare | null {
   return metrics?.accuracy === undefined ? null : { share: metrics.accuracy, examples: metrics.examples };
+}
+
+/** Accuracy, or micro-F1 where a text may have several labels. */
+export function shareOf(metrics: Measured | null | undefined): MeasuredShare | null {
+  return metrics?.microF1 === undefined ? accuracyOf(metrics) : { share: metrics.microF1, examples: metrics.examples };
 }
 
 /**
@@ -38,6 +46,7 @@ export function isGuessing(metrics: Measured | null | undefined): boolean {
     const [ofCases, ofOthers] = [found / Math.max(1, cases), falseAlarms / others];
     return differenceOf({ share: ofCases, examples: cases }, { share: ofOthers, examples: others }).low <= 0;
   }
+  if (metrics?.microF1Interval !== undefined) return metrics.microF1Interval.low <= (metrics.commonest ?? 0);
   const measured = accuracyOf(metrics);
   if (measured === null || metrics?.commonest === undefined) return false;
   return intervalOf(measured).low <= metrics.commonest;
@@ -57,7 +66,7 @@ export function compareWithAlone(
   shared: Measured | null | undefined,
   local: Measured | null | undefined,
 ): Comparison | null {
-  const [together, alone] = [accuracyOf(shared), accuracyOf(local)];
+  const [together, alone] = [shareOf(shared), shareOf(local)];
   if (together === null || alone === null) return null;
   if (local?.besideShared === undefined) return { together, alone, difference: differenceOf(together, alone) };
   const { onlyThis, onlyShared, paired } = local.besideShared;
@@ -86,6 +95,8 @@ type Beside = Pick<Metrics, 'folds' | 'unread'> & {
   readonly cases?: CaseFigures;
   readonly baseline?: { readonly paired: Paired; readonly examples: number };
   readonly movedToFind?: number;
+  /** Where a text may have several labels: their F1 is the headline then. */
+  readonly labelled?: Metrics;
   /** Where answers were written, which are the headline then; `alone`: ROUGE-1 of a model that was trained alone. */
   readonly written?: { readonly metrics: Metrics; readonly alone: number | null };
 };
@@ -176,8 +187,8 @@ function findingOfWriter({ perplexity, besideUntrained, examples }: Metrics, alo
 }
 
 /** Whatever labels it gives, each may still be likelier where it belongs. */
-function rankedBy({ auroc, examples, commonest = 0 }: Metrics): number | null {
-  if (auroc === undefined || auroc === null) return null;
+function rankedBy({ auroc, examples, microF1, commonest = 0 }: Metrics): number | null {
+  if (auroc === undefined || auroc === null || microF1 !== undefined) return null;
   return isClearArea(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
 }
 
@@ -187,6 +198,7 @@ function besideOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): Besi
   const cases = rareFinding(metrics);
   return {
     ...(cases === null ? {} : { cases }),
+    ...(metrics.microF1 === undefined ? {} : { labelled: metrics }),
     ...(baseline === undefined ? {} : { baseline: { paired: baseline.paired, examples } }),
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
@@ -210,7 +222,7 @@ export function findingOf(run: RunMetrics): Finding {
 /** Whatever was trained with noise. */
 function findingWithout(run: RunMetrics): Verdict {
   const metrics = mainMetrics(run);
-  const measured = accuracyOf(metrics);
+  const measured = shareOf(metrics);
   if (metrics === null) return { kind: 'none' };
   if (measured === null) return findingOfWriter(metrics, run.localOnly?.perplexity ?? null);
   const guessing = {

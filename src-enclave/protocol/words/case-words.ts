@@ -7,12 +7,13 @@ import type { CaseFigures, Measure, Metrics } from '../results/metrics.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 import { writtenFigures } from './written-words.ts';
+import { labelWords } from './label-words.ts';
 
 const one = (value: number, singular: string, plural: string): string => (value === 1 ? singular : plural);
 
 const en = {
-  measures: { accuracy: 'Accuracy', f1: 'F1 of the finding', macroF1: 'Macro F1' },
-  score: { accuracy: '{} right', f1: 'F1 {}', macroF1: 'macro F1 {}' },
+  measures: { accuracy: 'Accuracy', f1: 'F1 of the finding', macroF1: 'Macro F1', microF1: 'Micro F1' },
+  score: { accuracy: '{} right', f1: 'F1 {}', macroF1: 'macro F1 {}', microF1: 'micro F1 {}' },
   casesFound: 'Cases found',
   falseAlarms: 'False alarms',
   of: 'of',
@@ -41,8 +42,8 @@ const en = {
 };
 
 const de: typeof en = {
-  measures: { accuracy: 'Genauigkeit', f1: 'F1 des Befunds', macroF1: 'Makro-F1' },
-  score: { accuracy: '{} richtig', f1: 'F1 {}', macroF1: 'Makro-F1 {}' },
+  measures: { accuracy: 'Genauigkeit', f1: 'F1 des Befunds', macroF1: 'Makro-F1', microF1: 'Mikro-F1' },
+  score: { accuracy: '{} richtig', f1: 'F1 {}', macroF1: 'Makro-F1 {}', microF1: 'Mikro-F1 {}' },
   casesFound: 'Gefundene Fälle',
   falseAlarms: 'Fehlalarme',
   of: 'von',
@@ -94,6 +95,8 @@ export function withFolds(figures: string, { folds }: Pick<Metrics, 'folds'>, la
 
 /** How good a classifier is, where there is little room; null for a model that writes. */
 export function sayBriefly(metrics: Metrics | null | undefined, language: ResultLanguage): string | null {
+  if (metrics?.microF1 !== undefined)
+    return withFolds(sayScore('microF1', metrics.microF1, language), metrics, language);
   if (metrics?.accuracy === undefined) return null;
   const { accuracy, macroF1 = 0, examples } = metrics;
   const finding = rareFinding(metrics);
@@ -111,8 +114,19 @@ export type LargeFigure = {
   readonly detail: string;
 };
 
+function bothF1({ microF1 = 0, macroF1 = 0, examples }: Metrics, language: ResultLanguage): readonly LargeFigure[] {
+  const { percent, testRows } = resultNumbers(language);
+  const { measures, macroNote } = caseWords[language];
+  const detail = `${labelWords[language].microNote} · ${testRows(examples)}`;
+  return [
+    { id: 'microF1', label: measures.microF1, figure: percent(microF1), detail },
+    { id: 'macroF1', label: measures.macroF1, figure: percent(macroF1), detail: macroNote },
+  ];
+}
+
 /** What stands in large type instead of accuracy, wherever the commonest label would give that. Null: accuracy may stand. */
 export function largeFigures(metrics: Metrics | null, language: ResultLanguage): readonly LargeFigure[] | null {
+  if (metrics?.microF1 !== undefined) return bothF1(metrics, language);
   if (metrics?.accuracy === undefined) return metrics && writtenFigures(metrics, language);
   const { count, percent, interval, testRows } = resultNumbers(language);
   const words = caseWords[language];

@@ -7,6 +7,7 @@ import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '../results/run-finding.ts';
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
 import { writtenLines } from './written-words.ts';
+import { sayLabelled, sayWeakLabels } from './label-words.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -241,7 +242,13 @@ export function findingLines(
 /** Cases found and false alarms, or the one label that all rows got, stand for how many rows were right; answers for a perplexity. */
 function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows: Rows): readonly string[] {
   const words = verdictWords[language];
-  const { cases, written } = finding;
+  const { kind, cases, written, labelled } = finding;
+  if (labelled !== undefined) {
+    const { sentence, detail } = sayLabelled(labelled, kind === 'few' || kind === 'guessing' ? kind : null, language);
+    const more = kind === 'guessing' ? ` ${texts[language].advice}` : rows === 'chosen' ? texts[language].chosen : '';
+    const joined = 'difference' in finding ? [`${said.sentence} ${said.detail}`] : [];
+    return [sentence, `${detail}${more}`, ...joined, ...sayWeakLabels(labelled, language)];
+  }
   if (written !== undefined) {
     const [overlap = '', ...more] = writtenLines(written.metrics, written.alone, language);
     if (isNoSuccess(finding)) return [`${said.sentence} ${overlap}`, said.detail, ...more];

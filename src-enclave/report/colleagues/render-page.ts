@@ -9,8 +9,9 @@ import { mixesOf, sayCalibration, sayMix } from '../../protocol/words/mistake-wo
 import { resultNumbers } from '../../protocol/words/result-numbers.ts';
 import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
-import { figuresTable } from '../sections/cases.ts';
+import { figuresTable, byLabelTable } from '../sections/cases.ts';
 import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
+import { labelTable } from '../../protocol/words/label-words.ts';
 import type { PageFacts } from './page-facts.ts';
 import { pageWords, type PageWords } from './page-words.ts';
 
@@ -58,12 +59,14 @@ function goodness(facts: PageFacts, words: PageWords): Html {
     const measured = { share: right / examples, examples };
     return [group, rightOf(measured), interval(intervalOf(measured))];
   });
+  const byLabel = labelTable(metrics, language);
   const [group, right, range] = words.groupColumns;
   return section(
     words.heads.good,
     html`<p class="lead">${sentence}</p>
       ${paragraphs(details)}
       ${metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
+      ${byLabel && html`${byLabelTable(byLabel)}${paragraphs(byLabel.help === null ? [] : [byLabel.help])}`}
       ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
       ${
         groups.length === 0

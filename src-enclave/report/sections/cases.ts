@@ -1,4 +1,5 @@
-// How well the finding is found, where there are two labels: its figures beside those of counting words, and its two curves.
+// How well the finding is found, where there are two labels: its figures beside those of counting words, and its two curves. Where a
+// text may have several labels, how well each is.
 
 import {
   caseWords,
@@ -15,6 +16,7 @@ import { seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, type Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
 import { card, cardRow, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
+import { labelTable, type LabelTable } from '../../protocol/words/label-words.ts';
 
 export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
   const { title, columns, interval: range } = caseWords[language];
@@ -62,8 +64,21 @@ function curveCard({ id, title, xLabel, yLabel, values, chance, atThreshold }: F
   return card({ id, heading: title, help: words.onTestRows, content: html`${chart}${tableUnder(view, table)}` });
 }
 
+export function byLabelTable({ title, heads, rows }: LabelTable): Html {
+  return dataTable(
+    title,
+    heads.map((head, at) => (at === 0 ? textColumn(head) : numberColumn(head))),
+    rows,
+  );
+}
+
 export function caseCards(view: RunView): Html | null {
   const metrics = mainTest(view)?.metrics;
+  const table = labelTable(metrics ?? null, view.language);
+  if (table !== null) {
+    const content = byLabelTable(table);
+    return card({ id: 'by-label', heading: table.title, help: table.help, content, className: 'card-table' });
+  }
   if (metrics?.finding === undefined) return null;
   const { language } = view;
   const { finding } = metrics;

@@ -3,7 +3,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { briefly } from '../../protocol/results/case-figures.ts';
 import { withBaseline } from '../../training/evaluation/baseline.ts';
-import { evenlySpread, judgeModel, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
+import {
+  evenlySpread,
+  judgeModel,
+  type Evaluation,
+  type Judgement,
+  type Said,
+} from '../../training/evaluation/evaluation.ts';
 import type { Learned } from '../../training/head-first/head-first.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import type { PreparedRun } from '../prepare-run.ts';
@@ -12,7 +18,7 @@ import type { Decision } from '../../protocol/results/decision.ts';
 export type Split = 'validation' | 'test';
 
 /** With the label that each row was given. */
-export type Judged = { readonly evaluation: Evaluation; readonly said: readonly number[] };
+export type Judged = { readonly evaluation: Evaluation; readonly said: readonly Said[] };
 
 /** What a training ends with. Only a head that was fitted first brings more than parameters. */
 export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;

@@ -45,7 +45,7 @@ export function fewCasesIn(
   { train, validation, test }: PreparedRun['texts'],
   labels: readonly string[],
 ): { readonly count: number; readonly all: number; readonly label: string } | null {
-  if (labels.length !== 2) return null;
+  if (labels.length !== 2 || train[0]?.target.kind !== 'class') return null;
   const rows = [...train, ...validation, ...test];
   const counts = countLabels(rows, 2);
   const place = findingLabel(labels, counts);
@@ -119,7 +119,8 @@ function whatItShows(found: Finding): string | null {
   if (found.kind === 'unlearned')
     return `its perplexity on held-out rows is ${formatPerplexity(found.perplexity)}, and was ${formatPerplexity(found.untrained)} before training`;
   if (found.kind !== 'guessing' || found.ranked !== null) return null;
-  const { measured, commonest, cases } = found;
+  const { measured, commonest, cases, labelled } = found;
+  if (labelled !== undefined) return `its micro-F1 on held-out rows is ${formatPercent(measured.share)}`;
   if (cases !== undefined) return `on held-out rows ${sayCases(cases, 'en')}`;
   return `right on ${formatPercent(measured.share)} of ${formatCount(measured.examples)} held-out rows, where always giving the commonest answer is right on ${formatPercent(commonest)}`;
 }

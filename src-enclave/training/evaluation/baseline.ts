@@ -22,12 +22,21 @@ export function besideWords(
   words: Judgement,
   { test, evaluator: { labels } }: Omit<Rows, 'train'>,
 ): Metrics {
-  const { accuracy = 0, macroF1 = 0, auroc = null, finding: own } = briefly(words.metrics);
+  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, finding: own } = briefly(words.metrics);
   const sought = metrics.finding?.label;
   const isSame = sought === undefined || sought === own?.label || words.confusion === null;
   const finding = isSame ? own : casesIn(words.confusion, labels.indexOf(sought));
   const paired = pairedWith({ labels, truth: test.map(classOf), said, metrics }, words.said);
-  return { ...metrics, baseline: { accuracy, macroF1, auroc, ...(finding && { finding }), paired } };
+  return {
+    ...metrics,
+    baseline: {
+      ...(microF1 === undefined ? { accuracy } : { microF1 }),
+      macroF1,
+      auroc,
+      ...(finding && { finding }),
+      paired,
+    },
+  };
 }
 
 /**
@@ -38,7 +47,10 @@ export async function withBaseline(tested: Tested, rows: Rows, patience: Patienc
   const { train, test, evaluator } = rows;
   if (evaluator.labels.length < 2 || train[0]?.words === undefined) return tested.metrics;
   const model = await fitWordModel(train, evaluator.labels.length, patience);
-  // Calibration changes the labels that are given only where a finding is rare.
-  const decision = rareFinding(tested.metrics) === null ? null : evaluator.fitDecision(await model.outOfFold(), train);
+  // Calibration changes the labels that are given only where thresholds are fitted.
+  const decision =
+    tested.metrics.microF1 === undefined && rareFinding(tested.metrics) === null
+      ? null
+      : evaluator.fitDecision(await model.outOfFold(), train);
   return besideWords(tested, evaluator.judge(test.map(model.logits), test, decision), rows);
 }

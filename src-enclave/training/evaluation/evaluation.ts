@@ -11,14 +11,18 @@ import type { AnsweringModel } from '../model-session.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { Targeted } from '../../model/objectives/objective.ts';
 import { classesOf } from '../../model/model-definition.ts';
+import type { Matches } from './label-metrics.ts';
 
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
+
+/** The class that a text was given; where it may have several labels, how those that it was given match. */
+export type Said = number | Matches;
 
 /** With the logits, the probabilities and the label given of each text, in their order; none where text is generated. */
 export type Judgement = Evaluation & {
   readonly logits: readonly ArrayLike<number>[];
   readonly probabilities: readonly Float64Array[];
-  readonly said: readonly number[];
+  readonly said: readonly Said[];
 };
 
 type Logits = readonly ArrayLike<number>[];

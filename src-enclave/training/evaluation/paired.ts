@@ -1,16 +1,19 @@
 // Two models on the same rows, by the figure that the first is judged by. Accuracies differ by Newcombe's interval for pairs, F1 by a
 // paired percentile bootstrap over rows (Koehn, EMNLP 2004), whose draws are seeded: the same answers give the same interval.
 
+import { isDeepStrictEqual } from 'node:util';
 import { createRandom } from '../../base/random.ts';
 import { measureOf } from '../../protocol/results/case-figures.ts';
 import { pairedDifference } from '../../protocol/results/certainty.ts';
 import type { Metrics, Paired } from '../../protocol/results/metrics.ts';
+import type { Said } from './evaluation.ts';
+import { microF1, type Matches } from './label-metrics.ts';
 
 /** What the model that a result is about said to some rows. */
 export type Answers = {
   readonly labels: readonly string[];
   readonly truth: readonly number[];
-  readonly said: readonly number[];
+  readonly said: readonly Said[];
   /** Of that model: they decide the figure. */
   readonly metrics: Metrics;
 };
@@ -18,6 +21,9 @@ export type Answers = {
 const resamples = 1000;
 /** With fewer rows that are answered differently no sign test reaches 5%, whatever a bootstrap finds. */
 const fewestDiffering = 6;
+
+const classesIn = (said: readonly Said[]): readonly number[] => said.filter((one) => typeof one === 'number');
+const matchesIn = (said: readonly Said[]): readonly Matches[] => said.filter((one) => typeof one !== 'number');
 
 /** F1 of one label, or with null the mean over those that occur; `weights` say how often each row counts. */
 function f1Of({ labels, truth }: Answers, said: readonly number[], only: number | null, weights: Int32Array): number {
@@ -35,14 +41,16 @@ function f1Of({ labels, truth }: Answers, said: readonly number[], only: number 
 }
 
 /** Rows on which only one of the two was right. */
-function onlyOne({ truth, said }: Answers, other: readonly number[]): { onlyFirst: number; onlySecond: number } {
-  const where = (right: readonly number[], wrong: readonly number[]): number =>
-    truth.filter((label, row) => right[row] === label && wrong[row] !== label).length;
+function onlyOne({ truth, said }: Answers, other: readonly Said[]): { onlyFirst: number; onlySecond: number } {
+  const isRight = (one: Said | undefined, label: number): boolean =>
+    typeof one === 'object' ? 2 * one.right === one.given + one.wanted : one === label;
+  const where = (right: readonly Said[], wrong: readonly Said[]): number =>
+    truth.filter((label, row) => isRight(right[row], label) && !isRight(wrong[row], label)).length;
   return { onlyFirst: where(said, other), onlySecond: where(other, said) };
 }
 
 /** @param other The labels that the other model gave to the same rows. */
-export function pairedWith(first: Answers, other: readonly number[]): Paired {
+export function pairedWith(first: Answers, other: readonly Said[]): Paired {
   const { labels, truth, said, metrics } = first;
   const examples = truth.length;
   const measure = measureOf(metrics);
@@ -52,8 +60,13 @@ export function pairedWith(first: Answers, other: readonly number[]): Paired {
   }
   const only = measure === 'f1' ? labels.indexOf(metrics.finding?.label ?? '') : null;
   const weights = new Int32Array(examples).fill(1);
-  const score = f1Of(first, other, only, weights);
-  const differenceNow = (): number => f1Of(first, said, only, weights) - f1Of(first, other, only, weights);
+  const scorer = (given: readonly Said[]): (() => number) => {
+    const [classes, matches] = [classesIn(given), matchesIn(given)];
+    return () => (measure === 'microF1' ? microF1(matches, weights) : f1Of(first, classes, only, weights));
+  };
+  const [ofFirst, ofOther] = [scorer(said), scorer(other)];
+  const score = ofOther();
+  const differenceNow = (): number => ofFirst() - ofOther();
   const difference = differenceNow();
   const random = createRandom(0, 'paired bootstrap');
   const drawn = Float64Array.from({ length: resamples }, () => {
@@ -65,14 +78,14 @@ export function pairedWith(first: Answers, other: readonly number[]): Paired {
     return differenceNow();
   }).toSorted();
   const tail = Math.floor(0.025 * resamples);
-  const isFew = said.filter((label, row) => label !== other[row]).length < fewestDiffering;
+  const isFew = said.filter((one, row) => !isDeepStrictEqual(one, other[row])).length < fewestDiffering;
   const inside = isFew ? [difference, 0] : [difference];
   const [low, high] = [Math.min(drawn[tail] ?? -1, ...inside), Math.max(drawn.at(-1 - tail) ?? 1, ...inside)];
   return { measure, score, difference, low, high };
 }
 
 /** How a model that was trained alone differs from the shared one on the same rows; nothing where text is generated. */
-export function besideShared(own: readonly number[], shared: Answers): Pick<Metrics, 'besideShared'> {
+export function besideShared(own: readonly Said[], shared: Answers): Pick<Metrics, 'besideShared'> {
   if (own.length === 0 || own.length !== shared.said.length) return {};
   const { onlyFirst, onlySecond } = onlyOne(shared, own);
   const paired = measureOf(shared.metrics) === 'accuracy' ? {} : { paired: pairedWith(shared, own) };

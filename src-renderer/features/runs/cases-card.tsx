@@ -1,4 +1,5 @@
 // How well the finding is found, where there are two labels: its figures beside those of counting words, its threshold, and its curves.
+// Where a text may have several labels, how well each is.
 
 import type { ReactElement } from 'react';
 import {
@@ -7,10 +8,12 @@ import {
   figureRows,
   sayCases,
   withFolds,
+  labelTable,
   type FigureRow,
   type FindingCurve,
   type Metrics,
   type TriedModel,
+  type LabelTable,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
@@ -28,6 +31,8 @@ type CasesCardsProps = {
 
 export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): ReactElement | null {
   const { language } = useTexts();
+  const table = labelTable(metrics, language);
+  if (table !== null) return <ByLabelCard {...table} />;
   if (metrics?.finding === undefined) return null;
   const { finding, baseline } = metrics;
   const { title, columns, interval } = caseWords[language];
@@ -73,6 +78,19 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
         </div>
       )}
     </>
+  );
+}
+
+function ByLabelCard({ title, help, heads, rows }: LabelTable): ReactElement {
+  const columns = heads.map((header, at): DataColumn<readonly string[]> =>
+    at === 0
+      ? { id: header, header, isRowHeader: true, cell: ([label]) => label }
+      : { id: header, header, align: 'end', cell: (row) => <span className="num">{row[at]}</span> },
+  );
+  return (
+    <Card title={title} {...(help === null ? {} : { help })} padding="none">
+      <SimpleTable label={title} rows={rows} rowKey={([label = '']) => label} density="compact" columns={columns} />
+    </Card>
   );
 }
 

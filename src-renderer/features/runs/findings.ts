@@ -2,11 +2,11 @@
 // terminal and this app at once, in the contract's run-finding.
 
 import {
-  accuracyOf,
   differenceOf,
   isClear,
   mainMetrics,
   rareFinding,
+  shareOf,
   type Difference,
   type MeasuredShare,
   type RunSummary,
@@ -26,7 +26,7 @@ type PairFinding =
 function scoreOf(run: RunSummary): MeasuredShare | null {
   const metrics = mainMetrics(run);
   const finding = rareFinding(metrics);
-  if (finding === null) return accuracyOf(metrics);
+  if (finding === null) return shareOf(metrics);
   return { share: finding.f1, examples: (2 * (finding.cases + finding.falseAlarms)) / (2 - finding.f1) ** 2 };
 }
 

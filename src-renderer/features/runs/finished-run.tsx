@@ -49,7 +49,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
   const finding = findingOf({ ...summary, federated: metrics });
   const [sentence, detail, ...more] = findingLines(finding, language);
   const worse = worseOff(hospitalRows(record));
-  const isRare = finding.cases !== undefined;
+  const areCasesFirst = finding.cases !== undefined || finding.labelled !== undefined;
   const tried = { id: summary.id, from: 'run' } as const;
   const cases = <CasesCards metrics={metrics} tried={tried} isSimulated={summary.kind === 'simulate'} />;
   return (
@@ -93,7 +93,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
         </Note>
       )}
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
-      {isRare ? cases : null}
+      {areCasesFirst ? cases : null}
       <WrittenCard metrics={metrics} tried={tried} />
       {plan.federation === null ? null : (
         <>
@@ -104,7 +104,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
           <RunHospitalsCard record={record} />
         </>
       )}
-      {isRare ? null : cases}
+      {areCasesFirst ? null : cases}
       <MistakesCard record={record} />
       {plan.federation === null ? null : (
         <div className="split wide-side">

@@ -27,7 +27,7 @@ export function NotLearningNote({ points }: Pick<RunRecord, 'points'>): ReactEle
     );
   }
   const finding = findingOf({ test: latest });
-  if (finding.kind !== 'guessing' || finding.ranked !== null) return null;
+  if (finding.kind !== 'guessing' || finding.ranked !== null || finding.labelled !== undefined) return null;
   const { measured, commonest, cases } = finding;
   return (
     <Note tone="caution" title={t('runs.learning.title')}>

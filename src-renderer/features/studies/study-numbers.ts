@@ -20,7 +20,8 @@ type StudyMeasure = Measure | 'loss';
 /** What its classifier is judged by; of a model that writes, the loss. */
 export function measureOfStudy({ progress }: Pick<StudyView, 'progress'>): StudyMeasure {
   const measured = progress.rounds.flatMap(({ own, shared }) => [own, shared]).filter((metrics) => metrics !== null);
-  if (measured.length > 0 && measured.every(({ accuracy }) => accuracy === undefined)) return 'loss';
+  if (measured.length > 0 && measured.every(({ accuracy, microF1 }) => (accuracy ?? microF1) === undefined))
+    return 'loss';
   return measureOf(progress.test ?? measured.at(-1));
 }
 
