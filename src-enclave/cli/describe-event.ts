@@ -2,7 +2,6 @@
 
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
-import { describeCombining } from '../report/describe-combining.ts';
 import { describeNoiseCost, describePrivacy } from '../report/describe-privacy.ts';
 import {
   integerBits,
@@ -22,6 +21,8 @@ import { en } from '../report/words/en.ts';
 import { toldLoss } from '../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../protocol/options/reading.ts';
 import { printable } from './asked.ts';
+import { inWords } from '../protocol/words/sentence.ts';
+import { aggregationClauses } from '../protocol/wire/aggregation-clauses.ts';
 
 export function settingTitle(setting: Setting): string {
   switch (setting) {
@@ -144,6 +145,6 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     );
   else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
   if (federation && combiningNames(federation.aggregation) !== 'mean')
-    lines.push(`         combined ${describeCombining(federation.aggregation)}`);
+    lines.push(`         combined: ${inWords(aggregationClauses(federation.aggregation, federation.together))}`);
   return lines.map(printable).join('\n');
 }

@@ -1,26 +1,14 @@
 // An adapter in a few words: for the report, the terminal, the terms of a study and the card beside an exported one.
 
-import { assertNever } from '../base/expect.ts';
+import { adapterSentence } from '../protocol/options/recorded.ts';
 import type { RunPlan } from '../protocol/results/run-events.ts';
-import { en, type ReportWords } from './words/en.ts';
+import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
+import { inWords } from '../protocol/words/sentence.ts';
 
-type Words = Pick<ReportWords, 'adapters'>;
 type NamedAdapter = Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' | 'dora'>;
 
-export function adapterName({ kind, rank, virtualTokens, dora }: NamedAdapter, { adapters }: Words = en): string {
-  switch (kind) {
-    case 'lora':
-      return adapters.lora(dora ? 'DoRA' : 'LoRA', rank === null ? '–' : String(rank));
-    case 'prefix':
-      return adapters.prefix(virtualTokens ?? 0);
-    case 'prompt':
-      return adapters.prompt(virtualTokens ?? 0);
-    case 'head':
-      return adapters.head;
-    default:
-      return assertNever(kind);
-  }
-}
+export const adapterName = (adapter: NamedAdapter, language?: ResultLanguage): string =>
+  inWords(adapterSentence({ ...adapter, adapter: adapter.kind }), language);
 
 /** The same, with the layers that it acts on. */
 export function adapterWithTargets(adapter: RunPlan['adapter']): string {

@@ -76,3 +76,6 @@ export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
+export { termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
+export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
+export { inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';

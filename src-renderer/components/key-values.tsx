@@ -20,8 +20,8 @@ export function KeyValues({ items }: { readonly items: KeyValueList }): ReactEle
     <dl className="key-values">
       {items
         .filter((item) => item !== false)
-        .map(({ term, meaning, value, isMono = false }) => (
-          <div key={term} className="pair">
+        .map(({ term, meaning, value, isMono = false }, place) => (
+          <div key={`${place} ${term}`} className="pair">
             <dt>
               {term}
               {meaning === undefined ? null : <Meaning of={term} text={meaning} />}

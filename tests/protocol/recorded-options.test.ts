@@ -17,6 +17,9 @@ import { createStudy } from '../../src-enclave/studies/create-study.ts';
 import { fakeContext } from '../cli/support/fake-context.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { describeTerms } from '../../src-enclave/cli/describe-terms.ts';
+import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
+import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
 
 /** What an option needs beside it to mean something. */
 const beside: Readonly<Record<string, GivenFlags>> = {
@@ -55,7 +58,12 @@ async function recordsOf(flags: GivenFlags) {
   const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', licence: 'MIT', rounds: '1', model };
   const terms = await createStudy(join(temporaryFolder(), 'study'), await choicesOf({ ...study, ...flags }, context));
   const report = renderReport([{ kind: 'started', startedAt: '2025-01-01T00:00:00Z', resumed: false, plan }]);
-  return { plan, report, recipe: terms.recipe };
+  return {
+    plan,
+    report,
+    terminal: describeTerms(terms),
+    screen: termRows(terms).map(({ says }) => inWords(says, 'de')),
+  };
 }
 
 let plain: ReturnType<typeof recordsOf> | null = null;

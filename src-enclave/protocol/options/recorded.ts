@@ -2,7 +2,7 @@
 // the table.
 
 import { z } from 'zod';
-import type { Sentence } from '../words/say.ts';
+import { sentence, type Sentence } from '../words/sentence.ts';
 import type { Option, PlainValue, Shape } from './option.ts';
 import { adapterOptions, trainingOptions } from './table.ts';
 
@@ -68,6 +68,17 @@ export const planOptions = <Of extends Group>(group: Of, values: Given): Maybe<P
     planned(group).filter((entry) => isChosen(entry, values)),
     (_, name) => values[name],
   );
+
+type NamedAdapter = {
+  readonly adapter: Always['adapter'];
+  readonly rank: number | null;
+  readonly virtualTokens: number | null;
+  readonly dora?: boolean | undefined;
+};
+
+/** An adapter in a few words. */
+export const adapterSentence = ({ adapter, rank, virtualTokens: count, dora }: NamedAdapter): Sentence =>
+  sentence(`adapters.${adapter}`, { name: dora ? 'DoRA' : 'LoRA', rank, count });
 
 /** The name of the adapter says the first four; the sentence on how long it is trained, the last. */
 const saidElsewhere = ['adapter', 'rank', 'virtualTokens', 'dora', 'epochs'] as const;

@@ -4,8 +4,6 @@ import { formatIn } from '../../protocol/words/number-format.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import { adapterName } from '../adapter-name.ts';
-import { de as german } from '../words/de.ts';
-import { en as english } from '../words/en.ts';
 import { hasPair, specOf } from '../../protocol/tasks/index.ts';
 import type { PageFacts, TakenOut } from './page-facts.ts';
 
@@ -149,7 +147,7 @@ const en = ((): PageWords => {
     use: (facts) => specOf(facts.task).words.en.use,
     notFor: 'Decisions about the care of a patient',
     adapter: ({ adapter, trainedNumbers }) =>
-      `${adapterName(adapter, english)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} numbers`}; the base model stayed as it was`,
+      `${adapterName(adapter)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} numbers`}; the base model stayed as it was`,
     length: (tokens) => `${count(tokens)} tokens; longer ones lose their end`,
     repeat: ({ seed }) => `seed ${seed}`,
   };
@@ -261,7 +259,7 @@ const de = ((): PageWords => {
     use: (facts) => specOf(facts.task).words.de.use,
     notFor: 'Entscheidungen über die Behandlung eines Patienten',
     adapter: ({ adapter, trainedNumbers }) =>
-      `${adapterName(adapter, german)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} Zahlen`}; das Basismodell blieb, wie es war`,
+      `${adapterName(adapter, 'de')}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} Zahlen`}; das Basismodell blieb, wie es war`,
     length: (tokens) => `${count(tokens)} Token; längere verlieren ihr Ende`,
     repeat: ({ seed }) => `Startwert ${seed}`,
   };

@@ -27,7 +27,7 @@ export function titleBlock(view: RunView): Html {
   ];
   const federation = plan.federation;
   const facts = [
-    title.adapterOn(adapterName(plan.adapter, say), plan.model.name),
+    title.adapterOn(adapterName(plan.adapter, view.language), plan.model.name),
     federation === null ? null : title.federation(federation.hospitals.length, federation.rounds),
     title.seed(plan.seed),
     title.started(formatMoment(view.startedAt, language)),

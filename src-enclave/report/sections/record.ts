@@ -8,7 +8,7 @@ import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
 import { card, definitions, type Cell } from '../tables.ts';
 import { optionRows } from '../../protocol/options/recorded.ts';
-import { say as said } from '../../protocol/words/say.ts';
+import { inWords } from '../../protocol/words/sentence.ts';
 import { specOf, writes } from '../../protocol/tasks/index.ts';
 
 type Rows = readonly (readonly [string, Cell])[];
@@ -65,8 +65,8 @@ function dataGroup(view: RunView): Html {
 
 function optionsOf({ language }: RunView, ...of: Parameters<typeof optionRows>): Rows {
   return optionRows(...of).map(([name, value]) => [
-    said(name, language),
-    said(value ?? { code: 'values.yes' }, language),
+    inWords(name, language),
+    inWords(value ?? { code: 'values.yes' }, language),
   ]);
 }
 
@@ -79,7 +79,7 @@ function adapterGroup(view: RunView): Html {
   return group(
     say.adapter,
     present([
-      [say.kind, adapterName(adapter, words)],
+      [say.kind, adapterName(adapter, view.language)],
       ...optionsOf(view, 'adapter', plannedRecipe(plan)),
       [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
     ]),

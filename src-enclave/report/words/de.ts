@@ -65,12 +65,6 @@ export const de: ReportWords = {
     note: 'Hinweis.',
     warned: (code, data) => warned[code]?.(data) ?? null,
   },
-  adapters: {
-    lora: (name, rank) => `${name} Rang ${rank}`,
-    prefix: (tokens) => `P-Tuning v2 mit ${counted('virtuellen Token', 'virtuellen Token')(tokens)}`,
-    prompt: (tokens) => `Prompt aus ${counted('virtuellen Token', 'virtuellen Token')(tokens)}`,
-    head: 'Klassifikationskopf',
-  },
   title: {
     simulatedMark: 'SIMULIERT',
     notFinished: 'Nicht abgeschlossen',

@@ -58,12 +58,6 @@ export const en = {
     /** What a run warned of, by its code; null: the sentence that was written down, which is English. */
     warned: (code: string, _data: RunPlan['data']): string | null => earlier[code] ?? null,
   },
-  adapters: {
-    lora: (name: string, rank: string) => `${name} rank ${rank}`,
-    prefix: (tokens: number) => `P-tuning v2 with ${counted('virtual token', 'virtual tokens')(tokens)}`,
-    prompt: (tokens: number) => `Prompt of ${counted('virtual token', 'virtual tokens')(tokens)}`,
-    head: 'Classification head',
-  },
   title: {
     simulatedMark: 'SIMULATED',
     notFinished: 'Not finished',

@@ -1,18 +1,23 @@
 // Protections and record: everything that decided the numbers of a run, to repeat it.
 
 import type { ReactElement } from 'react';
-import { noteInWords, rightOfHundred, type RunPlan, type RunRecord } from '../../../src-main/contract/index.ts';
+import {
+  noteInWords,
+  rightOfHundred,
+  type RunPlan,
+  type RunRecord,
+  aggregationClauses,
+  inWords,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
-import { useCombiningWords } from '../../app/combining-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
 import { partitionWords, rateWords, rowsOf } from './plan-words.ts';
 
 export function RunRecordCard({ record, plan }: { readonly record: RunRecord; readonly plan: RunPlan }): ReactElement {
-  const { t, format } = useTexts();
-  const combining = useCombiningWords();
+  const { t, format, language } = useTexts();
   const { summary } = record;
   const remarks = useRemarks(record.warnings);
   const { split, together } = plan.federation ?? {};
@@ -30,7 +35,9 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
         split === undefined
           ? together === 'steps'
             ? t('runs.record.aggregationSteps')
-            : t('runs.record.aggregationValue', { how: combining(plan.federation.aggregation) })
+            : t('runs.record.aggregationValue', {
+                how: inWords(aggregationClauses(plan.federation.aggregation), language),
+              })
           : t('method.combinedSplit', { layers: format.count(split.cut) }),
     },
     {

@@ -1,7 +1,6 @@
 // Every German text by its feature. A feature that is missing here shows its English text.
 
 import { activity } from './activity.ts';
-import { combining } from './combining.ts';
 import { common } from './common.ts';
 import { components } from './components.ts';
 import { errors } from './errors.ts';
@@ -29,7 +28,6 @@ import { withdrawal } from './withdrawal.ts';
 
 export const de = {
   activity,
-  combining,
   common,
   components,
   errors,

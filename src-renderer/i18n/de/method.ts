@@ -15,14 +15,6 @@ export const method: Texts<typeof english> = {
     'Was ein Krankenhaus in einer geteilten Studie verlässt, lässt sich in Text zurückverwandeln. Es ist versiegelt, und nur ein Server, dessen Hardware sich ausgewiesen hat, darf es öffnen.',
   combinedSplit:
     'keines: hinter Schicht {{layers}} mit dem trainiert, was die ersten Schichten aus allen Zeilen machten, in einem Prozess',
-  lives: 'Wo das Modell lebt',
-  livesHospitals: 'hier und in jedem anderen Krankenhaus: Jedes bekommt den trainierten Adapter',
-  livesServer:
-    'in der Enklave des Servers, die es behält. Sie beantwortet Fragen: Die ersten Schichten werden hier berechnet, die übrigen dort',
-  begins: 'Das Training beginnt',
-  beginsWithAll: 'wenn alle Krankenhäuser gesendet haben',
-  beginsAt:
-    'wenn alle Krankenhäuser gesendet haben, oder {{time}} nach dem ersten mit denen, die es haben; wer später sendet, ist in späteren Runden dabei',
   states: {
     compute: 'Berechnet',
     send: 'Gesendet',

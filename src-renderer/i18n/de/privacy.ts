@@ -49,11 +49,6 @@ export const privacy: Texts<typeof english> = {
   },
   plain:
     'Rauschen verbirgt jeden Menschen in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist weniger verborgen.',
-  term: 'ε {{epsilon}}: Rauschen verbirgt jeden Menschen, bevor etwas dieses Krankenhaus verlässt',
-  leaves:
-    'in jeder Runde: der Adapter (etwa {{size}}), mit Rauschen, das jeden Menschen verbirgt, und aus wie vielen Beispielen er gelernt hat',
-  leavesSums:
-    'in jeder Runde: der Adapter (etwa {{size}}), mit Rauschen, das jeden Menschen verbirgt, und aus wie vielen Beispielen er gelernt hat, maskiert: Der Server kann nur die Summe aller Krankenhäuser lesen',
   run: {
     figure: 'ε {{epsilon}}',
     detail: 'wer darin war, errät man in {{right}} von 100 Fällen; eine Münze in 50',

@@ -87,76 +87,11 @@ export const studies: Texts<typeof english> = {
     fullHelp: 'woraus die Prüfsumme gebildet ist, Zeichen für Zeichen',
     copy: 'Kopieren',
     copied: 'Bedingungen kopiert.',
-    office: 'Studienleitung',
-    purpose: 'Zweck',
-    hospitals: 'Krankenhäuser',
-    hospitalsValue: '{{names}}. Dieses Krankenhaus ist {{own}}.',
-    model: 'Modell',
-    modelValue: '{{name}}, Lizenz {{licence}}',
-    labels: 'Antworten',
-    labelsValue: '{{labels}}. Ihre Zeilen brauchen diese; einige davon genügen.',
-    texts: 'Texte',
-    textsWhole: 'werden ganz gelesen',
-    textsCut: 'werden bei {{tokens}} Token gekürzt',
-    trains: 'Trainiert',
-    adapters: {
-      lora: 'LoRA vom Rang {{rank}}',
-      prefix: 'P-Tuning v2 mit {{tokens}} virtuellen Tokens',
-      prompt: 'ein Prompt aus {{tokens}} virtuellen Tokens',
-      head: 'einen Klassifikationskopf',
-    },
-    trainsValue_one:
-      '{{adapter}}: {{rounds}} Runde, {{batch}} Ihrer Zeilen auf einmal; Durchgänge durch sie: {{epochs}}',
-    trainsValue_other:
-      '{{adapter}}: {{rounds}} Runden, {{batch}} Ihrer Zeilen auf einmal; Durchgänge durch sie in jeder: {{epochs}}',
-    trainsSteps:
-      '{{adapter}}: gemeinsam mit den anderen Krankenhäusern, Schritt für Schritt; ein Schritt hat {{batch}} Zeilen aller Krankenhäuser; Durchgänge durch Ihre Zeilen: {{passes}}',
-    headSteps:
-      'davor {{steps}} Schritte nur der letzten Schicht über viele Ihrer Zeilen; dafür erfahren alle Krankenhäuser ungefähr, wie selten jedes Label ist',
-    upTo: 'bis zu {{batch}}',
-    leaves: 'Geht hinaus',
-    leavesValue: 'je Runde: der Adapter (etwa {{size}}), aus wie vielen Beispielen er lernte und der mittlere Verlust',
-    leavesSecure:
-      'je Runde: der Adapter (etwa {{size}}), aus wie vielen Beispielen er lernte und der mittlere Verlust, maskiert: der Server kann nur die Summe aller Krankenhäuser lesen',
-    leavesLabels:
-      'je Runde: der Adapter (etwa {{size}}), aus wie vielen Beispielen er lernte, wie viele davon jedes Label haben, und der mittlere Verlust',
-    leavesSteps:
-      'je Schritt: ein Gradient (etwa {{size}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust. Aus Gradienten weniger Zeilen lässt sich Text errechnen: die Enklave des Servers sieht Ihren, die anderen Krankenhäuser sehen, was das Mittel aller geändert hat',
-    leavesStepsLabels:
-      'anfangs, wie viele Ihrer Zeilen jedes Label haben, um zu sehen, ob etwas gelernt wird; je Schritt: ein Gradient (etwa {{size}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust. Aus Gradienten weniger Zeilen lässt sich Text errechnen: die Enklave des Servers sieht Ihren, die anderen Krankenhäuser sehen, was das Mittel aller geändert hat',
-    leavesSplit:
-      'einmal: was das Modell bis Schicht {{layers}} aus jedem Ihrer Texte macht, seine Länge und sein Label oder seine Antwort. Daraus lässt sich Text wiederherstellen: Nur ein Server, dessen Hardware sich ausweist, bekommt es',
-    stays: 'Bleibt hier',
-    staysValue: 'jede Zeile, jede Spalte, jeder Schlüssel',
-    staysSplit: 'die Datei, jede andere Spalte, jeder Schlüssel',
-    channel: 'Kanal',
-    channels: {
-      flower: 'TLS bis zum SuperLink, der liest, was ankommt',
-      keystream: 'Einmal-Schlüsselstrom (rechnerische Sicherheit: so stark wie AES-256)',
-      pad: 'One-Time-Pad (vorab geteilt): jedes Byte wird einmal benutzt und dann gelöscht; in einem Einmal-Schlüsselstrom',
-    },
-    combined: 'Zusammengeführt',
-    combinedValue: 'von mindestens {{minimum}} Krankenhäusern: {{how}}',
-    combinedSteps:
-      'ein Optimierer in der Enklave des Servers nimmt das Mittel aller Gradienten; jedes Krankenhaus bekommt die neuen Werte',
-    combinedSplit:
-      'in der Enklave des Servers trainiert, mit dem, was alle Krankenhäuser gesendet haben; danach löschen es beide Seiten',
-    deadline: 'Frist',
-    deadlineValue: '{{time}} ab Beginn einer Runde; dann endet sie ohne die Fehlenden',
-    stepDeadlineValue:
-      'ein Schritt wartet {{time}} auf die Fehlenden und geht weiter, wenn {{minimum}} Krankenhäuser da sind',
-    noStepDeadline: 'keine: ein Schritt wartet auf alle, die an ihm teilnehmen',
-    noDeadline: 'keine: eine Runde endet, wenn alle beigetragen haben',
-    privacy: 'Grenze der Privatheit',
     flowerPolicy:
       'keine: Ein Flower-SuperLink weist nichts über sich nach. Wer ihn betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Datensätze erschließen lässt',
-    flowerPrivacy: 'keine gegenüber dem Betreiber des Servers',
-    flowerCombined: 'durch die Flower-App {{app}}… auf ihrem Server; auf diesem Computer läuft nichts davon',
-    privacyValue: 'nicht benutzt: der Schutz ruht allein auf Verschlüsselung und Isolation',
-    privacySecure:
-      'nicht benutzt: der Schutz ruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',
     padMeaning:
       'Ein Vorrat an zufälligen Bytes, den Krankenhaus und Server beide von Hand bekommen haben. Jedes Byte verbirgt ein gesendetes und wird dann gelöscht.',
+    you: 'Dieses Krankenhaus',
     server: 'Server',
     policy: 'Verlangt vom Server',
     policyHardware: 'echte Hardware, nach Richtlinie {{name}}, Version {{version}}, bis {{until}}',

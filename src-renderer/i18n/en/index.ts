@@ -3,7 +3,6 @@
 
 import { app } from './app.ts';
 import { activity } from './activity.ts';
-import { combining } from './combining.ts';
 import { common } from './common.ts';
 import { components } from './components.ts';
 import { errors } from './errors.ts';
@@ -30,7 +29,6 @@ import { withdrawal } from './withdrawal.ts';
 
 export const en = {
   activity,
-  combining,
   common,
   components,
   app,

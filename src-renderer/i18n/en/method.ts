@@ -15,14 +15,6 @@ export const method = defineTexts({
   // Of a run.
   combinedSplit: 'none: trained behind layer {{layers}} on what the first layers made of all rows, inside one process',
   // Of a study.
-  lives: 'Where the model lives',
-  livesHospitals: 'here and at every other hospital: each gets the trained adapter',
-  livesServer:
-    'in the server’s enclave, which keeps it. It answers questions: the first layers are computed here, the others there',
-  begins: 'Training begins',
-  beginsWithAll: 'when all hospitals have sent',
-  beginsAt:
-    'when all hospitals have sent, or {{time}} after the first came, with those who have; who sends later is part of later rounds',
   states: {
     compute: 'Computed',
     send: 'Sent',

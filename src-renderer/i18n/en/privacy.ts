@@ -48,11 +48,6 @@ export const privacy = defineTexts({
   },
   plain:
     'Noise hides each person in your data from everybody who sees what leaves, the server too: the best guess whether somebody was in it is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
-  term: 'ε {{epsilon}}: noise hides each person before anything leaves this hospital',
-  leaves:
-    'each round: the adapter (about {{size}}), with noise that hides each person, and how many examples it learned from',
-  leavesSums:
-    'each round: the adapter (about {{size}}), with noise that hides each person, and how many examples it learned from, masked: the server can read the sum of all hospitals alone',
   run: {
     figure: 'ε {{epsilon}}',
     detail: 'best guess who was in it: {{right}} of 100 right; a coin: 50',

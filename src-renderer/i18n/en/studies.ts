@@ -80,73 +80,11 @@ export const studies = defineTexts({
     fullHelp: 'what the hash is made of, to the letter',
     copy: 'Copy',
     copied: 'Copied the terms.',
-    office: 'Office',
-    purpose: 'Purpose',
-    hospitals: 'Hospitals',
-    hospitalsValue: '{{names}}. This hospital is {{own}}.',
-    model: 'Model',
-    modelValue: '{{name}}, licence {{licence}}',
-    labels: 'Answers',
-    labelsValue: '{{labels}}. Your rows need these; some of them are enough.',
-    texts: 'Texts',
-    textsWhole: 'are read whole',
-    textsCut: 'are cut at {{tokens}} tokens',
-    trains: 'Trains',
-    adapters: {
-      lora: 'LoRA of rank {{rank}}',
-      prefix: 'P-tuning v2 with {{tokens}} virtual tokens',
-      prompt: 'a prompt of {{tokens}} virtual tokens',
-      head: 'a classification head',
-    },
-    trainsValue_one: '{{adapter}}: {{rounds}} round, {{batch}} of your rows at a time; passes over them: {{epochs}}',
-    trainsValue_other:
-      '{{adapter}}: {{rounds}} rounds, {{batch}} of your rows at a time; passes over them in each: {{epochs}}',
-    trainsSteps:
-      '{{adapter}}: together with the other hospitals, step by step; a step has {{batch}} rows of all hospitals; passes over your rows: {{passes}}',
-    headSteps:
-      'before these, {{steps}} steps of the last layer alone over many of your rows, for which all hospitals learn roughly how rare each label is',
-    upTo: 'up to {{batch}}',
-    leaves: 'Leaves',
-    leavesValue: 'each round: the adapter (about {{size}}), how many examples it learned from, and the mean loss',
-    leavesSecure:
-      'each round: the adapter (about {{size}}), how many examples it learned from, and the mean loss, masked: the server can read the sum of all hospitals alone',
-    leavesLabels:
-      'each round: the adapter (about {{size}}), how many examples it learned from, how many of them have each label, and the mean loss',
-    leavesSteps:
-      'each step: a gradient (about {{size}}) that {{rows}} or more of your rows gave, and their mean loss. Text can be worked out from gradients of few rows: the server’s enclave sees yours, the other hospitals what the mean of all changed',
-    leavesStepsLabels:
-      'at first, how many of your rows have each label, to see whether anything is learned; each step: a gradient (about {{size}}) that {{rows}} or more of your rows gave, and their mean loss. Text can be worked out from gradients of few rows: the server’s enclave sees yours, the other hospitals what the mean of all changed',
-    leavesSplit:
-      'once: what the model makes of each of your texts up to layer {{layers}}, how long it is, and its label or answer. Text can be recovered from that: only a server whose hardware proves itself gets it',
-    stays: 'Stays here',
-    staysValue: 'every row, every column, every key',
-    staysSplit: 'the file, every other column, every key',
-    channel: 'Channel',
-    channels: {
-      flower: 'TLS up to the SuperLink, which reads what arrives',
-      keystream: 'One-time keystream (computational security: as strong as AES-256)',
-      pad: 'One-time pad (pre-shared): each byte is used once, then erased; inside a one-time keystream',
-    },
-    combined: 'Combined',
-    combinedValue: 'of at least {{minimum}} hospitals: {{how}}',
-    combinedSteps:
-      'one optimiser in the server’s enclave takes the mean of all gradients; every hospital gets the new values',
-    combinedSplit: 'trained in the server’s enclave on what all hospitals sent; both sides then delete it',
-    deadline: 'Deadline',
-    deadlineValue: '{{time}} from the start of a round; it then ends without those who are missing',
-    stepDeadlineValue: 'a step waits {{time}} for who is missing, and goes on if {{minimum}} hospitals are there',
-    noStepDeadline: 'none: a step waits for all who take part in it',
-    noDeadline: 'none: a round ends when all have contributed',
-    privacy: 'Privacy limit',
     flowerPolicy:
       'none: a Flower SuperLink proves nothing about itself. Whoever runs it sees your adapter, from which something of your records can be worked out',
-    flowerPrivacy: 'none against whoever runs the server',
-    flowerCombined: 'by the Flower app {{app}}… on its server; nothing of it runs on this computer',
-    privacyValue: 'not used: privacy rests on encryption and isolation only',
-    privacySecure:
-      'not used: privacy rests on encryption, isolation and masks that only the sum of all hospitals is free of',
     padMeaning:
       'A store of random bytes that the hospital and the server were both given by hand. Each byte hides one byte that is sent, and is then erased.',
+    you: 'This hospital',
     server: 'Server',
     policy: 'Asks of the server',
     policyHardware: 'genuine hardware, by policy {{name}}, version {{version}}, until {{until}}',

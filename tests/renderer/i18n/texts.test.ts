@@ -3,6 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
+import { de as sharedDe } from '../../../src-enclave/protocol/words/de/index.ts';
+import { en as sharedEn } from '../../../src-enclave/protocol/words/en/index.ts';
 
 type Leaf = readonly [key: string, text: string];
 
@@ -17,8 +19,8 @@ function leaves(tree: object, path = ''): readonly Leaf[] {
 const argumentsOf = (text: string): readonly string[] =>
   [...text.matchAll(/\{\{\s*(\w+)/g)].map(([, name]) => name ?? '').sort();
 
-const english = new Map(leaves(en));
-const german = leaves(de);
+const english = new Map(leaves({ ...en, shared: sharedEn }));
+const german = leaves({ ...de, shared: sharedDe });
 
 describe('German', () => {
   test.each(german)('%s has the English arguments', (key, text) => {

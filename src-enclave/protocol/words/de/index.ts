@@ -1,6 +1,14 @@
 // The catalogue in German: the compiler names what it lacks of the English one.
 
-import type { en } from '../en/index.ts';
-import { options, values } from './options.ts';
+import type { Catalogue } from '../en/index.ts';
+import { aggregation } from './aggregation.ts';
+import { adapters, options, values } from './options.ts';
+import { terms } from './terms.ts';
 
-export const de: typeof en = { options, values };
+export const de: Catalogue = {
+  adapters,
+  aggregation,
+  options,
+  terms,
+  values,
+};

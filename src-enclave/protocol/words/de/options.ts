@@ -15,4 +15,21 @@ export const options = {
   seed: 'Startwert',
 };
 
-export const values = { plain: '{{value}}', setting: '{{value, setting}}', share: '{{value, share}}', yes: 'ja' };
+export const adapters = {
+  lora: '{{name}} Rang {{rank}}',
+  prefix_one: 'P-Tuning v2 mit {{count}} virtuellen Token',
+  prefix_other: 'P-Tuning v2 mit {{count}} virtuellen Token',
+  prompt_one: 'Prompt aus {{count}} virtuellen Token',
+  prompt_other: 'Prompt aus {{count}} virtuellen Token',
+  head: 'Klassifikationskopf',
+};
+
+export const values = {
+  named: '{{name}} {{value}}',
+  clauses: '{{parts, clauses}}',
+  sentences: '{{parts, sentences}}',
+  plain: '{{value}}',
+  setting: '{{value, setting}}',
+  share: '{{value, share}}',
+  yes: 'ja',
+};

@@ -1,5 +1,14 @@
-// The sentences that more than one surface says (terminal, app, report), in English. say.ts has the syntax.
+// The sentences that more than one surface says (terminal, app, report), in English. sentence.ts has the syntax.
 
-import { options, values } from './options.ts';
+import { aggregation } from './aggregation.ts';
+import { adapters, options, values } from './options.ts';
+import { terms } from './terms.ts';
 
-export const en = { options, values };
+export const en = {
+  adapters,
+  aggregation,
+  options,
+  terms,
+  values,
+};
+export type Catalogue = typeof en;

@@ -17,4 +17,21 @@ export const options = {
   seed: 'Seed',
 };
 
-export const values = { plain: '{{value}}', setting: '{{value, setting}}', share: '{{value, share}}', yes: 'yes' };
+export const adapters = {
+  lora: '{{name}} rank {{rank}}',
+  prefix_one: 'P-tuning v2 with {{count}} virtual token',
+  prefix_other: 'P-tuning v2 with {{count}} virtual tokens',
+  prompt_one: 'Prompt of {{count}} virtual token',
+  prompt_other: 'Prompt of {{count}} virtual tokens',
+  head: 'Classification head',
+};
+
+export const values = {
+  named: '{{name}} {{value}}',
+  clauses: '{{parts, clauses}}',
+  sentences: '{{parts, sentences}}',
+  plain: '{{value}}',
+  setting: '{{value, setting}}',
+  share: '{{value, share}}',
+  yes: 'yes',
+};

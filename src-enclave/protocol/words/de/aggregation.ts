@@ -1,9 +1,6 @@
-// Wie aus den Adaptern der Krankenhäuser einer wird, wie es Bedingungen und Laufprotokolle sagen.
-
-import type { combining as english } from '../en/combining.ts';
-import type { Texts } from '../texts.ts';
-
-export const combining: Texts<typeof english> = {
+export const aggregation = {
+  steps:
+    'ein Optimierer in der Enklave des Servers nimmt das Mittel aller Gradienten (FedSGD); jedes Krankenhaus bekommt die neuen Werte',
   rules: {
     mean: 'gewichtetes Mittel der Adapter (FedAvg)',
     'lora-product': 'gewichtetes Mittel dessen, was die Adapter bewirken, auf ihren Rang zurückgebracht',

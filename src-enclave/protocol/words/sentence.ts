@@ -2,7 +2,7 @@
 // `{{name}}`, `{{name, format}}` with a format of this file, and keys that end in `_one` and `_other`, chosen by the argument `count`.
 
 import { de } from './de/index.ts';
-import { en } from './en/index.ts';
+import { en, type Catalogue } from './en/index.ts';
 import { formatIn, type Format } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 
@@ -13,13 +13,18 @@ type Codes<Part> = {
       : Key
     : `${Key}.${Codes<Part[Key]>}`;
 }[keyof Part & string];
-export type Code = Codes<typeof en>;
+export type Code = Codes<Catalogue>;
 
 /** A list has commas between its items unless a format joins them. What is false or null is left out. */
 export type Argument = string | number | false | null | undefined | Sentence | readonly Argument[];
 export type Sentence = { readonly code: Code; readonly args?: Readonly<Record<string, Argument>> };
 
 export const sentence = (code: Code, args: Sentence['args'] = {}): Sentence => ({ code, args });
+
+/** Joined by semicolons. */
+export const clauses = (...parts: readonly Argument[]): Sentence => sentence('values.clauses', { parts });
+/** Joined by full stops. */
+export const sentences = (...parts: readonly Argument[]): Sentence => sentence('values.sentences', { parts });
 
 type Tree = { readonly [key: string]: string | Tree };
 const catalogues: Readonly<Record<ResultLanguage, Tree>> = { en, de };
@@ -31,7 +36,7 @@ const numberFormats: Readonly<Record<string, (value: number, format: Format) => 
   share: (value, { percent }) => percent(value, Number.isInteger(Math.round(1000 * value) / 10) ? 0 : 1),
   seconds: (value, { duration }) => duration(1000 * value),
 };
-const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: ' ' };
+const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: '. ' };
 
 function wordsOf(code: string, language: ResultLanguage): string | null {
   let found: string | Tree | undefined = catalogues[language];
@@ -40,7 +45,7 @@ function wordsOf(code: string, language: ResultLanguage): string | null {
 }
 
 /** Arguments are never read as syntax: a person's text stays text. @throws RangeError for a code or an argument that is missing. */
-export function say(said: Argument, language: ResultLanguage = 'en', style = ''): string {
+export function inWords(said: Argument, language: ResultLanguage = 'en', style = ''): string {
   const format = formatIn(language);
   if (typeof said === 'string') return said;
   if (typeof said === 'number')
@@ -49,7 +54,7 @@ export function say(said: Argument, language: ResultLanguage = 'en', style = '')
     );
   if (!said) return '';
   if (!('code' in said)) {
-    const items = said.map((item) => say(item, language)).filter((item) => item !== '');
+    const items = said.map((item) => inWords(item, language)).filter((item) => item !== '');
     return style === 'list' ? format.list(items) : items.join(separators[style] ?? ', ');
   }
   const { code, args = {} } = said;
@@ -57,6 +62,6 @@ export function say(said: Argument, language: ResultLanguage = 'en', style = '')
   if (words === null) throw new RangeError(`The catalogue has no ${code}`);
   return words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, asked?: string) => {
     if (!(name in args)) throw new RangeError(`${code} needs ${name}`);
-    return say(args[name], language, asked);
+    return inWords(args[name], language, asked);
   });
 }

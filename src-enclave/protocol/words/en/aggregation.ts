@@ -1,8 +1,8 @@
-// How the adapters of hospitals become one, as terms and run records say it.
+// How what hospitals send becomes one (protocol/wire/aggregation-clauses.ts).
 
-import { defineTexts } from '../texts.ts';
-
-export const combining = defineTexts({
+export const aggregation = {
+  steps:
+    'one optimiser in the server’s enclave takes the mean of all gradients (FedSGD); every hospital gets the new values',
   rules: {
     mean: 'weighted average of the adapters (FedAvg)',
     'lora-product': 'weighted average of what the adapters do, brought back to their rank',
@@ -30,4 +30,4 @@ export const combining = defineTexts({
     'in-turn': 'hospitals train LoRA’s two factors in turn (RoLoRA)',
   },
   adjusted: 'losses are adjusted by how common each label is at a hospital and at all',
-});
+};

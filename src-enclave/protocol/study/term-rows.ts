@@ -1,0 +1,155 @@
+// The terms of a study as a person reads them before they approve: one list of rows, which the terminal and the app both draw.
+
+import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
+import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
+import { isReadWhole } from '../options/reading.ts';
+import { adapterSentence, optionRows } from '../options/recorded.ts';
+import { aggregationClauses } from '../wire/aggregation-clauses.ts';
+import { isSecure } from '../wire/aggregation-rule.ts';
+import type { Catalogue } from '../words/en/index.ts';
+import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
+import { mostHeadRows, trainsWords, type StudyTerms } from './study.ts';
+
+/** `terms.topics.<topic>` is its heading. */
+export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
+
+/** A row that says nothing (false, undefined) is left out. */
+type Rows = readonly (readonly [TermRow['topic'], Argument])[];
+
+/** @param privacy What this hospital goes by, where it has asked for more than the terms do. */
+export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): readonly TermRow[] {
+  const { hospitals, model, recipe, flower, aggregation } = terms;
+  const { split } = recipe;
+  const isMasked = isSecure(aggregation);
+  const rows: Rows = [
+    ['office', terms.office],
+    ['purpose', terms.purpose],
+    ['hospitals', clauses(hospitals, terms.mayAddHospitals && sentence('terms.mayAdd'))],
+    ['model', sentence('terms.model', model)],
+    ['labels', recipe.labels.length > 0 && sentence('terms.labels', { labels: recipe.labels })],
+    ['texts', isReadWhole(recipe) ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens })],
+    ...training(terms),
+    ['leaves', leaves(terms, privacy !== undefined)],
+    ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
+    ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
+    ...(split ? ofSplit(terms, split) : ofCombining(terms)),
+    [
+      'office',
+      !flower &&
+        sentence(split?.keepsModel ? 'terms.officeCounts' : 'terms.officeGets', {
+          whose: sentence(isMasked ? 'terms.allGave' : 'terms.eachGave'),
+        }),
+    ],
+    ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
+    ['caution', trainsWords(recipe) && sentence('terms.wordTable')],
+    ...(privacy ? ofNoise(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
+    [
+      'privacy',
+      sentence(
+        isMasked
+          ? 'terms.restsOnMasks'
+          : !flower
+            ? 'terms.restsOnEvidence'
+            : privacy
+              ? 'terms.flowerNoise'
+              : 'terms.flowerNone',
+      ),
+    ],
+  ];
+  return rows.flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
+}
+
+function training({ recipe, rounds, steps }: StudyTerms): Rows {
+  const settings = (group: 'adapter' | 'training'): Sentence | false => {
+    // How many rows are in a step is said with the passes.
+    const rows = optionRows(group, { ...recipe, batch: null });
+    return (
+      rows.length > 0 &&
+      clauses(...rows.map(([name, value]) => (value ? sentence('values.named', { name, value }) : name)))
+    );
+  };
+  const { dpSgd, epochs } = recipe;
+  const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
+  const drawn = dpSgd
+    ? sentence('terms.dpSchedule', dpSgd)
+    : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
+  const course = steps
+    ? sentence('terms.inSteps', { each: drawn || sentence('terms.stepRows', { batch, passes: rounds * epochs }) })
+    : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
+  return [
+    ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
+    ['first', steps?.head && sentence('terms.headSteps', { steps: steps.head.steps, rows: mostHeadRows })],
+    ['adapter', settings('adapter')],
+    ['training', settings('training')],
+  ];
+}
+
+function leaves({ recipe: { split }, steps, adapterBytes, aggregation }: StudyTerms, hasNoise: boolean): Sentence {
+  if (split) return sentence('terms.leavesStates', { layer: split.cut });
+  const masked = isSecure(aggregation) && sentence('terms.masked');
+  if (steps === undefined) {
+    const tellsLabels = aggregation !== 'fedavg' && aggregation.adjustsLosses;
+    const round = sentence(hasNoise ? 'terms.leavesNoisyRound' : 'terms.leavesRound', { size: adapterBytes });
+    return clauses(round, tellsLabels && sentence('terms.labelCounts'), masked);
+  }
+  // Gradients travel in half precision; under masks as 32-bit integers.
+  const gradient = { size: masked ? adapterBytes : adapterBytes / 2, rows: steps.leastRows };
+  const step = sentence(hasNoise ? 'terms.leavesNoisyStep' : 'terms.leavesStep', gradient);
+  return sentences(
+    clauses(steps.restarts !== undefined && sentence('terms.labelCountsFirst'), step, masked),
+    !hasNoise && sentence(masked ? 'terms.maskedGradients' : 'terms.gradients'),
+  );
+}
+
+function ofCombining({
+  steps,
+  flower,
+  aggregation,
+  deadlineSeconds: time,
+  minimumHospitals: minimum,
+}: StudyTerms): Rows {
+  const how = aggregationClauses(aggregation, steps ? 'steps' : 'rounds');
+  const each = steps ? 'step' : 'round';
+  return [
+    [
+      'combined',
+      flower
+        ? sentences(sentence('terms.flowerApp', flower), isSecure(aggregation) ? how : sentence('terms.flowerSees'))
+        : how,
+    ],
+    [
+      'deadline',
+      time === null ? sentence(`terms.waitsForAll.${each}`) : sentence(`terms.waits.${each}`, { time, minimum }),
+    ],
+  ];
+}
+
+function ofSplit(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['split']>): Rows {
+  const { deadlineSeconds: time, minimumHospitals: minimum, recipe } = terms;
+  const { cut: layer, format, noise } = split;
+  return [
+    ['states', sentence(noise > 0 ? 'terms.noisyStates' : 'terms.states', { format, noise })],
+    [
+      'trained',
+      sentences(
+        sentence(recipe.headFirst ? 'terms.behindCutFromHead' : 'terms.behindCut', { layer }),
+        !terms.isSimulated && sentence('terms.onlyHardware'),
+        sentence('terms.withdraw'),
+      ),
+    ],
+    ['begins', time === null ? sentence('terms.beginsWithAll') : sentence('terms.beginsAt', { time, minimum })],
+    [
+      'result',
+      split.keepsModel ? sentence('terms.keptModel') : sentence('terms.sharedModel', { size: terms.adapterBytes }),
+    ],
+  ];
+}
+
+function ofNoise({ steps, recipe }: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
+  const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });
+  const isOneSum = steps !== undefined || recipe.split !== undefined;
+  return [
+    ['people', sentence('terms.noise', { right, epsilon, delta })],
+    ['caution', sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwo(epsilon, delta, isOneSum)) / 10 })],
+  ];
+}

@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { describeTerms } from '../../src-enclave/cli/describe-terms.ts';
+import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
+import { inWords, sentence } from '../../src-enclave/protocol/words/sentence.ts';
+import { studyView } from '../support/study-views.ts';
+
+const { steps: _steps, ...plain } = studyView().terms;
+const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, restarts: 2 };
+const split = { cut: 2, format: 'int8', noise: 0.5 } as const;
+const privacy = { epsilon: 8, delta: 1e-5 };
+const masks = { rule: 'mean', secure: true } as const;
+const termsWith = (more: Partial<StudyTerms>, recipe: Partial<StudyTerms['recipe']> = {}): StudyTerms => ({
+  ...plain,
+  ...more,
+  recipe: { ...plain.recipe, ...recipe },
+});
+
+it.each([
+  [termsWith({}), /Leaves {4}each round: the adapter .* and the mean loss$/m],
+  [termsWith({}, { privacy }), /with noise that hides each person[^]*ε 8, δ 0\.00001/],
+  [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*a step waits 10\smin/],
+  [termsWith({ steps, aggregation: masks }), /all of it masked[^]*secure aggregation/],
+  [termsWith({}, { split }), /up to layer 2[^]*as int8, with noise of 0\.5/],
+  [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*none against whoever runs the server/],
+  [
+    termsWith(
+      {},
+      { adapter: 'lora', dora: true, rslora: true, biases: true, sparse: { ratio: 0.5, ranking: 'joint' } },
+    ),
+    /DoRA rank 8[^]*rsLoRA.*Biases.*SPF\) 50%/,
+  ],
+])('says what a study does, in both languages: %#', (terms, expected) => {
+  expect(describeTerms(terms).join('\n')).toMatch(expected);
+  for (const { says } of termRows(terms)) expect(inWords(says, 'de')).toMatch(/^[^{}]+$/);
+});
+
+it('leaves what a person wrote as it is', () => {
+  expect(inWords(sentence('terms.labels', { labels: ['{{labels}}', '$&'] }))).toMatch(/^\{\{labels\}\}, \$&\. /);
+});
