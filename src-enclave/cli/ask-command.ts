@@ -1,6 +1,7 @@
 // cloister ask: a question to the model that the server of a split study keeps. This process hands it to an enclave process, which
 // reads it with the front layers, and prints the answer; it sees both.
 
+import { generateSchema } from '../protocol/options/run-options.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -10,7 +11,7 @@ import { cutQuestion } from '../runs/plan/run-warnings.ts';
 import { printable, type Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { describeHospitalEvent, joinedStudy } from './join-command.ts';
-import { parseGenerateOptions } from './parse-options.ts';
+import { parseOnMachine } from './parse-options.ts';
 import { takePart } from './take-part.ts';
 
 const writingFlags = ['maxNewTokens', 'temperature', 'topP', 'seed', 'threads'] as const;
@@ -25,7 +26,7 @@ export async function askStudy(file: string, question: string, asked: Asked): Pr
       'This hospital has not joined the study from here. Join it first, or give the folder that join used with --state.',
     );
   const writing = Object.fromEntries(writingFlags.flatMap((name) => (name in given ? [[name, given[name]]] : [])));
-  const options = parseGenerateOptions({ adapter: '-', ...writing }, context);
+  const options = parseOnMachine(generateSchema, { adapter: '-', ...writing }, context);
   const { maxNewTokens, temperature, topP, seed, threads } = options;
   let written = '';
   const warnings: string[] = [];

@@ -37,6 +37,7 @@ export const trainFlags = groupsOf(commandOptions.train);
 export const studyFlags = groupsOf(commandOptions.study);
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate);
+export const answerFlags = groupsOf(commandOptions.answer);
 export const predictFlags = groupsOf(commandOptions.predict);
 
 export const threadsFlag = flagFor('threads', trainingOptions.threads);

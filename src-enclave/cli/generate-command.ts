@@ -1,15 +1,16 @@
 // cloister generate: prints an answer while it is written.
 
+import { generateSchema } from '../protocol/options/run-options.ts';
 import { isAbort } from '../base/failure.ts';
 import { printable, type Asked } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
-import { parseGenerateOptions } from './parse-options.ts';
+import { parseOnMachine } from './parse-options.ts';
 import { reportError } from './report-error.ts';
 
 /** @throws Failure option-invalid before anything starts. */
 export async function runGenerate(question: string, { given, isJson, context, print }: Asked): Promise<ExitCode> {
-  const options = parseGenerateOptions(given, context);
+  const options = parseOnMachine(generateSchema, given, context);
   const watch = watchInterrupts(context, () => undefined);
   let answer = '';
   const warnings: string[] = [];

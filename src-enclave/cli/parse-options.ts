@@ -9,8 +9,6 @@ import { flagOf } from '../protocol/options/option.ts';
 import {
   type EvaluateOptions,
   evaluateSchema,
-  type GenerateOptions,
-  generateSchema,
   resolveEvaluateOptions,
   resolveRunOptions,
   type RunSurroundings,
@@ -19,8 +17,6 @@ import {
   type TrainOptions,
   trainSchema,
   usualThreads,
-  type PredictOptions,
-  predictSchema,
 } from '../protocol/options/run-options.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
@@ -40,15 +36,13 @@ export function parseEvaluateOptions(given: GivenFlags, machine: Machine): Evalu
   return resolveEvaluateOptions(parse(evaluateSchema, given), surroundings(given, machine));
 }
 
-/** @throws Failure `option-invalid` that names the flag and what it accepts. */
-export function parseGenerateOptions(given: GivenFlags, { cores, storeRoot }: Machine): GenerateOptions {
-  const choices = parse(generateSchema, given);
-  return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
-}
-
-/** @throws Failure `option-invalid` that names the flag and what it accepts. */
-export function parsePredictOptions(given: GivenFlags, { cores, storeRoot }: Machine): PredictOptions {
-  const choices = parse(predictSchema, given);
+/** Of a command that uses a trained model. @throws Failure `option-invalid` that names the flag and what it accepts. */
+export function parseOnMachine<Choices extends { readonly threads: number | null }>(
+  schema: z.ZodType<Choices>,
+  given: GivenFlags,
+  { cores, storeRoot }: Machine,
+) {
+  const choices = parse(schema, given);
   return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
 }
 

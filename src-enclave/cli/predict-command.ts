@@ -1,5 +1,6 @@
 // cloister predict: a table of what an adapter makes of each row of a file.
 
+import { predictSchema } from '../protocol/options/run-options.ts';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve, sep } from 'node:path';
 import { Failure, isAbort } from '../base/failure.ts';
@@ -13,7 +14,7 @@ import { expectFreePlace, unfinishedFolder } from '../runs/predict/unfinished-ta
 import type { Asked } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
-import { parsePredictOptions } from './parse-options.ts';
+import { parseOnMachine } from './parse-options.ts';
 import { createReadingLine } from './reading-line.ts';
 import { reportError } from './report-error.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
@@ -43,7 +44,7 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
 export async function runPredict({ given, isJson, context, print }: Asked): Promise<ExitCode> {
-  const options = parsePredictOptions(given, context);
+  const options = parseOnMachine(predictSchema, given, context);
   const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language } = options;
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
   expectApart(data, out);

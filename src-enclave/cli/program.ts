@@ -24,6 +24,7 @@ import {
   trainFlags,
   verifyFlags,
   generateFlags,
+  answerFlags,
   predictFlags,
 } from './flags.ts';
 import {
@@ -222,6 +223,13 @@ const commands: readonly CommandText[] = [
     flags: predictFlags,
     examples: predictExamples,
     run: async (asked) => await (await import('./predict-command.ts')).runPredict(asked),
+  },
+  {
+    name: 'answer',
+    summary: 'keep an adapter loaded for a program',
+    description: 'Reads a JSON list of texts on each line of standard input, and writes a line of predictions for it.',
+    flags: answerFlags,
+    run: async (asked) => await (await import('./answer-command.ts')).runAnswer(asked),
   },
   {
     name: 'threshold',

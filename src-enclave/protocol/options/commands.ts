@@ -110,6 +110,7 @@ export const commandOptions = {
     },
   },
   generate: { 'Who answers:': { ...trained, weights, threads }, 'How:': writingOptions },
+  answer: { 'Who answers:': { ...trained, weights, arithmetic, threads } },
   predict: {
     'Who answers:': { ...trained, weights, arithmetic, threads },
     'New texts:': {

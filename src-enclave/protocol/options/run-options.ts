@@ -28,6 +28,7 @@ export const trainSchema = schemaOf(commandOptions.train).superRefine(checkData)
 export const studySchema = schemaOf(commandOptions.study).superRefine(checkConflicts);
 export const evaluateSchema = schemaOf(commandOptions.evaluate).superRefine(checkData).superRefine(checkWhoAnswers);
 export const generateSchema = schemaOf(commandOptions.generate).superRefine(checkWhoAnswers);
+export const answerSchema = schemaOf(commandOptions.answer).superRefine(checkWhoAnswers);
 export const predictSchema = schemaOf(commandOptions.predict).superRefine(checkWhoAnswers);
 
 export const weightsSchema = trainSchema.shape.weights;
@@ -89,7 +90,6 @@ export type TrainOptions = Resolved<TrainChoices, Dependent> & OfTraining;
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
 type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & { readonly threads: number; readonly storeRoot: string };
 export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
-export type PredictOptions = OnMachine<z.output<typeof predictSchema>>;
 export type RunOptions = SimulateOptions | TrainOptions | EvaluateOptions;
 
 export type RunSurroundings = {

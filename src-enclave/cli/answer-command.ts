@@ -1,0 +1,74 @@
+// cloister answer: an adapter that stays loaded, for a program. Each line of standard input is a list of texts in JSON, and gets one
+// line with a prediction for each. `loadAdapter` of the package speaks to it (docs/api.md).
+
+import { answerSchema } from '../protocol/options/run-options.ts';
+import { createInterface } from 'node:readline';
+import { z } from 'zod';
+import { Failure } from '../base/failure.ts';
+import { predictTexts, type Prediction } from '../runs/predict/predict-texts.ts';
+import { expectTexts, openPredictor, type Predictor } from '../runs/predict/predictor.ts';
+import type { Case } from '../tasks/task-kind.ts';
+import type { Asked } from './asked.ts';
+import { parseOnMachine } from './parse-options.ts';
+
+const casesSchema = z.array(
+  z.union([
+    z.string().transform((text) => ({ text, pair: null })),
+    z.strictObject({ text: z.string(), pair: z.string().nullable().default(null) }),
+  ]),
+);
+
+function casesIn(line: string): readonly Case[] {
+  try {
+    return casesSchema.parse(JSON.parse(line));
+  } catch {
+    // Not as a cause: the parser's own message quotes the text.
+    throw new Failure('data-invalid', 'Give a list of texts, such as ["Fever since Monday."], or of {"text", "pair"}.');
+  }
+}
+
+/** With labels by their names. */
+export function plainPrediction(prediction: Prediction, labels: readonly string[]) {
+  if (!('read' in prediction)) return prediction;
+  const { isTruncated } = prediction.read;
+  const byLabel = (values: readonly number[]) =>
+    Object.fromEntries(labels.map((label, index) => [label, values[index] ?? 0]));
+  switch (prediction.kind) {
+    case 'label': {
+      const { kind, label, probabilities, passage } = prediction;
+      return {
+        kind,
+        label: labels[label] ?? '',
+        probabilities: byLabel(probabilities),
+        passage: passage.text,
+        isTruncated,
+      };
+    }
+    case 'written':
+      return { kind: prediction.kind, answer: prediction.answer, isTruncated };
+  }
+}
+
+async function replyTo(line: string, model: Predictor): Promise<object> {
+  try {
+    const cases = casesIn(line);
+    for (const { pair } of cases) expectTexts(model, pair !== null, '"pair"');
+    const predictions = (await predictTexts(model, cases)).map((one) => plainPrediction(one, model.labels));
+    return { kind: 'predictions', predictions };
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    return { kind: 'refused', code: error.code, message: error.message };
+  }
+}
+
+export async function runAnswer({ given, context }: Asked): Promise<void> {
+  const model = await openPredictor({ ...parseOnMachine(answerSchema, given, context), engine: 'auto' });
+  const write = (value: object): boolean => context.stdout.write(`${JSON.stringify(value)}\n`);
+  try {
+    write({ kind: 'ready', task: model.task, labels: model.labels });
+    for await (const line of createInterface({ input: process.stdin, crlfDelay: Infinity }))
+      if (line.trim() !== '') write(await replyTo(line, model));
+  } finally {
+    await model.dispose();
+  }
+}
