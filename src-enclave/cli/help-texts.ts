@@ -187,6 +187,12 @@ Examples:
   $ cloister office policy pilots/pairs --policy newer.json
 `;
 
+export const flowerStepsExamples = `
+Examples:
+  $ cloister flower-steps study/flower adapters
+      as the app of integrations/flower starts it
+`;
+
 export const statusExamples = `
 Examples:
   $ cloister status state

@@ -13,7 +13,7 @@ import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
-import { meansRounds } from '../protocol/options/conflicts.ts';
+import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 
 const idOf = (title: string): string =>
@@ -37,11 +37,12 @@ function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hos
   );
 }
 
-/** `--secure-aggregation` is a word of `--aggregate`. */
+/** `--secure-aggregation` is a word of `--aggregate`. Flower has masks in steps only. */
 function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   if (secureAggregation !== true) return given;
-  const { aggregate } = given;
-  return { ...given, aggregate: typeof aggregate === 'string' ? `${aggregate},secure` : 'secure' };
+  const { aggregate, flower } = given;
+  const words = typeof aggregate === 'string' ? `${aggregate},secure` : 'secure';
+  return { ...(flower !== undefined && { together: 'steps' }), ...given, aggregate: words };
 }
 
 /** How hospitals train is resolved as for `cloister train`, with one pass in a round where no noise asks for more. */
@@ -61,7 +62,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
   const { open, restarts } = training;
   const hospitals = chosen.hospitals.split(',').map((name) => name.trim());
   const together = chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : 'steps');
-  const aggregation = chosen.aggregate ?? (cut === null && chosen.flower === null ? defaultCombining : 'fedavg');
+  const aggregation = ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultCombining : 'fedavg');
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
   const split = cut === null ? null : { cut, format: chosen.states, noise: chosen.noise };

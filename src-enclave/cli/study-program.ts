@@ -5,6 +5,7 @@ import { officeCommands } from './office-flags.ts';
 import { inviteFlags, joinFlags, leaveFlags, placeFreeFlags, serveFlags, askFlags } from './study-flags.ts';
 import {
   askExamples,
+  flowerStepsExamples,
   inviteExamples,
   joinExamples,
   leaveExamples,
@@ -45,6 +46,16 @@ export const studyCommands: readonly CommandText[] = [
     flags: serveFlags,
     examples: serveExamples,
     run: async (asked, file) => await (await import('./serve-command.ts')).serve(file ?? null, asked),
+  },
+  {
+    name: 'flower-steps',
+    arguments: { '<study>': 'the folder flower of a study in steps', '<out>': 'for the adapter of each round, and the state' },
+    summary: 'coordinate masked steps for a Flower app',
+    description: 'Coordinates the steps of a study on Flower. Its app starts this, and speaks to it in lines of JSON.',
+    flags: [output],
+    examples: flowerStepsExamples,
+    run: async (asked, study = '', out = '') =>
+      await (await import('./flower-steps-command.ts')).flowerSteps(study, out, asked),
   },
   {
     name: 'join',

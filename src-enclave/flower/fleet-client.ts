@@ -8,7 +8,8 @@ import { parseJsonBytes } from '../base/json.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
 import { answers, decodeFleet, encodeFleet, type FleetType } from './fleet-messages.ts';
 
-export type HttpAnswer = { readonly status: number; readonly body: Uint8Array };
+/** `date`: the header of that name. */
+export type HttpAnswer = { readonly status: number; readonly body: Uint8Array; readonly date?: string | undefined };
 export type Post = (
   path: string,
   headers: Readonly<Record<string, string>>,
@@ -70,6 +71,19 @@ function told(body: Uint8Array): string {
   }
 }
 
+/** A SuperLink takes signed times so far from its own (SYSTEM_TIME_TOLERANCE and TIMESTAMP_TOLERANCE of flwr 1.42). */
+const [mostSecondsAhead, mostSecondsBehind] = [5, 305];
+
+/** The header has whole seconds, and is not a number where there is none. @throws Failure enrolment-refused. */
+function expectSameTime(signedMs: number, serverMs: number): void {
+  const ahead = Math.floor((signedMs - serverMs) / 1000);
+  if (!(ahead >= mostSecondsAhead || -ahead >= mostSecondsBehind)) return;
+  throw new Failure(
+    'enrolment-refused',
+    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s, which bears ${mostSecondsAhead} ahead and ${mostSecondsBehind} behind. Set the clock that is wrong, and join again.`,
+  );
+}
+
 export class FleetClient {
   readonly #post: Post;
   readonly #key: KeyObject;
@@ -97,10 +111,11 @@ export class FleetClient {
       'flwr-package-version': '1.42.0',
       'flwr-component-name': 'SuperNode',
     };
-    const { status, body } = await this.#post(`/v1/fleet/${path}`, headers, encodeFleet(asked, request), use);
+    const { status, body, date } = await this.#post(`/v1/fleet/${path}`, headers, encodeFleet(asked, request), use);
     if (status === 200) return decodeFleet(answered, schema, body);
     if (status === 502 || status === 503 || status === 504)
       throw new Failure('server-unreachable', `The SuperLink is not ready (${status}).`);
+    if (status === 401) expectSameTime(Date.parse(time), Date.parse(date ?? ''));
     throw new FleetRefusal(status, told(body));
   }
 }

@@ -191,7 +191,7 @@ export class FlowerNode {
       });
       if (!found.object_found) break;
       if (found.object_available) return found.object_content;
-      await pause(objectRetryMs, undefined, { signal });
+      await pause(Math.min(objectRetryMs, 20 * (tries + 1)), undefined, { signal });
     }
     throw new TypeError('a part of it never arrived at the SuperLink');
   }

@@ -1,4 +1,5 @@
-// What the ServerApp of a study on Flower needs (integrations/flower): the hash of the terms, and the first adapter as PEFT has it.
+// What the ServerApp of a study on Flower needs (integrations/flower): the hash of the terms, and the first adapter as PEFT has it;
+// in steps also the terms themselves, for its coordinator.
 
 import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
@@ -7,7 +8,7 @@ import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
-import type { StudyTerms } from '../protocol/study/study.ts';
+import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
 import { saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
 import { ModelSession } from '../training/model-session.ts';
 
@@ -36,5 +37,8 @@ export async function writeFlowerStudy(
     await executor.dispose();
   }
   const told = { schema: 1, terms: termsHash(terms), title, rounds, hospitals: hospitals.length, minimumHospitals };
-  await writeFileAtomically(join(folder, 'flower-study.json'), `${JSON.stringify({ ...told, recipe }, null, 2)}\n`);
+  const write = (name: string, content: object): Promise<void> =>
+    writeFileAtomically(join(folder, name), `${JSON.stringify(content, null, 2)}\n`);
+  if (terms.steps !== undefined) await write(studyFiles.terms, terms);
+  await write('flower-study.json', { ...told, ...(terms.steps && { together: 'steps' }), recipe });
 }

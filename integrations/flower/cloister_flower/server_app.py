@@ -1,4 +1,4 @@
-"""What `flwr run` starts on the server: the rounds of one study."""
+"""What `flwr run` starts on the server: the rounds or steps of one study."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from flwr.serverapp import Grid, ServerApp
 
 from .asking import PatientGrid
 from .averaging import CloisterAveraging
+from .steps import run_steps
 from .study import read_study
 
 app = ServerApp()
@@ -21,6 +22,9 @@ def main(grid: Grid, context: Context) -> None:
     config = context.run_config
     study = read_study(str(config["study"]))
     out = Path(str(config["out"]) or study.folder.parent / "adapters").expanduser()
+    if study.is_in_steps:
+        run_steps(grid, study, out, str(config["cloister"]))
+        return
     strategy = CloisterAveraging(study, out)
     strategy.start(
         grid=cast(Grid, PatientGrid(grid, float(config["patience"]))),

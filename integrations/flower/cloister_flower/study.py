@@ -26,6 +26,7 @@ class Study:
     rounds: int
     hospitals: int
     minimum_hospitals: int
+    is_in_steps: bool
 
     def initial_arrays(self) -> ArrayRecord:
         """The adapter of round 0 under its PEFT names."""
@@ -64,4 +65,5 @@ def read_study(folder: str) -> Study:
         rounds=told["rounds"],
         hospitals=told["hospitals"],
         minimum_hospitals=told["minimumHospitals"],
+        is_in_steps=told.get("together") == "steps",
     )

@@ -1,5 +1,5 @@
 // A hospital's way to a study that runs on a Flower SuperLink: the same conversation as with a server of Cloister, over a node
-// of that federation. The SuperLink proves nothing about itself, and whoever runs it sees each adapter.
+// of that federation. The SuperLink proves nothing about itself, and whoever runs it sees each adapter of a round; of steps only sums.
 
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
@@ -12,14 +12,18 @@ import type { Conversation } from '../../federation/participant.ts';
 import { FleetClient, FleetRefusal } from '../../flower/fleet-client.ts';
 import { FlowerNode } from '../../flower/flower-node.ts';
 import { FlowerTransport, type Judged } from '../../flower/flower-transport.ts';
+import { FramesTransport } from '../../flower/frames-transport.ts';
 import { httpOverPipe } from '../../flower/http-over-pipe.ts';
 import { TakenMessageFile } from '../../flower/taken-message.ts';
 import { knownAuthorities } from '../../host/known-authorities.ts';
-import type { InvitationBody } from '../../protocol/study/study.ts';
+import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import type { Connect, HospitalConnectionEvent } from './hospital-connection.ts';
 
 /** Beside the adapter: names, shapes and heads of its objects. */
 const otherBytes = 4 * 1024 * 1024;
+
+/** A message may bring the end of a round with the next step, and the next is soon there. */
+const inSteps = ({ adapterBytes }: StudyTerms) => ({ mostBytes: 2 * adapterBytes + otherBytes, pullEveryMs: 200 });
 
 type Warning = Extract<HospitalConnectionEvent<never>, { readonly kind: 'warning' }>;
 
@@ -69,20 +73,18 @@ export class FlowerLink {
       fleet: new FleetClient(post, await nodeKey(this.#folder)),
       taken: new TakenMessageFile(join(this.#folder, 'flower-message.json')),
       app: expectDefined(terms.flower, 'app').app,
-      mostBytes: terms.adapterBytes + otherBytes,
+      ...(terms.steps === undefined ? { mostBytes: terms.adapterBytes + otherBytes } : inSteps(terms)),
       onRefused: (message) => {
         warnings.push({ kind: 'warning', code: 'flower-refused', message });
         wake();
       },
       nowMs: Date.now,
     });
-    const transport = new FlowerTransport(node, {
-      termsHash: termsHash(terms),
-      rounds: terms.rounds,
-      quorum: terms.minimumHospitals,
-      initialAdapter: terms.initialAdapter,
-    });
-    this.#transport = transport;
+    const { rounds, minimumHospitals: quorum, initialAdapter } = terms;
+    const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter };
+    // Under masks nothing is told of this hospital's held-out rows.
+    this.#transport = terms.steps === undefined ? new FlowerTransport(node, study) : null;
+    const transport = this.#transport ?? new FramesTransport(node);
     try {
       await node.activate(signal);
       const part = takePart(transport, signal);

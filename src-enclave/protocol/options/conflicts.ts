@@ -1,7 +1,7 @@
 // What does not go together, for train, simulate and study alike. It is told before anything is read.
 
 import type { z } from 'zod';
-import { combiningProblem, needsRounds } from '../wire/aggregation-rule.ts';
+import { combiningProblem, defaultCombining, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
@@ -50,7 +50,7 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
       'aggregate',
       'hospitals' in choices &&
         typeof choices.hospitals === 'number' &&
-        combiningProblem(aggregate ?? 'fedavg', {
+        combiningProblem(ruleOf(choices) ?? 'fedavg', {
           contributions: choices.hospitals,
           adapter,
           hasDora: choices.dora,
@@ -58,6 +58,13 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
           isInSteps: together === 'steps',
           isSplit,
         }),
+    ],
+    [
+      'flower',
+      (choices.flower ?? null) !== null &&
+        together === 'steps' &&
+        (choices.dora || choices.projection || (choices.spf ?? null) !== null) &&
+        'does not go with --dora, --projection and --spf: its app saves what is trained as it is, and PEFT could not load that',
     ],
     ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
     ['epsilon', hasNoise && isSplit && `does not go with ${flag}: there, what leaves are hidden states`],
@@ -95,4 +102,10 @@ export function meansRounds(choices: Choices, given: readonly string[]): boolean
     channel === 'pad' ||
     ['rounds', 'epochs', 'deadline', 'flower'].some((option) => given.includes(option))
   );
+}
+
+/** What `--aggregate` says. In steps, noise is shared under masks, and Flower carries nothing else. */
+export function ruleOf({ aggregate = null, together, epsilon, flower = null }: Choices): AggregationRule | null {
+  const needsMasks = together === 'steps' && (epsilon !== null || flower !== null);
+  return needsMasks ? { ...(aggregate ?? defaultCombining), secure: true } : aggregate;
 }

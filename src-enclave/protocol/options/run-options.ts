@@ -12,7 +12,7 @@ import type { Retraining } from '../datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../results/run-events.ts';
 import { samples } from '../datasets/samples.ts';
 import { commandOptions } from './commands.ts';
-import { checkConflicts, meansRounds } from './conflicts.ts';
+import { checkConflicts, meansRounds, ruleOf } from './conflicts.ts';
 import { schemaOf } from './option-schemas.ts';
 
 function checkWhoAnswers(
@@ -157,10 +157,10 @@ export function resolveRunOptions(
 type Ways = Pick<SimulateOptions, 'together' | 'aggregate'>;
 
 function waysOf(choices: SimulateChoices, given: readonly string[]): Ways {
-  const { together, method, aggregate } = choices;
+  const { together, method } = choices;
   return {
     together: together ?? (meansRounds(choices, given) ? 'rounds' : null),
-    aggregate: aggregate ?? (method === 'split' ? 'fedavg' : defaultCombining),
+    aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultCombining),
   };
 }
 

@@ -2,7 +2,7 @@
 // data, never code; a hospital approves the hash of all of them, so whatever changes has to be approved again.
 
 import { z } from 'zod';
-import { aggregationSchema, combiningProblem } from '../wire/aggregation-rule.ts';
+import { aggregationSchema, combiningProblem, isSecure } from '../wire/aggregation-rule.ts';
 import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
@@ -129,8 +129,10 @@ export const termsSchema = z
   .refine(
     ({ flower, steps, recipe, channel, aggregation }) =>
       flower === undefined ||
-      (steps === undefined && recipe.split === undefined && channel === 'keystream' && aggregation === 'fedavg'),
-    'on Flower, hospitals train in rounds, and the server’s app says how adapters are combined',
+      (recipe.split === undefined &&
+        channel === 'keystream' &&
+        (steps === undefined ? aggregation === 'fedavg' : isSecure(aggregation))),
+    'on Flower, hospitals train in steps under masks, or in rounds whose adapters the server’s app combines',
   )
   .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
     const message = combiningProblem(aggregation, {

@@ -1,0 +1,66 @@
+// cloister flower-steps: started by the Flower app of a study in steps. One line of JSON comes in with what nodes have answered, and one
+// goes out with what they are sent.
+
+import { existsSync } from 'node:fs';
+import { copyFile, mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { z } from 'zod';
+import { systemClock as clock } from '../base/clock.ts';
+import { Failure } from '../base/failure.ts';
+import { takeFolder } from '../base/folder-lock.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
+import { readTerms } from '../channel/invitation.ts';
+import { adapterHash } from '../federation/adapter-hash.ts';
+import { packFrames, unpackFrames } from '../flower/carried-frames.ts';
+import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
+import { studyFiles } from '../protocol/study/study.ts';
+import { StudyDatabase, studyDatabaseFile } from '../server/study-database.ts';
+import { readNamedFile } from '../server/study-files.ts';
+import { FlowerSteps } from '../studies/flower-steps.ts';
+import type { Asked } from './asked.ts';
+
+const adapterFile = 'adapter_model.safetensors';
+
+const newsSchema = z.strictObject({
+  online: z.array(z.string()),
+  answers: z.array(z.strictObject({ node: z.string(), frames: z.string() })),
+});
+
+/** As PEFT loads it, with the files that describe the first one. */
+async function saveRound(study: string, folder: string, adapter: NamedTensors): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  for (const name of ['adapter_config.json', 'cloister.json'])
+    if (existsSync(join(study, name))) await copyFile(join(study, name), join(folder, name));
+  await writeSafetensorsFile(join(folder, adapterFile), adapter, { format: 'pt' });
+}
+
+/** Until its input ends. @throws Failure. */
+export async function flowerSteps(study: string, out: string, { context }: Asked): Promise<void> {
+  const terms = readTerms(readNamedFile(join(study, studyFiles.terms), 'in the folder flower of a study in steps'));
+  const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));
+  if (terms.flower === undefined || terms.steps === undefined || adapterHash(initialAdapter) !== terms.initialAdapter)
+    throw new Failure('study-invalid', `${study} is not the folder flower of a study in steps, as cloister study made it.`);
+  await mkdir(out, { recursive: true });
+  const lock = await takeFolder(out, 'Another run of this app uses the folder out. Stop it first.', 15_000);
+  const database = StudyDatabase.open(join(out, studyDatabaseFile));
+  const steps = new FlowerSteps({ terms, initialAdapter, folder: out, database, clock });
+  let savedRound = 0;
+  try {
+    for await (const line of createInterface({ input: process.stdin })) {
+      const { online, answers } = newsSchema.parse(JSON.parse(line));
+      const carried = answers.map(({ node, frames }) => ({ node, frames: unpackFrames(Buffer.from(frames, 'base64')) }));
+      const messages = steps
+        .exchange(online, carried)
+        .map(({ node, frames }) => ({ node, frames: Buffer.from(packFrames(frames)).toString('base64') }));
+      const { coordinator, state } = steps.rounds;
+      if (state.round - 1 > savedRound) await saveRound(study, join(out, `round-${state.round - 1}`), coordinator.adapter);
+      savedRound = state.round - 1;
+      context.stdout.write(`${JSON.stringify({ messages, status: coordinator.status(), isOver: steps.isOver })}\n`);
+    }
+  } finally {
+    steps.rounds.close();
+    database.close();
+    lock.release();
+  }
+}

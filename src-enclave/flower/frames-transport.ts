@@ -1,0 +1,82 @@
+// A Flower federation as the line between a hospital and the coordinator of masked steps. In Flower only the server's app asks: each of
+// its messages brings some frames, perhaps none, and the answer has what the hospital sent since the last.
+
+import { Failure } from '../base/failure.ts';
+import type { Transport } from '../channel/transport.ts';
+import { decodeFrame, encodeFrame } from '../protocol/wire/federation-messages.ts';
+import { FrameError } from '../protocol/wire/tensor-frame.ts';
+import { arraysOf, framesOf } from './carried-frames.ts';
+import { refusalCodes, type FlowerNode } from './flower-node.ts';
+import type { TakenMessage } from './taken-message.ts';
+
+function kindOf(frame: Uint8Array): string | null {
+  try {
+    return decodeFrame(frame).message.kind;
+  } catch (error) {
+    if (error instanceof FrameError) return null;
+    throw error;
+  }
+}
+
+/** Larger frames have values, and end nothing. */
+const smallBytes = 1024;
+const isOf = (frame: Uint8Array, kind: string): boolean => frame.length < smallBytes && kindOf(frame) === kind;
+
+export class FramesTransport implements Transport {
+  readonly #node: FlowerNode;
+  #taken: TakenMessage | null = null;
+  #run: string | null = null;
+  #arrived: Uint8Array[] = [];
+  #sent: Uint8Array[] = [];
+  #isClosed = false;
+
+  constructor(node: FlowerNode) {
+    this.#node = node;
+  }
+
+  async send(frame: Uint8Array): Promise<void> {
+    this.#expectOpen();
+    if (!isOf(frame, 'leave')) return void this.#sent.push(frame);
+    // Nobody asks a node that is gone: the coordinator goes on at its deadline.
+    await this.#node.leave();
+    this.#arrived = [encodeFrame({ kind: 'left' }, null)];
+  }
+
+  async receive(signal: AbortSignal = new AbortController().signal): Promise<Uint8Array> {
+    for (;;) {
+      this.#expectOpen();
+      const frame = this.#arrived.shift();
+      if (frame === undefined || isOf(frame, 'finished')) await this.#answer();
+      if (frame !== undefined) return frame;
+      await this.#pull(signal);
+    }
+  }
+
+  async #answer(): Promise<void> {
+    if (this.#taken === null) return;
+    await this.#node.answer(this.#taken, { arrays: arraysOf(this.#sent) });
+    [this.#taken, this.#sent] = [null, []];
+  }
+
+  async #pull(signal: AbortSignal): Promise<void> {
+    const { arrays, taken } = await this.#node.next(signal);
+    const frames = framesOf(arrays);
+    if (frames === null) {
+      const reason = 'This study trains in steps under masks. Start the app with the folder of this study.';
+      return await this.#node.refuse(taken, { code: refusalCodes.failedPrecondition, reason });
+    }
+    this.#run ??= taken.metadata.run_id;
+    // Its coordinator knows no connection; the message is kept for the next one.
+    if (taken.metadata.run_id !== this.#run)
+      throw new Failure('transport-closed', 'The app of this study was started again.');
+    [this.#taken, this.#arrived] = [taken, frames];
+  }
+
+  #expectOpen(): void {
+    if (this.#isClosed) throw new Failure('transport-closed', 'The connection to the SuperLink was closed.');
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+}

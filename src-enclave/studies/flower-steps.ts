@@ -1,0 +1,137 @@
+// The coordinator of masked steps behind a Flower app: the one that Cloister's own server runs, so that both give the same model. The app
+// (integrations/flower) only carries frames; this decides which node is sent what, and when.
+
+import type { Clock } from '../base/clock.ts';
+import { expectDefined } from '../base/expect.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
+import type { CoordinatorStep } from '../federation/coordinator-step.ts';
+import { membersOf } from '../federation/step-course.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { decodeFrame } from '../protocol/wire/federation-messages.ts';
+import { FrameError } from '../protocol/wire/tensor-frame.ts';
+import { DurableRounds } from '../server/durable-rounds.ts';
+import { Saving } from '../server/saving.ts';
+import type { StudyDatabase } from '../server/study-database.ts';
+
+/** A node that has nothing to do is asked so often whether it has joined again. */
+const idleMs = 3000;
+/** A message may be lost with a hospital's process: it is asked again after so long, then after twice as long. */
+const firstPatienceMs = 10_000;
+const longestPatienceMs = 600_000;
+
+export type Carried = { readonly node: string; readonly frames: readonly Uint8Array[] };
+
+type Line = {
+  hospital: string | null;
+  waiting: Uint8Array[];
+  /** When it is sent a message even if no frame waits. */
+  dueMs: number;
+  /** Null: it has answered. */
+  patienceMs: number | null;
+};
+
+type FlowerStepsOptions = {
+  readonly terms: StudyTerms;
+  readonly initialAdapter: NamedTensors;
+  readonly folder: string;
+  readonly database: StudyDatabase;
+  readonly clock: Clock;
+};
+
+/** Whose join it is; null for any other frame. */
+function joining(frame: Uint8Array): string | null {
+  try {
+    const { message } = decodeFrame(frame);
+    return message.kind === 'join' ? message.participant : null;
+  } catch (error) {
+    if (error instanceof FrameError) return null;
+    throw error;
+  }
+}
+
+export class FlowerSteps {
+  readonly #options: FlowerStepsOptions;
+  readonly #lines = new Map<string, Line>();
+  #finishedAtMs: number | null = null;
+  readonly rounds: DurableRounds;
+
+  /** @throws Failure plan-mismatch, run-invalid, disk-full, no-permission. */
+  constructor(options: FlowerStepsOptions) {
+    this.#options = options;
+    const { terms, folder, clock } = options;
+    this.rounds = new DurableRounds({
+      ...options,
+      saving: new Saving({ folder, clock, neededBytes: terms.adapterBytes, log: () => undefined }),
+      policyVersion: () => 0,
+      contributionsOf: () => null,
+      onStep: (step) => this.#queue(step),
+      // The exchange fails, and the app with it.
+      onForgotten: () => undefined,
+    });
+  }
+
+  /** Takes what nodes have answered, and says what those who are online are sent next. */
+  exchange(online: readonly string[], answers: readonly Carried[]): Carried[] {
+    for (const answer of answers) this.#take(answer, online);
+    this.rounds.take((coordinator) => coordinator.tick());
+    const nowMs = this.#options.clock.now();
+    if (this.rounds.isFinished) this.#finishedAtMs ??= nowMs;
+    return online.flatMap((node) => {
+      const line = this.#lineOf(node);
+      const frames = line.patienceMs === null ? this.#nextFrames(line) : [];
+      if (frames.length === 0 && (nowMs < line.dueMs || this.#isTold(line))) return [];
+      line.patienceMs = Math.min(longestPatienceMs, 2 * (line.patienceMs ?? firstPatienceMs / 2));
+      line.dueMs = nowMs + line.patienceMs;
+      return [{ node, frames }];
+    });
+  }
+
+  /** Everybody has the result, or was waited for as long as for a step. */
+  get isOver(): boolean {
+    const { terms, clock } = this.#options;
+    if (this.#finishedAtMs === null) return false;
+    const told = [...this.#lines.values()].filter((line) => this.#isTold(line));
+    const members = membersOf(expectDefined(this.rounds.state.stepping, 'steps'));
+    const patienceMs = terms.deadlineSeconds === null ? longestPatienceMs : 1000 * terms.deadlineSeconds;
+    return told.length >= members.length || clock.now() - this.#finishedAtMs > patienceMs;
+  }
+
+  #isTold({ hospital, waiting, patienceMs }: Line): boolean {
+    return this.rounds.isFinished && hospital !== null && waiting.length === 0 && patienceMs === null;
+  }
+
+  #take({ node, frames }: Carried, online: readonly string[]): void {
+    const line = this.#lineOf(node);
+    line.patienceMs = null;
+    line.dueMs = this.#options.clock.now() + idleMs;
+    for (const frame of frames) {
+      const hospital = frame.length < 1024 ? joining(frame) : null;
+      if (hospital !== null) {
+        // Who may be a node is the SuperLink's to say. A place is the first one's for as long as it is online.
+        const [holder, held] = [...this.#lines].find(([, other]) => other.hospital === hospital) ?? [node, line];
+        if (holder !== node && online.includes(holder)) return;
+        held.hospital = null;
+        [line.hospital, line.waiting] = [hospital, []];
+      }
+      if (line.hospital !== null) this.rounds.receive(line.hospital, frame);
+    }
+  }
+
+  #queue({ frames }: CoordinatorStep): void {
+    const lines = new Map([...this.#lines.values()].map((line) => [line.hospital, line]));
+    for (const { to, frame, isLater } of frames) if (!isLater) lines.get(to)?.waiting.push(frame);
+  }
+
+  /** A node takes no message that is much larger than two adapters. */
+  #nextFrames({ waiting }: Line): Uint8Array[] {
+    let bytes = 0;
+    const beyond = waiting.findIndex(({ length }, place) => (bytes += length) > 2 * this.#options.terms.adapterBytes && place > 0);
+    return waiting.splice(0, beyond < 0 ? waiting.length : beyond);
+  }
+
+  #lineOf(node: string): Line {
+    const line = this.#lines.get(node) ?? { hospital: null, waiting: [], dueMs: 0, patienceMs: null };
+    this.#lines.set(node, line);
+    return line;
+  }
+}
