@@ -40,7 +40,10 @@ export async function flowerSteps(study: string, out: string, { context }: Asked
   const terms = readTerms(readNamedFile(join(study, studyFiles.terms), 'in the folder flower of a study in steps'));
   const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));
   if (terms.flower === undefined || terms.steps === undefined || adapterHash(initialAdapter) !== terms.initialAdapter)
-    throw new Failure('study-invalid', `${study} is not the folder flower of a study in steps, as cloister study made it.`);
+    throw new Failure(
+      'study-invalid',
+      `${study} is not the folder flower of a study in steps, as cloister study made it.`,
+    );
   await mkdir(out, { recursive: true });
   const lock = await takeFolder(out, 'Another run of this app uses the folder out. Stop it first.', 15_000);
   const database = StudyDatabase.open(join(out, studyDatabaseFile));
@@ -49,12 +52,16 @@ export async function flowerSteps(study: string, out: string, { context }: Asked
   try {
     for await (const line of createInterface({ input: process.stdin })) {
       const { online, answers } = newsSchema.parse(JSON.parse(line));
-      const carried = answers.map(({ node, frames }) => ({ node, frames: unpackFrames(Buffer.from(frames, 'base64')) }));
+      const carried = answers.map(({ node, frames }) => ({
+        node,
+        frames: unpackFrames(Buffer.from(frames, 'base64')),
+      }));
       const messages = steps
         .exchange(online, carried)
         .map(({ node, frames }) => ({ node, frames: Buffer.from(packFrames(frames)).toString('base64') }));
       const { coordinator, state } = steps.rounds;
-      if (state.round - 1 > savedRound) await saveRound(study, join(out, `round-${state.round - 1}`), coordinator.adapter);
+      if (state.round - 1 > savedRound)
+        await saveRound(study, join(out, `round-${state.round - 1}`), coordinator.adapter);
       savedRound = state.round - 1;
       context.stdout.write(`${JSON.stringify({ messages, status: coordinator.status(), isOver: steps.isOver })}\n`);
     }

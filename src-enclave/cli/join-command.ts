@@ -288,7 +288,12 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   if (finished === null) throw new TypeError('the enclave process ended without a result');
   const took =
     split === undefined ? `This hospital's rows took part in ${counted.size} of ${finished.rounds} rounds. ` : '';
-  const sealed = terms.flower === undefined ? 'all sealed' : 'readable for whoever runs the SuperLink';
+  const sealed =
+    terms.flower === undefined
+      ? 'all sealed'
+      : terms.steps === undefined
+        ? 'readable for whoever runs the SuperLink'
+        : 'all gradients under masks';
   print(
     {
       study: terms.id,

@@ -49,7 +49,10 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'flower-steps',
-    arguments: { '<study>': 'the folder flower of a study in steps', '<out>': 'for the adapter of each round, and the state' },
+    arguments: {
+      '<study>': 'the folder flower of a study in steps',
+      '<out>': 'for the adapter of each round, and the state',
+    },
     summary: 'coordinate masked steps for a Flower app',
     description: 'Coordinates the steps of a study on Flower. Its app starts this, and speaks to it in lines of JSON.',
     flags: [output],

@@ -19,7 +19,7 @@ import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.t
 import { fewestRowsInSum, type Member, type StepSum } from '../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../secagg/step-masks.ts';
 import { noisyWords, wordsOfMean } from '../secagg/step-words.ts';
-import type { Draw } from '../training/federated/step-gradients.ts';
+import type { Draw, Sampling } from '../training/federated/step-gradients.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { sumTensor, tensorOf } from './sum-tensor.ts';
@@ -28,17 +28,20 @@ import type { ExpectedShapes } from './tensor-checks.ts';
 type Question = MessageOf<'step'> & { readonly sum: StepSum };
 
 /** DP-SGD as the terms have it. */
-export type SharedNoise = {
+export type SharedNoise = Sampling & {
   /** Of the sum. */
   readonly noiseMultiplier: number;
-  readonly clipNorm: number;
   /** No more are answered, whatever is asked again. */
   readonly steps: number;
-  /** Secret, see privacy/noise.ts. */
-  readonly key: () => Promise<Uint8Array>;
   /** Has the last step that was answered. Null where a hospital ends with its server. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
 };
+
+/** What must be in a dataset's account before step number `part` is answered: it is charged ahead, a tenth at a time. */
+export function stepsCharged({ steps }: Pick<SharedNoise, 'steps'>, part: number): number {
+  const tenth = Math.ceil(steps / 10);
+  return Math.min(steps, tenth * Math.ceil((part + 1) / tenth));
+}
 
 export type MaskingOptions = {
   /** Of the invitation; null where all are in one process. */
@@ -186,7 +189,7 @@ export class MaskedPart {
     if (part >= noise.steps) throw unsafe('asked for more steps than the noise was planned for');
     const own = `${this.#sender.participant} ${name}`;
     return {
-      draw: { kind: 'people', name: own },
+      draw: { kind: 'people', name: own, sampling: noise },
       wordsOf: async (gradient) => {
         const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
         if (!(await this.#spend({ part, digest }, noise))) return null;

@@ -86,6 +86,8 @@ export class StepPart {
     if (examples === 0) return null;
     this.#countedRound = round;
     this.#answered.clear();
+    // Who was drawn, and their loss, have no noise.
+    if (this.#stepping.masking?.noise) return { round, examples: this.#stepping.rows, loss: 0 };
     return { round, examples, loss: answers.reduce((sum, one) => sum + one.loss * one.examples, 0) / examples };
   }
 }

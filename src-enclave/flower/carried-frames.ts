@@ -22,7 +22,7 @@ export function packFrames(frames: readonly Uint8Array[]): Uint8Array<ArrayBuffe
 export function unpackFrames(packed: Uint8Array): Uint8Array[] {
   const view = new DataView(packed.buffer, packed.byteOffset, packed.byteLength);
   const frames: Uint8Array[] = [];
-  for (let offset = 0; offset + word < packed.length; ) {
+  for (let offset = 0; offset + word < packed.length;) {
     const length = view.getUint32(offset, true);
     if (length === 0) break;
     frames.push(packed.subarray(offset + word, offset + word + length));

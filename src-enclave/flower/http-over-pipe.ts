@@ -116,7 +116,11 @@ export function httpOverPipe({ server, open, authorities }: HttpOptions): {
             else parts.push(part);
           });
           response.on('end', () =>
-            resolve({ status: response.statusCode ?? 0, body: new Uint8Array(Buffer.concat(parts)), date: response.headers.date }),
+            resolve({
+              status: response.statusCode ?? 0,
+              body: new Uint8Array(Buffer.concat(parts)),
+              date: response.headers.date,
+            }),
           );
           response.on('error', fail);
         },

@@ -65,6 +65,7 @@ function steppingOf({ steps, recipe, rounds, aggregation }: StudyTerms): Steppin
       batch,
       open: steps.fitted,
       isMasked: isSecure(aggregation),
+      noisySteps: recipe.dpSgd?.steps,
       warmup,
     }),
     weightDecay,

@@ -57,8 +57,9 @@ function steppingOf({ plan, definition }: Planned): SteppingPlan | null {
   if (together === undefined) return null;
   const { epochs, batchSize: batch, restarts, isLengthOpen, warmup, weightDecay } = plan.training;
   const passes = Math.round(rounds * epochs);
+  const noisySteps = Object.values(plan.privacy?.parties ?? {})[0]?.steps;
   return {
-    ...steppingPlan({ task: plan.data.task, rounds, passes, batch, open: [], warmup }),
+    ...steppingPlan({ task: plan.data.task, rounds, passes, batch, open: [], warmup, noisySteps }),
     weightDecay,
     rateOf: tensorRates(definition, plan.training),
     restarts,

@@ -3,14 +3,15 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
-import { maskingOf } from '../federation/masked-part.ts';
+import { maskingOf, stepsCharged } from '../federation/masked-part.ts';
 import type { TrainingResult } from '../federation/participant.ts';
 import type { Stepping } from '../federation/step-part.ts';
+import { noiseKeyIn } from '../privacy/noise-key.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainerOptions } from '../runs/plan/trainer-options.ts';
-import { hiddenRound } from '../runs/plan/plan-dp-sgd.ts';
+import { hiddenRound, learningUpTo, whose } from '../runs/plan/plan-dp-sgd.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { roundRules, toldLabels } from '../training/federated/round-rules.ts';
@@ -98,16 +99,24 @@ async function* trainRound(
 
 /** What a hospital does in each step: its event is in the run's folder before the answer is on its way. */
 function stepping(context: RunContext, { id, index, texts }: VirtualHospital): Stepping<RunEvent> {
-  const { session, plan, frozen } = context.prepared;
+  const { session, plan, frozen, registered } = context.prepared;
   const read = frozen === null ? undefined : () => Promise.resolve(frozen);
   const source = new StepGradients({ texts, seed: plan.seed, stream: index, frozen: read });
   const { aggregation, hospitals } = expectDefined(plan.federation, 'federation');
   const all = { aggregation, hospitals: hospitals.map((hospital) => hospital.id), minimumHospitals: hospitals.length };
+  const noisy = plan.privacy?.parties[id];
+  const key = (): Promise<Uint8Array> => noiseKeyIn(context.folder.path);
+  const noise = plan.privacy && noisy ? { ...noisy, clipNorm: plan.privacy.mostLength, key, journal: null } : null;
+  let charged = 0;
   return {
     rows: texts.length,
-    masking: maskingOf(all, { peersSecret: null, noise: null }),
+    masking: maskingOf(all, { peersSecret: null, noise }),
     ...(plan.training.restarts === undefined ? {} : { labels: countLabels(texts, plan.data.labels.length) }),
     answer: async function* (question, signal) {
+      if (noisy && question.part >= charged) {
+        charged = stepsCharged(noisy, question.part);
+        await registered?.spend(learningUpTo(noisy, whose(plan, id), charged));
+      }
       const since = performance.now();
       const { round, step, steps, before, ahead, rate } = question;
       const { answer, told } = await source.answer(session, question, signal);

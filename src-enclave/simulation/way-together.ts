@@ -19,15 +19,17 @@ type Whole = { readonly prepared: PreparedRun; readonly options: SimulateOptions
 async function inSteps({ prepared, options }: Whole): Promise<Whole> {
   const { plan, frozen, texts } = prepared;
   const { rounds, open } = options;
-  const head = frozen && { headSteps: await planHeadSteps(frozen.session, frozen.initial) };
+  // Under noise nothing follows from the rows.
+  const hasNoise = options.epsilon !== null;
+  const head = frozen && !hasNoise && { headSteps: await planHeadSteps(frozen.session, frozen.initial) };
   const federation = { ...expectDefined(plan.federation, 'federation'), together: 'steps' as const, ...head };
   const passes = Math.round(rounds * options.epochs);
   // A run that goes on, or is done again, keeps what it began with.
-  const fitted = options.resume.kind === 'no' ? open : [];
+  const fitted = options.resume.kind === 'no' && !hasNoise ? open : [];
   // Versions that cut every text gave their sample a length of its own.
   const wasFirstLook = !options.readsWhole && options.data === null && options.dataset === null;
   const { task, train: rows } = plan.data;
-  const isLong = frozen !== null && areLong(texts.train);
+  const isLong = frozen !== null && !hasNoise && areLong(texts.train);
   const isMasked = isSecure(options.aggregate);
   const length = steppingPlan({ task, rounds, passes, batch: options.batch, open: fitted, isLong, isMasked }).lengthFor(
     rows,

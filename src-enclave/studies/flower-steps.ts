@@ -125,7 +125,9 @@ export class FlowerSteps {
   /** A node takes no message that is much larger than two adapters. */
   #nextFrames({ waiting }: Line): Uint8Array[] {
     let bytes = 0;
-    const beyond = waiting.findIndex(({ length }, place) => (bytes += length) > 2 * this.#options.terms.adapterBytes && place > 0);
+    const beyond = waiting.findIndex(
+      ({ length }, place) => (bytes += length) > 2 * this.#options.terms.adapterBytes && place > 0,
+    );
     return waiting.splice(0, beyond < 0 ? waiting.length : beyond);
   }
 

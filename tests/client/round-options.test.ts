@@ -41,5 +41,7 @@ it('a hospital keeps to the stricter of the terms and its own wish, over all rou
 it('noise is asked for in vain where the server trains, or all together', () => {
   expect(privacyHere(asked(), {})).toBeNull();
   const together = { ...asked(), steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
-  expect(() => privacyHere(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(/needs a study in rounds/);
+  expect(() => privacyHere(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(
+    /all hospitals share one noise/,
+  );
 });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { stepAnswers } from '../../src-enclave/client/hospital/step-answers.ts';
+import { memoryJournal } from '../federation/toy-federation.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { meanHead, someParameters, tinySession, tinyTexts } from '../training/tiny-models.ts';
 
@@ -14,6 +15,7 @@ it('gives no gradient of fewer rows than the terms promise, whatever the server 
     const { answer } = stepAnswers(
       { train, session: () => session, initial: () => Promise.resolve(someParameters(definition)) },
       { terms: { ...sampleTerms(), steps: plan }, hospital: 'ash' },
+      { path: '', sums: memoryJournal() },
       null,
     );
     const place = { round: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, rate: 1 };

@@ -80,6 +80,7 @@ describe('steps under masks', () => {
 const noiseOf = (): ((id: string) => SharedNoise) => (id) => ({
   noiseMultiplier: 2,
   clipNorm: 1,
+  sampleRate: 0.25,
   steps: 8,
   key: async () => Buffer.alloc(32, id),
   journal: memoryJournal(),

@@ -166,7 +166,10 @@ class HospitalRun {
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret }),
-      train: terms.steps === undefined ? this.#trainingAlone() : stepAnswers(this.#model, this.#invitation, this.#data),
+      train:
+        terms.steps === undefined
+          ? this.#trainingAlone()
+          : stepAnswers(this.#model, this.#invitation, this.#folder, this.#data),
     });
     return participant.run(signal);
   }

@@ -1,6 +1,7 @@
 // How a hospital trains in the rounds of a study: as the terms say, and with noise that hides the people in its data where the terms,
 // or the hospital itself, ask for it.
 
+import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
@@ -37,10 +38,15 @@ export function privacyHere(
   { privacy }: Pick<HospitalJob, 'privacy'>,
 ): WantedPrivacy | null {
   const wanted = strictest(recipe.privacy, privacy);
-  if (wanted !== null && (steps !== undefined || recipe.split !== undefined))
+  if (wanted !== null && recipe.split !== undefined)
     throw new Failure(
       'option-invalid',
       'Noise for each person needs a study in rounds, and this one is none. Ask its office for one with --epsilon, or leave --epsilon out.',
+    );
+  if (steps !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
+    throw new Failure(
+      'option-invalid',
+      'In steps all hospitals share one noise, and these terms have less than is asked for here, or none. Ask their office for a study with this --epsilon, or leave --epsilon out.',
     );
   if (wanted !== null && aggregation !== 'fedavg' && aggregation.adjustsLosses === true && privacy !== undefined)
     throw new Failure(

@@ -1,14 +1,19 @@
-// A hospital's part where all train together step by step: it answers each step with the gradient of one of its batches. Nothing is
-// journalled: after a crash the server asks again, and the answer has the same bits.
+// A hospital's part where all train together step by step: it answers each step with the gradient of one of its batches. Only under
+// noise is anything journalled: after a crash the server asks again, and the answer has the same bits.
 
-import { maskingOf } from '../../federation/masked-part.ts';
+import { expectDefined } from '../../base/expect.ts';
+import { maskingOf, stepsCharged, type SharedNoise } from '../../federation/masked-part.ts';
 import type { Stepping } from '../../federation/step-part.ts';
+import { noiseKeyIn } from '../../privacy/noise-key.ts';
+import { planNoise } from '../../privacy/plan-noise.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import type { InvitationBody } from '../../protocol/study/study.ts';
+import type { InvitationBody, Recipe } from '../../protocol/study/study.ts';
+import { isByPerson, learningUpTo } from '../../runs/plan/plan-dp-sgd.ts';
 import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import { StepGradients } from '../../training/federated/step-gradients.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
 import type { DataQuestions } from './data-questions.ts';
+import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
 
 type StepEvent = Extract<HospitalEvent, { kind: 'step' }>;
@@ -16,10 +21,21 @@ type StepEvent = Extract<HospitalEvent, { kind: 'step' }>;
 /** Rows that are no longer permitted are learned from for at most so long. */
 const permittedForMs = 2000;
 
+type Folder = Pick<HospitalFolder, 'path' | 'sums'>;
+
+/** From the terms alone: every hospital works it out for itself. */
+function noiseOf({ privacy, dpSgd }: Recipe, folder: Folder): SharedNoise | null {
+  if (privacy === undefined) return null;
+  const schedule = expectDefined(dpSgd, 'schedule of the noise');
+  const { noiseMultiplier } = planNoise(schedule, privacy.epsilon, privacy.delta);
+  return { ...schedule, noiseMultiplier, key: () => noiseKeyIn(folder.path), journal: folder.sums };
+}
+
 /** @param data Null: the rows are no registered dataset's, and nobody has to be asked. */
 export function stepAnswers(
   { train, session, initial }: Pick<HospitalModel, 'train' | 'session' | 'initial'>,
   { terms, hospital, peersSecret }: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>,
+  folder: Folder,
   data: DataQuestions | null,
 ): Stepping<StepEvent> {
   const { hospitals, recipe, steps: plan } = terms;
@@ -32,15 +48,18 @@ export function stepAnswers(
   const source = new StepGradients({ texts: train, seed: recipe.seed, stream, frozen: plan?.head && frozen });
   // The terms promise it to this hospital: a server that asks for fewer does not get them.
   const fewest = Math.min(plan?.leastRows ?? 1, train.length);
-  let permittedAt = -Infinity;
+  const noise = noiseOf(recipe, folder);
+  const whose = { party: hospital, sharesPeople: isByPerson(train) };
+  let [permittedAt, charged] = [-Infinity, 0];
   return {
     rows: train.length,
-    masking: maskingOf(terms, { peersSecret: peersSecret ?? null, noise: null }),
+    masking: maskingOf(terms, { peersSecret: peersSecret ?? null, noise }),
     ...(plan?.restarts === undefined ? {} : { labels: countLabels(train, recipe.labels.length) }),
     answer: async function* (question, signal) {
       const since = performance.now();
-      if (data !== null && since - permittedAt > permittedForMs) {
-        await data.expectPermitted();
+      if (data !== null && (since - permittedAt > permittedForMs || (noise !== null && question.part >= charged))) {
+        if (noise !== null) charged = Math.max(charged, stepsCharged(noise, question.part));
+        await data.expectPermitted(noise && learningUpTo(noise, whose, charged));
         permittedAt = performance.now();
       }
       const { round, step, steps, before, ahead, rate } = question;

@@ -37,7 +37,7 @@ export function studyCard(terms: StudyTerms, round: OfficeRound, view: OfficeVie
     '',
     ...(round.contributions.length === 0
       ? [
-          `${round.hospitals} hospitals with ${round.examples} examples in all. The server does not know what each of them had.`,
+          `${round.hospitals} hospitals${round.examples === 0 ? '' : ` with ${round.examples} examples in all`}. The server does not know what each of them had.`,
         ]
       : [
           '| hospital | examples | mean training loss |',

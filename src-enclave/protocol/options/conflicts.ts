@@ -29,6 +29,7 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
   const { adapter, cut, delta, together, engine, aggregate, noise = 0, faults = [], patience = 0 } = choices;
   const [method, flag] = methodOf(choices);
   const [isSplit, isPlain, hasNoise] = [method === 'split', method === 'federated', choices.epsilon !== null];
+  const sharesNoise = hasNoise && together === 'steps';
   const isStudy = 'title' in choices;
   const needsSplit = `needs ${isStudy ? '--cut' : '--method split'}`;
   return [
@@ -68,7 +69,13 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ],
     ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
     ['epsilon', hasNoise && isSplit && `does not go with ${flag}: there, what leaves are hidden states`],
-    ['epsilon', hasNoise && together === 'steps' && 'needs --together rounds'],
+    [
+      'batch',
+      sharesNoise &&
+        choices.batch !== null &&
+        'does not go with --epsilon in steps: a step draws a share of all people, and nobody is told how many there are',
+    ],
+    ['aggregate', sharesNoise && aggregate?.mostRows !== undefined && 'cannot have most-rows with --epsilon in steps'],
     [
       'epsilon',
       hasNoise &&

@@ -134,6 +134,11 @@ export const termsSchema = z
         (steps === undefined ? aggregation === 'fedavg' : isSecure(aggregation))),
     'on Flower, hospitals train in steps under masks, or in rounds whose adapters the server’s app combines',
   )
+  .refine(
+    ({ steps, recipe, aggregation }) =>
+      steps === undefined || recipe.privacy === undefined || (recipe.dpSgd !== undefined && isSecure(aggregation)),
+    'in steps, noise is shared under masks, by a schedule that is the same for all',
+  )
   .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
     const message = combiningProblem(aggregation, {
       contributions: minimumHospitals,

@@ -5,8 +5,6 @@ import { base64Of } from './secure-sum.ts';
 
 /** Rows of all hospitals behind one sum, on average. */
 export const fewestRowsInSum = 16;
-/** Every hospital is named to every other in each step. */
-export const mostMaskedHospitals = 100;
 
 /** What a hospital brings to each connection. */
 export const memberSchema = z.strictObject({
@@ -19,7 +17,7 @@ export type Member = z.infer<typeof memberSchema>;
 
 export const stepSumSchema = z.strictObject({
   /** Whose parts make the sum, in the order of their names. */
-  members: z.array(memberSchema.extend({ id: z.string().min(1).max(128) })).max(mostMaskedHospitals),
+  members: z.array(memberSchema.extend({ id: z.string().min(1).max(128) })).max(10_000),
   /** Before the first step: rows are added up, in all and by label, and no gradients. */
   isCount: z.literal(true).optional(),
 });

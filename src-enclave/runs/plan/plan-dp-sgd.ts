@@ -146,7 +146,7 @@ export function whose({ privacy, data }: RunPlan, name: string): Pick<Learning, 
 }
 
 export function learningUpTo(
-  { noiseMultiplier, sampleRate }: NoisyTraining,
+  { noiseMultiplier, sampleRate }: Pick<NoisyTraining, 'noiseMultiplier' | 'sampleRate'>,
   who: Pick<Learning, 'party' | 'sharesPeople'>,
   steps: number,
 ): Learning {

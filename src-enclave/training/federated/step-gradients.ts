@@ -5,10 +5,12 @@ import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { createRandom } from '../../base/random.ts';
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
+import type { DpSchedule } from '../../protocol/dp/dp-plan.ts';
 import { planEpoch } from '../batching/batches.ts';
 import { gradientNorm } from '../optimizer/clip.ts';
 import { labelledCount } from '../batching/collate.ts';
 import type { EncodedText } from '../batching/encode.ts';
+import { ClippedSums } from '../dp/dp-sgd.ts';
 import { priorOffsets } from '../head-first/blend.ts';
 import type { FrozenModel } from '../head-first/frozen-model.ts';
 import type { ModelSession } from '../model-session.ts';
@@ -19,6 +21,11 @@ type Source = {
   readonly stream: number;
   /** Where the head is fitted first: the model as it was before any step. Without it, no label weighs more than another. */
   readonly frozen?: (() => Promise<FrozenModel>) | undefined;
+};
+
+export type Sampling = Pick<DpSchedule, 'sampleRate' | 'clipNorm'> & {
+  /** Secret, see privacy/noise.ts. */
+  readonly key: () => Promise<Uint8Array>;
 };
 
 /** Under masks a hospital chooses its rows itself. */
@@ -32,7 +39,7 @@ export type Draw =
       readonly count: number;
     }
   /** Poisson sampling, in secret. */
-  | { readonly kind: 'people'; readonly name: string };
+  | { readonly kind: 'people'; readonly name: string; readonly sampling: Sampling };
 
 type Question = {
   readonly draw?: Draw;
@@ -63,6 +70,7 @@ function planPass({ texts, seed, stream }: Source, order: string, batch: number,
 export class StepGradients {
   readonly #source: Source;
   #planned: { readonly key: string; readonly rows: readonly number[] } | null = null;
+  #clipped: ClippedSums | null = null;
 
   constructor(source: Source) {
     this.#source = source;
@@ -76,10 +84,13 @@ export class StepGradients {
     signal?: AbortSignal,
   ): Promise<StepGradient> {
     const { texts, seed, stream, frozen } = this.#source;
+    if (draw?.kind === 'people') {
+      this.#clipped ??= new ClippedSums(texts, { ...draw.sampling, key: await draw.sampling.key() });
+      const { sum, people, loss, tokens } = await this.#clipped.of(session, draw.name, parameters, signal);
+      return { gradients: sum, loss: loss / Math.max(1, people), examples: people, tokens };
+    }
     const size = Math.min(batch, texts.length);
-    const rows = this.#rows(
-      draw?.kind === 'rows' ? draw : { order: 'steps', pace: size, from: part * size, count: size },
-    );
+    const rows = this.#rows(draw ?? { order: 'steps', pace: size, from: part * size, count: size });
     const { head } = session.definition;
     const isWeighed = frozen && head.kind === 'classification' && labelWeights?.length === head.classes;
     const prior = isWeighed ? labelWeights.map((weight) => -Math.log(weight)) : null;

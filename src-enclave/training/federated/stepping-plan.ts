@@ -23,6 +23,8 @@ type ToTrain = {
   readonly warmup?: number | undefined;
   /** The server sees sums only. */
   readonly isMasked?: boolean;
+  /** Of DP-SGD, in all rounds: they are as many whatever the rows. */
+  readonly noisySteps?: number | undefined;
 };
 
 type StepLength = {
@@ -43,13 +45,17 @@ export function steppingPlan({
   open,
   isLong = false,
   isMasked = false,
+  noisySteps,
   warmup = warmupFraction,
 }: ToTrain) {
   const leastBatch = isMasked ? fewestRowsInSum : smallestBatch;
   return {
     leastRows,
     warmupFraction: warmup,
+    hasNoise: noisySteps !== undefined,
     lengthFor: (rows: number): StepLength => {
+      if (noisySteps !== undefined)
+        return { batch: given, passes, steps: Math.floor(noisySteps / rounds), rateShare: 1 };
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
         { batch: isMasked ? Math.max(given, leastBatch) : given, epochs: passes, ...rates },

@@ -38,7 +38,7 @@ export function OfficeRounds({ rounds }: { readonly rounds: readonly OfficeRound
               header: t('office.rounds.examples'),
               align: 'end',
               priority: 2,
-              cell: ({ examples }) => format.count(examples),
+              cell: ({ examples }) => (examples === 0 ? '' : format.count(examples)),
             },
             {
               id: 'loss',
