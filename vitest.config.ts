@@ -77,6 +77,7 @@ export default defineConfig({
             'tests/ledger/killed-writer.test.ts',
             'tests/ledger/tampering.test.ts',
             'tests/processes/chaos.test.ts',
+            'tests/processes/promises.test.ts',
             'tests/processes/simulation.test.ts',
             'tests/secagg/secure-sum.test.ts',
             'tests/simulation/hostile-hospital.test.ts',

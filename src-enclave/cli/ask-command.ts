@@ -65,9 +65,7 @@ export async function askStudy(file: string, question: string, asked: Asked): Pr
         seed,
         threads,
       },
-      registered: null,
-      run: 'question',
-      isResumed: true,
+      permit: null,
       study: terms.id,
       onEvent: (event) => {
         const line = describeHospitalEvent(event);

@@ -22,22 +22,17 @@ export function describeCompared({ together, alone, hiding }: Compared): string 
   return `${said.sentence}${beside} ${said.detail}`;
 }
 
-type Part = Pick<TakePartOptions, 'job' | 'registered' | 'run' | 'study'> & {
+type Part = Pick<TakePartOptions, 'job' | 'permit' | 'study'> & {
   readonly show: TakePartOptions['onEvent'];
 };
 
 /** Connects to nobody. @throws Failure option-invalid before the study has ended, and as takePart. */
-export async function compareAlone(
-  { job, registered, run, study, show }: Part,
-  context: CliContext,
-): Promise<Compared> {
+export async function compareAlone({ job, permit, study, show }: Part, context: CliContext): Promise<Compared> {
   let compared: Compared | null = null;
   await takePart(
     {
       job: { ...job, isComparing: true },
-      registered,
-      run: `${run}-alone`,
-      isResumed: false,
+      permit,
       study,
       onEvent: (event, atMs) => {
         if (event.kind === 'compared') {

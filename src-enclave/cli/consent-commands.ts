@@ -4,7 +4,8 @@ import { assertNever } from '../base/expect.ts';
 import { typedText } from '../data/readers/typed-text.ts';
 import { addRecord } from '../registry/add-record.ts';
 import { describeRefusal, permissionFor } from '../registry/permission.ts';
-import { certificateOf, certificateText, listCertificates, verifyCertificate } from '../registry/withdrawal.ts';
+import { certificateOf, certificateText, verifyCertificate } from '../registry/withdrawal.ts';
+import { confirmedCertificates } from '../registry/withdrawal-confirmation.ts';
 import { formatCount } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
@@ -12,7 +13,7 @@ import { neededText, optionalText, readGiven } from './given-flags.ts';
 import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
-import { describeMisses } from './withdrawal-words.ts';
+import { describeMisses, describeUnconfirmed } from './withdrawal-words.ts';
 
 type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';
 
@@ -49,21 +50,25 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
       }
       case 'list': {
         const consents = records.list('consent');
-        const certificates = listCertificates(vault).map(({ certificate }) => certificate);
+        const certificates = (await confirmedCertificates(data)).map(({ certificate }) => certificate);
         print({ consents, certificates }, [
           ...consents.map(
             (consent) =>
               `${consent.id}  ${consent.dataset} version ${consent.version} in ${consent.study}  ${consent.withdrawnAtMs === null ? `until ${consent.validUntil}` : 'withdrawn'}`,
           ),
-          ...certificates.map(
-            ({ id, scope, rows, unmatched }) =>
+          ...certificates.flatMap((certificate) => {
+            const { id, scope, rows, unmatched } = certificate;
+            return [
               `${id}  withdrawal of ${scope}, ${formatCount(rows)} rows${unmatched === undefined ? '' : `; keys that matched nobody: ${formatCount(unmatched.keys)}`}`,
-          ),
+              ...describeUnconfirmed(certificate).map((line) => `  ${line}`),
+            ];
+          }),
           ...(consents.length + certificates.length === 0 ? ['No consent is recorded yet.'] : []),
         ]);
         return exitCodes.ok;
       }
       case 'certificate': {
+        await confirmedCertificates(data);
         await writeOut(optionalText(given, 'out'), certificateText(certificateOf(vault, value)), context);
         return exitCodes.ok;
       }
@@ -77,7 +82,7 @@ async function verifyFile(path: string, { given, print }: Asked): Promise<ExitCo
   const key = optionalText(given, 'key');
   const { isGenuine, certificate, key: own } = verifyCertificate(Buffer.from(typedText(await readGiven(path))), key);
   print({ isGenuine, certificate, key: own }, [
-    ...(isGenuine ? describeMisses(certificate) : []),
+    ...(isGenuine ? [...describeMisses(certificate), ...describeUnconfirmed(certificate)] : []),
     isGenuine
       ? `${certificate.id} is as it was signed by ${key === null ? `the key it names, ${own}` : 'this key'}.`
       : 'This certificate was changed, or signed by another key.',

@@ -2,7 +2,7 @@
 // enclave process that it starts reads the data. The terms are approved by their hash before anything is read.
 
 import { createInterface } from 'node:readline/promises';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join as joinPath } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
@@ -15,6 +15,7 @@ import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
 import { samples } from '../protocol/datasets/samples.ts';
+import { StudyPermit } from '../runs/study-permit.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { compareAlone, describeCompared } from './compare-alone.ts';
@@ -227,9 +228,9 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
       'This study trains rows of the model itself, which every hospital must have alike. Leave --shielded out.',
     );
   const isComparing = given['alone'] === true;
-  const kind = isComparing ? 'evaluate' : 'join';
-  const registered =
-    dataset === null ? null : await open({ dataset, study: neededText(given, 'study'), kind, termsHash });
+  const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
+  const permit =
+    dataset === null ? null : new StudyPermit(open, { ...part, dataset, study: neededText(given, 'study') });
   const job: HospitalJob = {
     ...link,
     approved,
@@ -239,7 +240,7 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
     data: {
       ...fileChoicesOf(options),
       labelMap: labelMap(given, labels),
-      dataset: registered?.name ?? null,
+      dataset,
       task,
       rows: null,
       seed: terms.recipe.seed,
@@ -250,8 +251,7 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
     evaluatesShared: true,
     keepsRounds: false,
   };
-  const run = `study-${terms.id}-${hospital}`;
-  if (given['withoutWithdrawn'] === true) await registered?.goOnWithout(run);
+  if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
   let [up, down] = [0, 0];
   let last: Extract<HospitalEvent, { kind: 'finished' }> | null = null;
   const counted = new Set<number>();
@@ -264,16 +264,14 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
     tell(event, isPast ? null : describeHospitalEvent(event, split !== undefined));
   };
   if (isComparing) {
-    const compared = await compareAlone({ job, registered, run, study: terms.id, show }, context);
+    const compared = await compareAlone({ job, permit, study: terms.id, show }, context);
     print({ study: terms.id, hospital, ...compared }, null);
     return;
   }
   await takePart(
     {
       job,
-      registered,
-      run,
-      isResumed: existsSync(link.folder),
+      permit,
       study: terms.id,
       ...(masks === null ? {} : { shielding: { masks, threads, named: options.accelerator } }),
       onEvent: show,

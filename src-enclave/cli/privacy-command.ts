@@ -3,6 +3,7 @@
 import { Failure } from '../base/failure.ts';
 import { rightOfHundred, usualDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';
 import { limitPrivacy, privacyAccount } from '../registry/privacy-account.ts';
+import { relatedIn } from '../registry/same-people.ts';
 import { plural } from '../report/format.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import { withHospital } from './open-hospital.ts';
@@ -24,14 +25,17 @@ export async function runPrivacyCommand(name: string, asked: Asked): Promise<voi
     const delta = numberFlag(given, 'delta', usualDelta, 0.1);
     if (given['budget'] !== undefined)
       await limitPrivacy(data.log, dataset, { epsilon: numberFlag(given, 'budget', 0, 1000), delta });
-    const account = await privacyAccount(data.log, dataset);
+    const account = await privacyAccount(data.log, dataset, relatedIn(data));
     print({ dataset, ...account }, describeAccount(account, split.isByPerson));
   });
 }
 
 function describeAccount(account: PrivacyAccount, isByPerson: boolean): readonly string[] {
-  const { budget, delta, epsilon, runs, withoutNoise } = account;
+  const { budget, delta, epsilon, runs, withoutNoise, sharedWith } = account;
   return [
+    ...(sharedWith === undefined
+      ? []
+      : [`Shared    with ${sharedWith.join(', ')}: the same people, so one account and the smallest budget`]),
     `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${told(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
     `Spent     ε ${told(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${rightOfHundred(account)} times in 100; a coin is right 50 times`,
     ...runs.map(

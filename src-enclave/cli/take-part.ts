@@ -1,15 +1,15 @@
-// A hospital's process in a study, from the command that is its relay. Where the rows are a registered dataset's it answers for
-// them, writes down what was used, and starts the process anew when people were withdrawn: then it reads the rows without them.
+// A hospital's process in a study, from the command that is its relay; with a registered dataset, for as long as that permits.
 // What left is written into the audit log as both counted it; where that cannot be written, nothing more leaves.
 
 import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';
 import { startAccelerators } from '../host/accelerator-host.ts';
 import { startHospital, type HospitalProcessOptions } from '../host/hospital-host.ts';
+import { PermittedHospital, type Permit } from '../host/permitted-hospital.ts';
 import { openAuditLog, type AuditLog } from '../ledger/audit-log.ts';
 import { EgressLog, type CountedBytes } from '../ledger/egress.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
-import type { OpenDataset } from '../registry/dataset-access.ts';
+import { leavingJobSchema } from '../protocol/study/hospital-job.ts';
 import type { AcceleratorChoice } from '../runs/compute/shielded-engine.ts';
 import { printable } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
@@ -21,10 +21,7 @@ export type TakePartOptions = Pick<HospitalProcessOptions, 'job' | 'onBytes' | '
   /** `atMs`: of an earlier start where it is before this one. */
   readonly onEvent: (event: HospitalEvent, atMs: number) => void;
   /** Null: the rows are of a file. */
-  readonly registered: OpenDataset | null;
-  /** What records call this hospital's part in the study. */
-  readonly run: string;
-  readonly isResumed: boolean;
+  readonly permit: Permit | null;
   readonly study: string;
   /** Left out: the hospital's process computes the frozen layers itself. */
   readonly shielding?: Shielding;
@@ -62,66 +59,41 @@ export async function runHospital(
 
 /** @throws Failure cancelled when it was interrupted, not-permitted, and what the process said. */
 export async function takePart(
-  { registered, run, isResumed, study, shielding, onEvent, ...options }: TakePartOptions,
+  { permit, study, shielding, ...options }: TakePartOptions,
   context: CliContext,
 ): Promise<void> {
-  await registered?.begin({ run, folder: null, isResumed });
-  let hospital: ReturnType<typeof startHospital> | null = null;
-  const watch = watchInterrupts(context, () => {
-    context.stderr.write('Stopping after this step. The same command goes on from there.\n');
-    hospital?.stop();
-  });
-  let isFinished = false;
   const log = openAuditLog(dataFolders(context.dataRoot).ledger, context.nowMs);
   const accelerated = shielding === undefined ? null : await acceleratorsFor(shielding, study, log);
+  const counts: Egress[] = [];
+  const optionsFor = (isTakingBack: boolean): HospitalProcessOptions => {
+    const egress = writeEgress(study, log, () => hospital.stop());
+    counts.push(egress);
+    return {
+      ...options,
+      ...(isTakingBack && {
+        job: leavingJobSchema.strip().parse({ ...options.job, isLeaving: true, takesBack: true }),
+      }),
+      ...(accelerated !== null && { openAccelerators: accelerated.open }),
+      onOutput: outputTo(context),
+      onCounted: egress.take,
+    };
+  };
+  const hospital = permit === null ? startHospital(optionsFor(false)) : new PermittedHospital({ permit, optionsFor });
+  const watch = watchInterrupts(context, () => {
+    context.stderr.write('Stopping after this step. The same command goes on from there.\n');
+    hospital.stop();
+  });
   try {
-    for (let isAgain = true; isAgain && !watch.signal.aborted;) {
-      isAgain = false;
-      const egress = writeEgress(study, log, () => hospital?.stop());
-      hospital = startHospital({
-        ...options,
-        onOutput: outputTo(context),
-        ...(accelerated === null ? {} : { openAccelerators: accelerated.open }),
-        onCounted: egress.take,
-        onEvent: (event, atMs) => {
-          isFinished ||= event.kind === 'finished' || event.kind === 'compared';
-          if (event.kind === 'announced') registered?.roundBegun(event.round);
-          if (event.kind === 'published') registered?.roundTrained(event.round, event.adapterHash);
-          onEvent(event, atMs);
-        },
-        ...(registered === null
-          ? {}
-          : {
-              data: {
-                grantTo: async (publicKey) => await registered.grantTo(publicKey),
-                expectPermitted: async (learning) => {
-                  registered.expectPermitted();
-                  if (!registered.hasLostPeople()) return await registered.spend(learning);
-                  isAgain = true;
-                  hospital?.stop();
-                  // Never answered: the process that asks is ending.
-                  await new Promise(() => undefined);
-                },
-              },
-            }),
-      });
-      try {
-        await hospital.ended;
-      } catch (error) {
-        if (error instanceof Failure && error.code === 'accelerator-wrong') await accelerated?.refused();
-        throw error;
-      } finally {
-        await egress.written();
-      }
-      if (isAgain)
-        onEvent({ kind: 'status', message: 'People were withdrawn. It goes on without their rows.' }, context.nowMs());
-    }
-    if (watch.signal.aborted)
-      throw new Failure('cancelled', 'Stopped. Run the same command again to go on; nothing is lost.');
+    await hospital.ended;
+  } catch (error) {
+    if (error instanceof Failure && error.code === 'accelerator-wrong') await accelerated?.refused();
+    throw error;
   } finally {
     watch.stop();
-    await registered?.end(isFinished ? 'done' : watch.signal.aborted ? 'cancelled' : 'failed');
+    for (const { written } of counts) await written();
   }
+  if (watch.signal.aborted)
+    throw new Failure('cancelled', 'Stopped. Run the same command again to go on; nothing is lost.');
 }
 
 type Egress = {

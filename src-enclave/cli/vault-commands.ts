@@ -2,9 +2,8 @@
 
 import { resolve } from 'node:path';
 import { Failure } from '../base/failure.ts';
-import { restoreBackup } from '../registry/backup.ts';
+import { makeBackup, restoreBackup } from '../registry/backup.ts';
 import { noKeystore, systemKeystore } from '../storage/keystore.ts';
-import { copyVault } from '../storage/vault-copy.ts';
 import { vaultStatus } from '../storage/vault.ts';
 import type { Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
@@ -28,7 +27,10 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   const { dataRoot, nowMs } = context;
   if (action === 'restore') {
     await restoreBackup(dataRoot, resolve(folder), passphrase, nowMs);
-    print({ folder }, 'The stored data is restored. It opens with the passphrase of the backup.');
+    print({ folder }, [
+      'The stored data is restored. It opens with the passphrase of the backup.',
+      'What another computer spent of a privacy budget after the backup was made is not known here: compare cloister dataset privacy NAME with your records.',
+    ]);
     return;
   }
   const keystore = systemKeystore();
@@ -36,10 +38,10 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   if (state === 'absent')
     throw new Failure('dataset-missing', 'Nothing is stored yet, so there is nothing to back up.');
   const unlock = await unlockOf(protection, keystore, asked, prompter);
-  await copyVault(dataRoot, unlock, resolve(folder), passphrase.passphrase);
+  await makeBackup(dataRoot, { unlock, to: resolve(folder), passphrase: passphrase.passphrase }, nowMs);
   print(
     { folder },
-    `The stored data is copied to ${folder}. Only its passphrase opens it. Pad books and the audit log are not in it.`,
+    `The stored data is copied to ${folder}. Only its passphrase opens it. Privacy accounts are in it; pad books and the rest of the audit log are not.`,
   );
 }
 

@@ -1,11 +1,14 @@
 // cloister consent withdraw. Keys of people come from a file or standard input, never from the command line. Keys that match nobody
 // are said first, and before a person is asked to go on.
 
+import { setTimeout as pause } from 'node:timers/promises';
 import { Failure } from '../base/failure.ts';
 import { readingsOf } from '../data/readers/typed-text.ts';
 import type { KeysFound } from '../protocol/datasets/data-view.ts';
+import { isConfirmed, type SignedCertificate } from '../protocol/datasets/records.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
-import { certificateText, withdraw, type WithdrawalRequest } from '../registry/withdrawal.ts';
+import { certificateOf, certificateText, withdraw, type WithdrawalRequest } from '../registry/withdrawal.ts';
+import { confirmedCertificates } from '../registry/withdrawal-confirmation.ts';
 import { effectOf } from '../registry/withdrawal-effect.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
@@ -41,9 +44,10 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
     if (prompter !== null && !(await prompter.confirm('A withdrawal cannot be taken back. Go on?', false)))
       throw new Failure('cancelled', 'Nothing was withdrawn.');
     const hospital = optionalText(given, 'name') ?? data.records.list('consent').at(-1)?.hospital ?? 'this hospital';
-    const { signed, ...found } = await data.log.use(
+    const { signed: first, ...found } = await data.log.use(
       async (log) => await withdraw(request, { ...data, log, hospital, nowMs: context.nowMs }),
     );
+    const signed = await soonConfirmed(first, data);
     if (out !== null) await writeOut(out, certificateText(signed), context);
     print({ ...keysIn(found), certificate: signed, out }, [
       ...(before === null ? describeKeys(found) : []),
@@ -51,6 +55,19 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
     ]);
     return exitCodes.ok;
   });
+}
+
+/** Runs ask once a second: those that work, and a server that answers, have confirmed by the end of this. */
+const patience = { looks: 24, everyMs: 250 };
+
+async function soonConfirmed(first: SignedCertificate, data: HospitalData): Promise<SignedCertificate> {
+  let signed = first;
+  for (let look = 0; look < patience.looks && !isConfirmed(signed.certificate); look++) {
+    await pause(patience.everyMs);
+    await confirmedCertificates(data);
+    signed = certificateOf(data.vault, first.certificate.id);
+  }
+  return signed;
 }
 
 function keysIn({ unmatched, foundAs, withoutKeys }: KeysFound): object {

@@ -1,7 +1,7 @@
 // What the terminal says of a withdrawal. "Done" is said only where every key found its person.
 
 import type { KeysFound } from '../protocol/datasets/data-view.ts';
-import type { Certificate } from '../protocol/datasets/records.ts';
+import { unconfirmedOf, type Certificate } from '../protocol/datasets/records.ts';
 import { formatCount, plural } from '../report/format.ts';
 
 const mostListed = 20;
@@ -50,13 +50,34 @@ export function describeMisses({ unmatched, notSearched: datasets = [] }: Certif
   ];
 }
 
+/** What a certificate does not promise yet. */
+export function describeUnconfirmed(certificate: Certificate): readonly string[] {
+  const { atWork, atServer } = unconfirmedOf(certificate);
+  const lines = [
+    ...atWork.map((run) => `Not confirmed yet: that ${run} has stopped.`),
+    ...atServer.map(
+      (run) =>
+        `Not confirmed yet: that the server of ${run} has deleted its hidden states. It can learn from them until it is told: have cloister join, or the app, running for that study.`,
+    ),
+  ];
+  return lines.length === 0
+    ? []
+    : [...lines, `Once it is, cloister consent certificate ${certificate.id} writes a certificate that says so.`];
+}
+
 export function describeWithdrawal(certificate: Certificate, out: string | null): readonly string[] {
-  const { id, unmatched, notUndone } = certificate;
+  const { id, unmatched, notUndone, fromNowOn } = certificate;
   const runs = notUndone.map(
-    ({ run, firstRound, lastRound }) => `${run}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}`,
+    ({ run, firstRound, lastRound, hasLaterModels }) =>
+      `${run}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}${hasLaterModels && lastRound !== null ? ' and every later model of that study' : ''}`,
   );
   return [
     describeLeftOut(certificate),
+    ...(fromNowOn.runsStopped.length > 0 ? [`Stopped: ${fromNowOn.runsStopped.join(', ')}.`] : []),
+    ...(fromNowOn.hiddenStates ?? []).flatMap(({ run, isDeleted }) =>
+      isDeleted ? [`The hidden states of ${run} are deleted, here and on its server.`] : [],
+    ),
+    ...describeUnconfirmed(certificate),
     ...(unmatched === undefined
       ? []
       : [

@@ -4,6 +4,8 @@ import type { DescribeError, Dispatch, Handlers } from '../protocol/contracts/co
 import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
 import { expectUsable } from '../model/expect-usable.ts';
 import { expectCut } from '../runs/run-model.ts';
+import { runOfStudy } from '../runs/study-permit.ts';
+import { studyFolder } from './studies/study-folder.ts';
 import { checkComputer } from './checkup.ts';
 import type { DataService } from './data/data-service.ts';
 import { pageOfRun, pageOfStudy } from './models/colleagues-pages.ts';
@@ -80,20 +82,19 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       page: async ({ id, ...asked }) => {
         const [study, events] = [await studies.record(id), await studies.handlers.events({ id })];
         const { audit } = hospital.handlers;
-        const source = { study, events, egress: await audit.egress(), certificates: await hospital.certificates() };
+        const { run } = await runOfStudy({ ...study, folder: studyFolder(dataRoot, id) });
+        const source = {
+          study,
+          run,
+          events,
+          egress: await audit.egress(),
+          certificates: await hospital.certificates(),
+        };
         return { html: pageOfStudy(source, asked, Date.now()) };
       },
     },
     data: { list: sampleDatasets },
     ...hospital.handlers,
-    withdrawals: {
-      ...hospital.handlers.withdrawals,
-      withdraw: async (input) => {
-        // The certificate names every round that has the rows, up to this moment.
-        await studies.data.keepRounds();
-        return await hospital.handlers.withdrawals.withdraw(input);
-      },
-    },
     shielding: shielding.handlers,
     trials,
     pads: {

@@ -1,6 +1,6 @@
 // The one door from a registered dataset to whatever learns from it or is measured on it: a command, the app, a hospital's
 // process. It asks whether the use is permitted, leaves out who was withdrawn, and writes down what was used by whom. It is
-// asked again before every round, so that what ends in the meantime ends the run.
+// asked again all along, so that what ends in the meantime ends the run.
 
 import { Failure } from '../base/failure.ts';
 import type { TaskDataset } from '../data/task-data.ts';
@@ -10,11 +10,14 @@ import type { Learning } from '../protocol/dp/dp-plan.ts';
 import type { Permission, Retraining } from '../protocol/datasets/records.ts';
 import { sealGrant } from '../storage/key-grant.ts';
 import type { HospitalData } from './hospital-data.ts';
-import { requirePermission } from './permission.ts';
+import { permissionFor, requirePermission } from './permission.ts';
 import { rowsOf } from './card-facts.ts';
-import { expectBudgetFor, spendPrivacy } from './privacy-account.ts';
+import { expectBudgetFor, hasPaid, spendPrivacy } from './privacy-account.ts';
 import { leftOutOf } from './left-out.ts';
+import { catchUp, removeStates } from './run-traces.ts';
+import { relatedIn } from './same-people.ts';
 import { certifyRetraining } from './withdrawal.ts';
+import { confirmedCertificates } from './withdrawal-confirmation.ts';
 
 export type AccessRequest = {
   /** `letters`, or `letters@2`. */
@@ -27,7 +30,7 @@ export type AccessRequest = {
 
 type BegunRun = {
   readonly run: string;
-  /** Of its files; null for a part in a study, which goes on by itself. */
+  /** Of its files; null where it has none. */
   readonly folder: string | null;
   readonly isResumed: boolean;
   /** The run that it is trained instead of, after a withdrawal: once it has ended, the certificate says so. */
@@ -44,21 +47,23 @@ export type OpenDataset = {
   /** The rows, without those of people who were withdrawn. @throws Failure dataset-damaged, data-empty. */
   read(): Promise<TaskDataset>;
   /**
-   * Writes down that a run uses it. Called after `read`, before anything is learned.
+   * Writes down that a run uses it. Called after `read`, before anything is learned. Returns what the records call it: a
+   * new run never gets the name, and with it the account, of an earlier one.
    * @throws Failure not-permitted or run-invalid when people were withdrawn since it began.
    */
-  begin(run: BegunRun): Promise<void>;
+  begin(run: BegunRun): Promise<string>;
   /**
    * Lets a part in a study go on that a withdrawal had stopped: a person says so, and the rows that were taken out are in no load.
    * Nothing to do where none had. @throws Failure not-permitted, disk-full when it cannot be logged.
    */
   goOnWithout(run: string): Promise<void>;
-  /** Before each round. @throws Failure not-permitted, people-withdrawn, with the reason in words. */
+  /** Cheap: ask at every step. @throws Failure not-permitted, people-withdrawn, with the reason in words. */
   expectPermitted(): void;
   /** Before a run begins to learn; null: without noise. @throws Failure not-permitted when the privacy budget does not last to its end. */
   expectBudget(planned: readonly Learning[] | null): Promise<void>;
   /**
-   * Before steps are taken: writes down what they tell of single people; null where no noise hides them.
+   * Before steps are taken: writes down what they tell of single people; null where no noise hides them. Cheap where they are
+   * paid already.
    * @throws Failure not-permitted when the dataset's privacy budget forbids it; disk-full when it cannot be logged.
    */
   spend(learning: Learning | null): Promise<void>;
@@ -68,6 +73,8 @@ export type OpenDataset = {
   roundBegun(round: number): void;
   /** A round was combined, and the rows are in it. `sha256` of the adapter. */
   roundTrained(round: number, sha256: string): void;
+  /** Of a part in a study: writes down the rounds that its folder tells of, and what that confirms of withdrawals. */
+  catchUp(): Promise<void>;
   /** Safe when it was not begun. */
   end(how: UseEnd): Promise<void>;
   /** For a process that reads the rows itself: sealed for the key pair that it made. See storage/key-grant. */
@@ -76,6 +83,8 @@ export type OpenDataset = {
 
 /** @throws Failure not-permitted, dataset-missing, option-invalid. */
 export type OpenDatasets = (request: AccessRequest) => Promise<OpenDataset>;
+
+const budgetLookMs = 10_000;
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 
@@ -94,7 +103,8 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
   const { vault, datasets, records, log } = data;
   const card = findDataset(data, asked);
   const { dataset, version } = card;
-  const ask = () => requirePermission({ dataset, version, study, atMs: nowMs() }, { datasets, records });
+  const question = () => ({ dataset, version, study, atMs: nowMs() });
+  const ask = () => requirePermission(question(), data);
   const audit = (action: AuditEvent['action'], outcome: AuditEvent['outcome'], run: string): AuditEvent => ({
     action,
     role: 'researcher',
@@ -129,6 +139,18 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
     return people;
   };
   const isLearnedFrom = kind !== 'evaluate';
+  const related = relatedIn(data);
+  /** Steps by party, as far as this opening knows. */
+  const paid = new Map<string, number>();
+  let lastBegun = 0;
+  const isPermitted = (name: string): boolean =>
+    datasets.stoppedBy(name) === null && permissionFor(question(), data).kind === 'permitted';
+  const heard = async (name: string): Promise<void> => {
+    const place = datasets.placeOf(name);
+    if (place?.kind !== 'join') return;
+    await catchUp(place, datasets);
+    await confirmedCertificates(data);
+  };
   return {
     name: `${dataset}@${version}`,
     card,
@@ -139,7 +161,8 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
       rowsUsed = Object.values(found.examples).reduce((sum, part) => sum + part.length, 0);
       return found;
     },
-    begin: async ({ run: name, folder, isResumed, again = null }) => {
+    begin: async ({ run: wanted, folder, isResumed, again = null }) => {
+      const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(data, name, request);
       rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
       // A study of several hospitals goes on with fewer rows; what trains on this computer alone must end with the same bits.
@@ -153,11 +176,14 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
       run = name;
       if (isLearnedFrom)
         datasets.recordUse(dataset, { run, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again });
+      return name;
     },
     goOnWithout: async (name) => {
       ask();
       const certificate = datasets.stoppedBy(name);
       if (certificate === null) return;
+      // That it had stopped, while that can be seen.
+      await heard(name);
       await log.append({ ...audit('run.resumed', 'done', name), ids: { dataset, kind, certificate } });
       datasets.stopRun(name, null);
     },
@@ -166,23 +192,43 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
       if (run !== null) expectNotStopped(data, run, request);
     },
     expectBudget: async (planned) => {
-      if (run !== null && isLearnedFrom) await expectBudgetFor(log, { dataset, run }, planned);
+      if (run !== null && isLearnedFrom) await expectBudgetFor(log, { dataset, run, related }, planned);
     },
     spend: async (learning) => {
-      if (run !== null && isLearnedFrom) await spendPrivacy(log, { dataset, run }, learning);
+      if (run === null || !isLearnedFrom) return;
+      const learner = { dataset, run, related };
+      // Without noise, a budget that is set meanwhile is looked for every few seconds.
+      const [party, steps] =
+        learning === null ? ['', Math.floor(nowMs() / budgetLookMs)] : [learning.party, learning.steps];
+      const before = paid.get(party);
+      if (before !== undefined && steps <= before) return;
+      // The others of a study would wait for one that cannot go on to the end.
+      if (kind === 'join' && before === undefined && !(await hasPaid(log, run)))
+        await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);
+      await spendPrivacy(log, learner, learning);
+      paid.set(party, steps);
     },
     hasLostPeople: () => leftOutOf(vault, dataset).size !== peopleLeftOut,
     roundBegun: (round) => {
-      if (run !== null && isLearnedFrom) datasets.recordRoundBegun(run, round);
+      if (run !== null && isLearnedFrom && round > lastBegun) datasets.recordRoundBegun(run, round);
+      lastBegun = Math.max(lastBegun, round);
     },
     roundTrained: (round, sha256) => {
       if (run !== null && isLearnedFrom) datasets.recordRound(run, round, sha256);
+    },
+    catchUp: async () => {
+      if (run !== null) await heard(run);
     },
     end: async (how) => {
       if (run === null) return;
       const ended = run;
       run = null;
-      if (isLearnedFrom) datasets.endUse(ended, nowMs());
+      const place = isLearnedFrom ? datasets.placeOf(ended) : null;
+      if (place !== null) {
+        await catchUp(place, datasets);
+        if (kind !== 'join' && !isPermitted(ended)) await removeStates(place);
+        datasets.endUse(ended, nowMs());
+      }
       await log.append(audit(how === 'done' ? 'run.finished' : 'run.stopped', how, ended));
       const again = how === 'done' ? datasets.retrainedBy(ended) : null;
       if (again !== null)
@@ -194,6 +240,13 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
       return sealGrant(publicKey, Buffer.from(JSON.stringify(grant), 'utf8'));
     },
   };
+}
+
+async function unusedName(wanted: string, { datasets, log }: Registry): Promise<string> {
+  for (let count = 1; ; count++) {
+    const name = count === 1 ? wanted : `${wanted}.${count}`;
+    if (datasets.placeOf(name) === null && !(await hasPaid(log, name))) return name;
+  }
 }
 
 function expectNotStopped({ datasets }: Registry, run: string, { dataset, kind }: AccessRequest): void {

@@ -59,15 +59,17 @@ type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
   readonly again: Retraining | null;
 };
 
-/** A use that did not end in order: its program is at work, or was killed. */
-const openUse = z.object({
+/** Where a use keeps its files, and whether it ended in order: else its program is at work, or was killed. */
+const usePlace = z.object({
   run: z.string(),
   study: z.string(),
   kind: datasetUseSchema.shape.kind,
-  /** Null for parts in studies, and for what was used before this was written down. */
+  /** Null for what was used before this was written down. */
   folder: z.string().nullable(),
+  hasEnded: z.number().transform((answer) => answer === 1),
 });
-export type OpenUse = z.infer<typeof openUse>;
+export type UsePlace = z.infer<typeof usePlace>;
+const places = 'select run, study, kind, folder, ended_at_ms is not null as hasEnded from dataset_use';
 
 export class DatasetRegistry {
   readonly #vault: Pick<Vault, 'database' | 'content'>;
@@ -138,7 +140,7 @@ export class DatasetRegistry {
     const { card, state } = this.version(dataset, version);
     if (state === 'removed') return true;
     try {
-      for await (const row of this.#rows(card)) void row;
+      for await (const row of this.rows(card)) void row;
       if (state === 'damaged') this.setState(dataset, card.version, 'ready');
       return true;
     } catch (error) {
@@ -154,7 +156,7 @@ export class DatasetRegistry {
    */
   async load(dataset: string, version: number | null, leftOut: LeftOut): Promise<TaskDataset> {
     const { card } = this.version(dataset, version);
-    return await taskDatasetOf(card, this.#rows(card), leftOut);
+    return await taskDatasetOf(card, this.rows(card), leftOut);
   }
 
   /** Rows spread over the beginning of a version, enough to measure them. They stay in this process. */
@@ -162,7 +164,7 @@ export class DatasetRegistry {
     const every = Math.max(1, Math.floor(Math.min(rowsOf(card), mostLookedAt) / most));
     const some: Example[] = [];
     let row = -1;
-    for await (const { first, second, outcome } of this.#rows(card)) {
+    for await (const { first, second, outcome } of this.rows(card)) {
       if (++row % every !== 0) continue;
       const target = specOf(card.task).target.numbered(outcome, (label) => card.labels.indexOf(label));
       if (some.push({ row, first, second, ...target }) === most) break;
@@ -184,7 +186,7 @@ export class DatasetRegistry {
   async countRows(card: DatasetCard, isMeant: LeftOut): Promise<Pick<DatasetCard, 'rows'> & { people: number }> {
     const rows = { train: 0, validation: 0, test: 0 };
     const people = new Set<string>();
-    for await (const row of this.#rows(card)) {
+    for await (const row of this.rows(card)) {
       if (row.person === null || !isAmong(row, isMeant)) continue;
       rows[row.part]++;
       people.add(row.person);
@@ -194,7 +196,7 @@ export class DatasetRegistry {
 
   async peopleOf(card: DatasetCard, leftOut: LeftOut): Promise<People> {
     const [rows, byStored] = [new Map<number, number>(), new Map<number, string>()];
-    for await (const row of this.#rows(card)) {
+    for await (const row of this.rows(card)) {
       if (row.person === null) continue;
       const person = countedAs(row.person);
       rows.set(person, (rows.get(person) ?? 0) + (isAmong(row, leftOut) ? 0 : 1));
@@ -203,7 +205,8 @@ export class DatasetRegistry {
     return { rows, byStored };
   }
 
-  async *#rows(card: DatasetCard): AsyncGenerator<DatasetRow, void, undefined> {
+  /** All that are stored, those of people who are left out too. */
+  async *rows(card: DatasetCard): AsyncGenerator<DatasetRow, void, undefined> {
     yield* rowsOfContent(card, this.#vault.content.read(card.contentSha256));
   }
 
@@ -234,9 +237,8 @@ export class DatasetRegistry {
   }
 
   /** Where the files of a run lie, and which command made it. Null: not known. */
-  placeOf(run: string): Pick<OpenUse, 'kind' | 'folder'> | null {
-    const sql = 'select run, study, kind, folder from dataset_use where run = ?';
-    return this.#vault.database.one(sql, [run], openUse);
+  placeOf(run: string): UsePlace | null {
+    return this.#vault.database.one(`${places} where run = ? order by hasEnded`, [run], usePlace);
   }
 
   retrainedBy(run: string): Retraining | null {
@@ -255,11 +257,13 @@ export class DatasetRegistry {
     this.#vault.database.run('update dataset_use set ended_at_ms = ? where run = ?', [atMs, run]);
   }
 
+  placesOf(dataset: string): readonly UsePlace[] {
+    return this.#vault.database.all(`${places} where dataset = ? order by started_at_ms`, [dataset], usePlace);
+  }
+
   /** Runs that began to use a dataset and did not end in order: those that work, and those that were killed. */
-  underWay(dataset: string): readonly OpenUse[] {
-    const sql = `select run, study, kind, folder from dataset_use
-      where dataset = ? and ended_at_ms is null order by started_at_ms`;
-    return this.#vault.database.all(sql, [dataset], openUse);
+  underWay(dataset: string): readonly UsePlace[] {
+    return this.placesOf(dataset).filter(({ hasEnded }) => !hasEnded);
   }
 
   /** Ends a run before its next round. Null: it may go on. */
@@ -294,17 +298,21 @@ export class DatasetRegistry {
     });
   }
 
+  roundsOf(run: string): Pick<DatasetUse, 'firstRound' | 'lastRound'> | null {
+    const sql = 'select min(first_round) as firstRound, max(last_round) as lastRound from dataset_use where run = ?';
+    return this.#vault.database.one(sql, [run], z.object(useRow.pick({ firstRound: true, lastRound: true }).shape));
+  }
+
+  modelsOf(run: string): DatasetUse['models'] {
+    const sql = 'select round, sha256 from run_model where run = ? order by round';
+    return this.#vault.database.all(sql, [run], z.object({ round: z.number(), sha256: z.string() }));
+  }
+
   usesOf(dataset: string): readonly DatasetUse[] {
-    const { database } = this.#vault;
-    const models = z.object({ round: z.number(), sha256: z.string() });
     const sql = `select run, kind, study, version, started_at_ms as startedAtMs, first_round as firstRound,
       last_round as lastRound, rows_used as rowsUsed from dataset_use where dataset = ? order by started_at_ms`;
-    return database.all(sql, [dataset], useRow).map((use) =>
-      datasetUseSchema.parse({
-        ...use,
-        models: database.all('select round, sha256 from run_model where run = ? order by round', [use.run], models),
-      }),
-    );
+    const uses = this.#vault.database.all(sql, [dataset], useRow);
+    return uses.map((use) => datasetUseSchema.parse({ ...use, models: this.modelsOf(use.run) }));
   }
 }
 

@@ -1,16 +1,18 @@
 // What single people of a dataset have been exposed to by all trainings with noise together, and the most that may be. It stands in the
-// audit log alone, which is in no backup: nothing that is restored sets it back. What is about to be learned is written down first.
+// audit log, so nothing that is restored sets it back; datasets about the same people have one together. What is about to be learned is
+// written down first.
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
-import type { AuditEntry } from '../ledger/read-chain.ts';
 import type { NoisySteps } from '../privacy/mechanism.ts';
 import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
 import { privacyLossEpsilon, rightGuesses } from '../privacy/privacy-loss.ts';
 import { renyiEpsilon } from '../privacy/renyi.ts';
+import type { ReadAuditEvent } from '../protocol/datasets/audit-event.ts';
 import { usualDelta, type Learning, type PrivacyAccount, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import type { Related } from './same-people.ts';
 
 /** ε is told with two digits. */
 const rounding = 0.005;
@@ -20,46 +22,83 @@ const units = { noise: 1e6, rate: 1e9, epsilon: 1e6, delta: 1e12 } as const;
 
 const spentSchema = z.object({
   ids: z.object({ dataset: z.string(), party: z.string() }),
-  counts: z.object({ noise: z.int().positive(), rate: z.int().positive(), steps: z.int().positive(), shared: z.int() }),
+  counts: z.object({
+    noise: z.int().positive(),
+    rate: z.int().positive(),
+    steps: z.int().positive(),
+    shared: z.int(),
+    planned: z.int().positive().optional(),
+  }),
 });
 const budgetSchema = z.object({ counts: z.object({ epsilon: z.int().positive(), delta: z.int().positive() }) });
 
-type Party = { readonly phases: NoisySteps[]; readonly sharesPeople: boolean };
+/** `planned`: steps of the whole training as it was planned then; earlier releases did not write it down. */
+type Phase = NoisySteps & { readonly planned?: number | undefined };
+type Party = { readonly phases: Phase[]; readonly sharesPeople: boolean };
+
+type Entry = { readonly hash: string; readonly event: ReadAuditEvent };
+
+const datasetOf = ({ action, object, ids }: ReadAuditEvent): string | undefined =>
+  action === 'privacy.limited' ? object?.id : ids?.['dataset'];
+
+const stepsOf = (phases: readonly NoisySteps[]): number => phases.reduce((sum, { steps }) => sum + steps, 0);
 
 class Spending {
-  budget: WantedPrivacy | null = null;
   /** By run, then party. */
   readonly runs = new Map<string, Map<string, Party>>();
+  /** The newest of each dataset. */
+  readonly #budgets = new Map<string, WantedPrivacy>();
   readonly #learned = new Set<string>();
   readonly #dataset: string;
+  readonly sharedWith: readonly string[];
 
-  constructor(dataset: string) {
+  constructor(dataset: string, sharedWith: readonly string[]) {
     this.#dataset = dataset;
+    this.sharedWith = sharedWith;
   }
 
-  add({ event }: AuditEntry): void {
-    if (event.kind !== 'event' || event.object === undefined) return;
+  get budget(): WantedPrivacy | null {
+    const budgets = [...this.#budgets.values()];
+    if (budgets.length === 0) return null;
+    const least = (of: keyof WantedPrivacy): number => Math.min(...budgets.map((budget) => budget[of]));
+    return { epsilon: least('epsilon'), delta: least('delta') };
+  }
+
+  add(event: ReadAuditEvent): void {
     const { action, object, ids, outcome } = event;
-    if (action === 'privacy.spent' && outcome === 'refused') this.#learned.delete(object.id);
+    const dataset = datasetOf(event);
+    if (object === undefined || dataset === undefined) return;
+    if (dataset !== this.#dataset && !this.sharedWith.includes(dataset)) return;
+    const run = dataset === this.#dataset ? object.id : `${object.id} (${dataset})`;
+    if (action === 'privacy.spent' && outcome === 'refused') this.#learned.delete(run);
     if (outcome !== 'done') return;
-    if (action === 'privacy.limited' && object.id === this.#dataset) {
+    if (action === 'privacy.limited') {
       const { counts } = budgetSchema.parse(event);
-      this.budget = { epsilon: counts.epsilon / units.epsilon, delta: counts.delta / units.delta };
+      this.#budgets.set(dataset, { epsilon: counts.epsilon / units.epsilon, delta: counts.delta / units.delta });
     }
-    if (ids?.['dataset'] !== this.#dataset) return;
-    if (action === 'run.started' && ids['kind'] !== 'evaluate') this.#learned.add(object.id);
+    if (action === 'run.started' && ids?.['kind'] !== 'evaluate') this.#learned.add(run);
     if (action !== 'privacy.spent') return;
     const { counts, ids: of } = spentSchema.parse(event);
-    const { noise, rate, steps, shared } = counts;
-    const phase = { noiseMultiplier: noise / units.noise, sampleRate: Math.min(1, rate / units.rate), steps };
-    this.take(object.id, { party: of.party, sharesPeople: shared > 0 }, phase);
+    const { noise, rate, steps, shared, planned } = counts;
+    const phase = { noiseMultiplier: noise / units.noise, sampleRate: Math.min(1, rate / units.rate), steps, planned };
+    this.take(run, { party: of.party, sharesPeople: shared > 0 }, phase);
   }
 
-  take(run: string, { party, sharesPeople }: Pick<Learning, 'party' | 'sharesPeople'>, phase: NoisySteps): void {
+  /** How far a party has paid, in the steps of its present plan: with fewer people a round may have fewer steps. */
+  paidBy(run: string, party: string, now: Pick<Phase, 'sampleRate' | 'planned'>): number {
+    const worth = ({ steps, planned, sampleRate }: Phase): number =>
+      steps *
+      (planned !== undefined && now.planned !== undefined ? now.planned / planned : sampleRate / now.sampleRate);
+    const phases = this.runs.get(run)?.get(party)?.phases ?? [];
+    return Math.floor(phases.reduce((sum, phase) => sum + worth(phase), 1e-6));
+  }
+
+  take(run: string, { party, sharesPeople }: Pick<Learning, 'party' | 'sharesPeople'>, phase: Phase): void {
     const parties = this.runs.get(run) ?? new Map<string, Party>();
     const own = parties.get(party) ?? { phases: [], sharesPeople };
     const same = own.phases.findIndex(
-      ({ noiseMultiplier, sampleRate }) => noiseMultiplier === phase.noiseMultiplier && sampleRate === phase.sampleRate,
+      ({ noiseMultiplier, sampleRate, planned }) =>
+        noiseMultiplier === phase.noiseMultiplier && sampleRate === phase.sampleRate && planned === phase.planned,
     );
     const before = own.phases[same];
     if (before) own.phases[same] = { ...before, steps: before.steps + phase.steps };
@@ -90,8 +129,7 @@ class Spending {
     const delta = budget?.delta ?? usualDelta;
     const runs = [...this.runs.keys()].map((run) => {
       const phases = this.ofRun(run, delta);
-      const steps = phases.reduce((sum, phase) => sum + phase.steps, 0);
-      return { run, steps, epsilon: privacyLossEpsilon(phases, delta) };
+      return { run, steps: stepsOf(phases), epsilon: privacyLossEpsilon(phases, delta) };
     });
     const [only] = this.runs.keys();
     return {
@@ -106,18 +144,58 @@ class Spending {
             : usualGuesses(epsilon, delta),
       runs,
       withoutNoise: [...this.#learned].filter((run) => !this.runs.has(run)).length,
+      ...(this.sharedWith.length > 0 && { sharedWith: [...this.sharedWith] }),
     };
   }
 }
 
-async function read(chain: Pick<AuditChain, 'entries'>, dataset: string): Promise<Spending> {
-  const spending = new Spending(dataset);
-  for await (const entries of everyEntry(chain)) for (const entry of entries) spending.add(entry);
-  return spending;
+type Chain = Pick<AuditChain, 'entries'>;
+
+async function entriesOf(chain: Chain, isWanted: (event: ReadAuditEvent) => boolean): Promise<readonly Entry[]> {
+  const found: Entry[] = [];
+  for await (const entries of everyEntry(chain))
+    for (const { hash, event: entry } of entries) {
+      if (entry.kind !== 'event') continue;
+      const { kind: _kind, ...event } = entry;
+      if (isWanted(event)) found.push({ hash, event });
+    }
+  return found;
 }
 
-export async function privacyAccount(log: AuditLog, dataset: string): Promise<PrivacyAccount> {
-  return await log.use(async (chain) => (await read(chain, dataset)).account());
+/** Budgets and spendings of all datasets, oldest first. */
+export async function accountEntries(chain: Chain): Promise<readonly Entry[]> {
+  return await entriesOf(chain, ({ action, outcome }) => action.startsWith('privacy.') && outcome === 'done');
+}
+
+/** Those with a budget, or of which something is spent. */
+export async function datasetsWithAccount(chain: Chain): Promise<readonly string[]> {
+  return [...new Set((await accountEntries(chain)).flatMap(({ event }) => datasetOf(event) ?? []))];
+}
+
+/** Whether a run of this name has paid: the log outlasts stored data that was lost. */
+export async function hasPaid(log: AuditLog, run: string): Promise<boolean> {
+  return (await log.use(accountEntries)).some(({ event }) => event.object?.kind === 'run' && event.object.id === run);
+}
+
+const unrelated: Related = async () => await Promise.resolve([]);
+
+async function withSpending<Result>(
+  log: AuditLog,
+  dataset: string,
+  related: Related,
+  work: (spending: Spending, chain: AuditChain) => Result | Promise<Result>,
+): Promise<Result> {
+  // Rows may have to be read for it: others can write to the log meanwhile.
+  const spending = new Spending(dataset, await related(dataset, await log.use(datasetsWithAccount)));
+  return await log.use(async (chain) => {
+    const entries = await entriesOf(chain, ({ action }) => action.startsWith('privacy.') || action === 'run.started');
+    for (const { event } of entries) spending.add(event);
+    return await work(spending, chain);
+  });
+}
+
+export async function privacyAccount(log: AuditLog, dataset: string, related = unrelated): Promise<PrivacyAccount> {
+  return await withSpending(log, dataset, related, (spending) => spending.account());
 }
 
 /** The most that single people may be exposed to from now on. @throws Failure disk-full. */
@@ -134,16 +212,20 @@ export async function limitPrivacy(log: AuditLog, dataset: string, { epsilon, de
 const told = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
 
 /**
- * Counts steps as taken. Returns how many of them are new: who goes on after a crash takes the same steps again, with the same noise, and
- * pays once. @throws Failure not-permitted when that is more than the budget has.
+ * Counts steps as taken, and returns those that are new. A run pays for each part of its course once: after a crash it takes the same
+ * steps with the same noise, and after a withdrawal only what is left is planned anew.
+ * @throws Failure not-permitted when that is more than the budget has.
  */
-function take(spending: Spending, { dataset, run }: Learner, learning: Learning): NoisySteps | null {
-  const { party, steps } = learning;
+function take(spending: Spending, { dataset, run }: Learner, learning: Learning): Phase | null {
   const noiseMultiplier = Math.floor(learning.noiseMultiplier * units.noise) / units.noise;
   const sampleRate = Math.min(1, Math.ceil(learning.sampleRate * units.rate) / units.rate);
-  const phases = spending.runs.get(run)?.get(party)?.phases ?? [];
-  const before = phases.find((phase) => phase.noiseMultiplier === noiseMultiplier && phase.sampleRate === sampleRate);
-  const added = { noiseMultiplier, sampleRate, steps: steps - (before?.steps ?? 0) };
+  const { party, steps, planned } = learning;
+  const added = {
+    noiseMultiplier,
+    sampleRate,
+    planned,
+    steps: steps - spending.paidBy(run, party, { sampleRate, planned }),
+  };
   if (added.steps <= 0) return null;
   const { budget } = spending;
   const spent = budget === null ? 0 : spending.epsilon;
@@ -151,12 +233,15 @@ function take(spending: Spending, { dataset, run }: Learner, learning: Learning)
   if (budget !== null && spending.epsilon > budget.epsilon + rounding)
     throw new Failure(
       'not-permitted',
-      `The privacy budget of ${dataset} does not last for this: ε ${told(spent)} of ${told(budget.epsilon)} is spent, and it would become ${told(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
+      `The privacy budget of ${named(dataset, spending)} does not last for this: ε ${told(spent)} of ${told(budget.epsilon)} is spent, and it would become ${told(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
     );
   return added;
 }
 
-type Learner = { readonly dataset: string; readonly run: string };
+type Learner = { readonly dataset: string; readonly run: string; readonly related?: Related };
+
+const named = (dataset: string, { sharedWith }: Spending): string =>
+  sharedWith.length === 0 ? dataset : `${dataset} (with the same people as ${sharedWith.join(', ')})`;
 
 function withoutNoise(dataset: string, { epsilon }: WantedPrivacy): Failure {
   return new Failure(
@@ -174,11 +259,10 @@ export async function expectBudgetFor(
   learner: Learner,
   planned: readonly Learning[] | null,
 ): Promise<void> {
-  const { dataset, run } = learner;
-  await log.use(async (chain) => {
-    const spending = await read(chain, dataset);
+  const { dataset, run, related = unrelated } = learner;
+  await withSpending(log, dataset, related, async (spending, chain) => {
     try {
-      if (planned === null && spending.budget !== null) throw withoutNoise(dataset, spending.budget);
+      if (planned === null && spending.budget !== null) throw withoutNoise(named(dataset, spending), spending.budget);
       for (const learning of planned ?? []) take(spending, learner, learning);
     } catch (error) {
       await chain.append({
@@ -198,12 +282,11 @@ export async function expectBudgetFor(
  * @throws Failure not-permitted; disk-full where it cannot be logged.
  */
 export async function spendPrivacy(log: AuditLog, learner: Learner, learning: Learning | null): Promise<void> {
-  const { dataset, run } = learner;
-  await log.use(async (chain) => {
-    const spending = await read(chain, dataset);
+  const { dataset, run, related = unrelated } = learner;
+  await withSpending(log, dataset, related, async (spending, chain) => {
     if (learning === null) {
       if (spending.budget === null) return;
-      throw withoutNoise(dataset, spending.budget);
+      throw withoutNoise(named(dataset, spending), spending.budget);
     }
     const added = take(spending, learner, learning);
     if (added === null) return;
@@ -218,6 +301,7 @@ export async function spendPrivacy(log: AuditLog, learner: Learner, learning: Le
         rate: Math.round(added.sampleRate * units.rate),
         steps: added.steps,
         shared: learning.sharesPeople ? 1 : 0,
+        ...(added.planned !== undefined && { planned: added.planned }),
       },
     });
   });

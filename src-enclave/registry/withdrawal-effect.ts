@@ -1,17 +1,16 @@
 // What taking people or datasets out does and cannot undo: counted before it is done, for the person who decides and for the
-// certificate. Changes nothing.
+// certificate. Takes nothing out.
 
-import { hasCode } from '../base/failure.ts';
-import { isFolderTaken } from '../base/folder-lock.ts';
 import type { WithdrawalEffect } from '../protocol/datasets/data-view.ts';
 import type { DatasetUse } from '../protocol/datasets/dataset.ts';
 import type { Certificate } from '../protocol/datasets/records.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOf } from './card-facts.ts';
-import type { DatasetRegistry, OpenUse } from './datasets.ts';
+import type { DatasetRegistry, UsePlace } from './datasets.ts';
 import { PeopleSearch } from './find-people.ts';
 import { leftOutOf } from './left-out.ts';
 import type { Records } from './records.ts';
+import { catchUp, hasStatesAtServer, isAtWork } from './run-traces.ts';
 
 export type WithdrawalRequest =
   /** Keys as the hospital writes them; `dataset` null: out of all datasets, those to come too. */
@@ -22,6 +21,10 @@ export type WithdrawalRequest =
 type Effect = WithdrawalEffect & {
   /** All runs that did not end in order, those whose program was killed too: none of them goes on. */
   readonly runsBarred: readonly string[];
+  /** Every use of the rows. */
+  readonly touched: readonly UsePlace[];
+  /** Split studies whose server has hidden states of them. */
+  readonly statesOut: readonly string[];
   /** What goes on the list of those who are left out; `dataset` null: of all. */
   readonly listed: readonly { readonly dataset: string | null; readonly hashes: readonly string[] }[];
 };
@@ -48,8 +51,11 @@ async function effectOnWhole(request: WithdrawalRequest, { datasets }: Registry)
     foundAs: [],
     withoutKeys: [],
     listed: [],
-    ...(await endedRuns(meant.flatMap((name) => datasets.underWay(name)))),
-    notUndone: meant.flatMap((name) => datasets.usesOf(name).map(usedBy)),
+    ...(await effectOnRuns(
+      meant.map((dataset) => ({ dataset, hasRows: () => true })),
+      datasets,
+      () => true,
+    )),
   };
 }
 
@@ -61,8 +67,7 @@ async function effectOnPeople(
   const listed = [{ dataset: request.dataset, hashes: search.hashes }];
   const people = new Set<number>();
   const withoutKeys = new Set<string>();
-  const stopped: OpenUse[] = [];
-  const notUndone: Certificate['notUndone'] = [];
+  const meant: Meant[] = [];
   let rows = 0;
   for (const name of datasetsOf(request, datasets)) {
     const before = leftOutOf(vault, name);
@@ -81,43 +86,54 @@ async function effectOnPeople(
       if (found.rows > 0) newestRows = found.rows;
     }
     rows += newestRows;
-    const uses = datasets.usesOf(name).filter(({ version }) => versions.has(version));
-    notUndone.push(...uses.map(usedBy));
-    const runs = new Set(uses.map(({ run }) => run));
-    stopped.push(
-      ...datasets.underWay(name).filter(({ run, study, kind }) => {
-        if (!runs.has(run)) return false;
-        // What trains on this computer alone is begun again without them; a study of several hospitals says what it wants.
-        const record = records.find(study);
-        return kind !== 'join' || record?.kind !== 'study' || record.onWithdrawal === 'stop';
-      }),
-    );
+    meant.push({ dataset: name, hasRows: (version) => versions.has(version) });
   }
+  // What trains on this computer alone is begun again without them; a study of several hospitals says what it wants.
+  const stops = ({ study, kind }: UsePlace): boolean => {
+    const record = records.find(study);
+    return kind !== 'join' || record?.kind !== 'study' || record.onWithdrawal === 'stop';
+  };
   return {
     people: people.size,
     rows,
     ...search.outcome(),
     withoutKeys: [...withoutKeys],
     listed,
-    ...(await endedRuns(stopped)),
-    notUndone,
+    ...(await effectOnRuns(meant, datasets, stops)),
   };
 }
 
-async function endedRuns(uses: readonly OpenUse[]): Promise<Pick<Effect, 'runsStopped' | 'runsBarred'>> {
-  const atWork: OpenUse[] = [];
-  for (const use of uses) if (await isAtWork(use)) atWork.push(use);
-  return { runsStopped: runsOf(atWork), runsBarred: runsOf(uses) };
-}
+type Meant = { readonly dataset: string; readonly hasRows: (version: number) => boolean };
 
-/** A part in a study between hospitals goes on by itself whenever its program is there again. */
-async function isAtWork({ kind, folder }: OpenUse): Promise<boolean> {
-  if (kind === 'join' || folder === null) return true;
-  return await isFolderTaken(folder).catch((error: unknown) => !hasCode(error, 'ENOENT', 'ENOTDIR'));
-}
-
-const runsOf = (uses: readonly OpenUse[]): string[] => [...new Set(uses.map(({ run }) => run))];
-
-function usedBy({ run, study, firstRound, lastRound, models }: DatasetUse): Certificate['notUndone'][number] {
-  return { run, study, firstRound, lastRound, models: models.map(({ sha256 }) => sha256) };
+async function effectOnRuns(
+  meant: readonly Meant[],
+  datasets: DatasetRegistry,
+  stops: (use: UsePlace) => boolean,
+): Promise<Pick<Effect, 'runsStopped' | 'runsBarred' | 'notUndone' | 'touched' | 'statesOut'>> {
+  const [stopped, barred, statesOut, unfinished] = [
+    new Set<string>(),
+    new Set<string>(),
+    new Set<string>(),
+    new Set<string>(),
+  ];
+  const touched: UsePlace[] = [];
+  const notUndone: Certificate['notUndone'] = [];
+  for (const { dataset, hasRows } of meant) {
+    const uses = (): readonly DatasetUse[] => datasets.usesOf(dataset).filter(({ version }) => hasRows(version));
+    const runs = new Set(uses().map(({ run }) => run));
+    for (const use of datasets.placesOf(dataset).filter(({ run }) => runs.has(run))) {
+      touched.push(use);
+      if (await catchUp(use, datasets)) unfinished.add(use.run);
+      const isOut = hasStatesAtServer(use);
+      if (isOut) statesOut.add(use.run);
+      if (!stops(use) || (use.hasEnded && !isOut)) continue;
+      barred.add(use.run);
+      if (isOut || (await isAtWork(use))) stopped.add(use.run);
+    }
+    for (const { run, study, firstRound, lastRound, models } of uses()) {
+      const later = unfinished.has(run) ? { hasLaterModels: true as const } : {};
+      notUndone.push({ run, study, firstRound, lastRound, models: models.map(({ sha256 }) => sha256), ...later });
+    }
+  }
+  return { runsStopped: [...stopped], runsBarred: [...barred], notUndone, touched, statesOut: [...statesOut] };
 }

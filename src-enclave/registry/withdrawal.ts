@@ -5,9 +5,8 @@ import { z } from 'zod';
 import { canonicalJson } from '../base/digest.ts';
 import { Failure, orFail } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
-import type { AuditEntry } from '../ledger/read-chain.ts';
+import type { AuditChain } from '../ledger/audit-chain.ts';
 import { verifierOf } from '../ledger/device-key.ts';
-import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { Withdrawn } from '../protocol/datasets/data-view.ts';
 import {
   signedCertificateSchema,
@@ -17,17 +16,15 @@ import {
 } from '../protocol/datasets/records.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
+import { datasetsWithAccount } from './privacy-account.ts';
 import type { Records } from './records.ts';
+import { voidStates } from './run-traces.ts';
+import { keepMarks } from './same-people.ts';
 import { datasetsOf, effectOf, type WithdrawalRequest } from './withdrawal-effect.ts';
 
 export type { WithdrawalRequest } from './withdrawal-effect.ts';
 
-type WithdrawalLog = {
-  readonly append: (event: AuditEvent) => Promise<AuditEntry>;
-  readonly chain: string;
-  readonly publicKey: string;
-  readonly sign: (statement: object) => string;
-};
+type WithdrawalLog = Pick<AuditChain, 'append' | 'entries' | 'chain' | 'publicKey' | 'sign'>;
 
 type WithdrawalOptions = {
   readonly vault: Vault;
@@ -44,13 +41,20 @@ const mostCertified = 100;
 export async function withdraw(request: WithdrawalRequest, options: WithdrawalOptions): Promise<Withdrawn> {
   const { vault, datasets, records, hospital } = options;
   const isOfPeople = 'keys' in request;
-  const { people, rows, runsStopped, runsBarred, notUndone, listed, ...found } = await effectOf(request, options);
+  const { people, rows, runsStopped, runsBarred, notUndone, listed, touched, statesOut, ...found } = await effectOf(
+    request,
+    options,
+  );
   const { unmatched, withoutKeys } = found;
   const first = unmatched.slice(0, mostCertified).map(({ place, near }) => ({ place, nearKeys: near.length }));
   const id = nextCertificate(vault);
   const atMs = options.nowMs();
   const dataset = request.scope === 'hospital' ? null : request.dataset;
-  const signed = await certify(options, {
+  if (!isOfPeople) {
+    const accounted = await datasetsWithAccount(options.log);
+    for (const name of datasetsOf(request, datasets)) if (accounted.includes(name)) await keepMarks(name, options);
+  }
+  const signed = await certify(options, 'records.withdrawn', {
     schema: 1,
     id,
     ...(unmatched.length === 0 ? {} : { unmatched: { keys: unmatched.length, first } }),
@@ -61,10 +65,18 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     people,
     rows,
     atMs,
-    fromNowOn: { leftOutOfLoads: true, contentErased: !isOfPeople, runsStopped: [...runsStopped] },
+    fromNowOn: {
+      leftOutOfLoads: true,
+      contentErased: !isOfPeople,
+      runsStopped: [],
+      ...(runsStopped.length > 0 && { runsStopping: [...runsStopped] }),
+      ...(statesOut.length > 0 && { hiddenStates: statesOut.map((run) => ({ run, isDeleted: false })) }),
+    },
     notUndone: [...notUndone],
     retrained: [],
   });
+  // Before anybody can read the certificate: it is confirmed by these being gone.
+  for (const use of touched) await voidStates(use);
   vault.database.transaction(() => {
     if (isOfPeople) {
       const sql = 'insert into opt_out values (?, ?, ?, ?) on conflict do nothing';
@@ -88,12 +100,17 @@ export async function certifyRetraining(
   by: string,
   options: Pick<WithdrawalOptions, 'vault' | 'log' | 'nowMs'>,
 ): Promise<SignedCertificate> {
-  const before = certificateOf(options.vault, id);
-  const { audit: _audit, ...rest } = before.certificate;
-  const signed = await certify(options, {
-    ...rest,
-    retrained: [...rest.retrained, { run, by, atMs: options.nowMs() }],
-  });
+  const { certificate } = certificateOf(options.vault, id);
+  const retrained = [...certificate.retrained, { run, by, atMs: options.nowMs() }];
+  return await signAnew({ ...certificate, retrained }, options);
+}
+
+/** In the place of the one with its number. @throws Failure disk-full when it cannot be logged. */
+export async function signAnew(
+  { audit: _audit, ...body }: Certificate,
+  options: Pick<WithdrawalOptions, 'vault' | 'log'>,
+): Promise<SignedCertificate> {
+  const signed = await certify(options, 'certificate.issued', body);
   keepCertificate(options.vault, signed);
   return signed;
 }
@@ -169,6 +186,7 @@ export function verifyCertificate(bytes: Uint8Array, key: string | null): Certif
 
 async function certify(
   options: Pick<WithdrawalOptions, 'log'>,
+  action: 'records.withdrawn' | 'certificate.issued',
   body: Omit<Certificate, 'audit'>,
 ): Promise<SignedCertificate> {
   const { log } = options;
@@ -181,7 +199,7 @@ async function certify(
   const object = body.dataset === null ? {} : { object: { kind: 'dataset', id: body.dataset } };
   // What cannot be logged is not done.
   await log.append({
-    action: body.retrained.length > 0 ? 'certificate.issued' : 'records.withdrawn',
+    action,
     role: 'steward',
     outcome: 'done',
     ...object,

@@ -132,9 +132,8 @@ export class RunContext {
     handles: RunHandles,
   ): Promise<RunContext> {
     const path = expectDefined(resumed ?? options.out, 'folder');
-    const run = expectDefined(options.run, 'run');
-    await prepared.registered?.begin({
-      run,
+    const run = await prepared.registered?.begin({
+      run: expectDefined(options.run, 'run'),
       folder: resolve(path),
       isResumed: resumed !== null,
       again: options.again,
@@ -148,7 +147,7 @@ export class RunContext {
     }
     // The run goes on with the same version when there is a newer one, and computes as it began.
     const { registered, computing } = prepared;
-    const dataset = registered === null ? {} : { dataset: registered.name };
+    const dataset = registered === null ? {} : { dataset: registered.name, ...(run !== undefined && { run }) };
     const isFound = options.engine === 'auto' && computing.engine !== 'onnx' && computing.engine !== 'tfjs';
     // A graphics processor may be gone by then.
     // How long a written text may be followed from this computer's memory.
@@ -187,7 +186,11 @@ export class RunContext {
     return last?.kind === 'result' ? last : null;
   }
 
+  /** Every way of training tells of its steps here, and so is asked here whether it may go on. @throws Failure not-permitted. */
   async *emit(event: RunEvent): AsyncGenerator<RunEvent, void, void> {
+    const { registered } = this.prepared;
+    if (event.kind === 'step') registered?.roundBegun(event.round ?? 1);
+    registered?.expectPermitted();
     await this.folder.append(event);
     yield event;
   }
@@ -296,6 +299,7 @@ export class RunContext {
     results: Partial<Record<'federated' | 'localOnly' | 'centralised' | 'test', Metrics>>,
   ): AsyncGenerator<RunEvent, void, void> {
     const { plan, executor, registered, definition } = this.prepared;
+    registered?.expectPermitted();
     if (plan.federation === null)
       registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
     const adapter = join(this.folder.path, 'adapter');

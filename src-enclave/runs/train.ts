@@ -14,7 +14,8 @@ import { ModelSession } from '../training/model-session.ts';
 import { Diverged, Trainer } from '../training/trainer.ts';
 import { gentlerRate } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
-import { computeStates, statesFolder } from './split/compute-states.ts';
+import { computeStates } from './split/compute-states.ts';
+import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
 import { withDpRecipe } from './plan/dp-options.ts';
 import { trainerOptions, isTuningChosen } from './plan/trainer-options.ts';
@@ -87,7 +88,7 @@ async function* trainToEnd(
 function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
   return async function* (texts, start, labelOffsets) {
     const { definition, executor, session, plan } = context.prepared;
-    const cache = new HiddenStates(join(context.folder.path, statesFolder), cutLimits(definition, plan.data));
+    const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
     try {
       let rows: Rows = { texts, session };
       if (options.cut !== null && session.states === null) {

@@ -80,6 +80,8 @@ export class ServerLayers {
   /** Of the training before: two never work at once. */
   #ended: Promise<void> = Promise.resolve();
   #chosen: Chosen | null = null;
+  /** Whose states the training has, or is reading. */
+  #taken: Chosen['offers'] | null = null;
   #evaluation: Evaluation | null = null;
   #model: ReturnType<ServerLayersWork['model']> | null = null;
   readonly #asking = new Set<string>();
@@ -151,7 +153,7 @@ export class ServerLayers {
         this.#offers.delete(hospital);
         this.#options.onWithdrawal(hospital, true);
         this.#withdrawn.add(hospital);
-        if (this.#chosen?.offers.has(hospital)) this.#stopTraining();
+        if (this.#taken?.has(hospital)) this.#stopTraining();
         await cache.remove(hospital);
         send(hospital, encodeSplitMessage({ kind: 'withdrawn' }));
         this.#tellIfTooFew();
@@ -181,8 +183,10 @@ export class ServerLayers {
       throw new Failure('plan-mismatch', 'The hospital approved other terms than this study has.');
     const offer = { key: new Uint8Array(Buffer.from(message.key, 'base64')), parts: message.parts };
     // Rows were taken out at the hospital: nothing goes on with them.
-    const trained = this.#chosen?.offers.get(hospital);
+    const trained = this.#taken?.get(hospital);
     if (trained !== undefined && !isSame(trained, offer)) this.#stopTraining();
+    // No round begins with what is being removed.
+    if (!isSame(this.#offers.get(hospital) ?? offer, offer)) this.#offers.delete(hospital);
     const missing = this.#isFinished ? [] : await cache.missing(hospital, offer);
     if (this.#withdrawn.delete(hospital)) this.#options.onWithdrawal(hospital, false);
     this.#offers.set(hospital, { ...offer, missing: new Set(missing.map((index) => offer.parts[index] ?? '')) });
@@ -290,6 +294,7 @@ export class ServerLayers {
     this.#training?.stop.abort();
     this.#training = null;
     this.#chosen = null;
+    this.#taken = null;
   }
 
   #tellIfTooFew(): void {
@@ -316,7 +321,7 @@ export class ServerLayers {
   async #train(transport: ReturnType<typeof memoryTransport>['client'], signal: AbortSignal): Promise<void> {
     const { termsHash, initialAdapter, work, send } = this.#options;
     const oneRound = async function* (this: ServerLayers, round: number, _rounds: number, adapter: NamedTensors) {
-      const result = yield* work.train(await this.#examples(), round, adapter, signal);
+      const result = yield* work.train(await this.#examples(signal), round, adapter, signal);
       this.#evaluation = result.evaluation;
       return result;
     };
@@ -335,7 +340,7 @@ export class ServerLayers {
   }
 
   /** Of everybody who has sent by now; the same as before where that has not changed. */
-  async #examples(): Promise<CutExamples> {
+  async #examples(signal: AbortSignal): Promise<CutExamples> {
     const { cache, split } = this.#options;
     const offers = new Map(
       this.#ready().flatMap((name) => [...this.#offers].filter(([hospital]) => hospital === name)),
@@ -348,7 +353,9 @@ export class ServerLayers {
       });
       if (isUnchanged) return before.examples;
     }
+    this.#taken = offers;
     const examples = await cache.examples(offers, split.cut);
+    signal.throwIfAborted();
     this.#chosen = { offers, examples };
     return examples;
   }

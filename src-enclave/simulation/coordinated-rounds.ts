@@ -70,7 +70,7 @@ async function* tell(
   event: Exclude<FederationEvent<RunEvent>, { kind: 'round-completed' }>,
   coordinator: AnyCoordinator,
 ): AsyncGenerator<RunEvent, void, void> {
-  const { state, prepared } = context;
+  const { state } = context;
   switch (event.kind) {
     case 'training':
       return yield event.event;
@@ -78,7 +78,6 @@ async function* tell(
       if (event.step % journalEvery !== 0 || event.step === event.steps) return;
       state.coordinator = coordinator.snapshot();
       await context.journal();
-      prepared.registered?.expectPermitted();
       return await context.pausePoint();
     case 'contribution-accepted': {
       const { round, participant: hospital, examples, loss, bytesUp, bytesDown } = event;

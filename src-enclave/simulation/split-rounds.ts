@@ -10,8 +10,9 @@ import type { TrainingResult } from '../federation/participant.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
-import { computeStates, statesFolder } from '../runs/split/compute-states.ts';
 import { trainerOptions } from '../runs/plan/trainer-options.ts';
+import { computeStates } from '../runs/split/compute-states.ts';
+import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
 import { serverLayersId } from '../server/server-layers.ts';
 import { cutLimits } from '../training/activations/cut-parts.ts';
@@ -32,7 +33,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
   const split = expectDefined(plan.federation?.split, 'split');
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   if (state.shared?.round === rounds) return;
-  const cache = new HiddenStates(join(folder.path, statesFolder), cutLimits(definition, plan.data));
+  const cache = new HiddenStates(join(folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
   try {
     const { sent, texts, states } = yield* computeStates(context, cache, split, batch, hospitals);
     const session = new ModelSession(definition, executor, states);

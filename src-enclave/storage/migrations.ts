@@ -53,4 +53,13 @@ export const migrations: readonly Migration[] = [
     primary key (dataset, version)) without rowid;
 `,
   },
+  // What keeps a privacy account from being lost: marks of rows that were erased, and in a backup the account's entries of the audit log.
+  {
+    version: 6,
+    sql: `
+  create table erased_mark (dataset text not null, kind text not null, mark real not null,
+    primary key (dataset, kind, mark)) without rowid;
+  create table account_entry (place integer primary key, hash text not null unique, event text not null);
+`,
+  },
 ];

@@ -11,10 +11,17 @@ import { databaseKeyOf, inUse, pathsIn, vaultFolder } from './vault.ts';
 
 /**
  * Copies the stored data into a new folder.
+ * @param complete Writes into the copy what belongs to it and is kept elsewhere.
  * @throws Failure run-exists where the folder is taken, data-folder-in-use, run-busy while a run writes, and those of
  * opening it; then the folder is not there.
  */
-export async function copyVault(dataRoot: string, unlock: Unlock, to: string, passphrase: string): Promise<void> {
+export async function copyVault(
+  dataRoot: string,
+  unlock: Unlock,
+  to: string,
+  passphrase: string,
+  complete: (copy: VaultDatabase) => void,
+): Promise<void> {
   const from = pathsIn(vaultFolder(dataRoot));
   const target = pathsIn(to);
   const lock = await takeFolder(from.folder, inUse);
@@ -32,6 +39,12 @@ export async function copyVault(dataRoot: string, unlock: Unlock, to: string, pa
         database.copyTo(target.database);
       } finally {
         database.close();
+      }
+      const copy = openVaultDatabase(target.database, databaseKeyOf(dataKey));
+      try {
+        complete(copy);
+      } finally {
+        copy.close();
       }
     } catch (error) {
       await rm(to, { recursive: true, force: true });
@@ -53,7 +66,7 @@ export async function restoreVault(
   dataRoot: string,
   from: string,
   passphrase: Passphrase,
-  expectUsable: (database: VaultDatabase) => void,
+  expectUsable: (database: VaultDatabase) => Promise<void>,
 ): Promise<void> {
   const folder = vaultFolder(dataRoot);
   if ((await protectionOf(pathsIn(folder).key)) !== null)
@@ -72,7 +85,7 @@ export async function restoreVault(
     const dataKey = await openDataKey(paths.key, { ...passphrase, keystore: noKeystore });
     const database = openVaultDatabase(paths.database, databaseKeyOf(dataKey));
     try {
-      expectUsable(database);
+      await expectUsable(database);
     } finally {
       database.close();
     }

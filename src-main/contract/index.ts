@@ -79,3 +79,4 @@ export { formRanges } from '../../src-enclave/protocol/options/table.ts';
 export { termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
+export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';

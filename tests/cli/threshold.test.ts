@@ -7,7 +7,7 @@ import { readDecision } from '../../src-enclave/model/adapters/decision-file.ts'
 import type { Metrics } from '../../src-enclave/protocol/results/metrics.ts';
 import { noProgress, withEvent } from '../../src-enclave/protocol/study/study-progress.ts';
 import { moveThreshold } from '../../src-enclave/runs/evaluation/move-threshold.ts';
-import { eventsOfFolder } from '../../src-enclave/runs/folder/study-events.ts';
+import { eventsOfFolder } from '../../src-enclave/storage/study-events.ts';
 import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf, type CliEnd } from '../support/cli-process.ts';
 import { inFloat32 } from '../support/in-float32.ts';

@@ -74,9 +74,16 @@ it('counts a withdrawal before it is done, certifies it, and finds a log that wa
   const lock = await takeFolder(atWork, 'taken');
   const { signed } = await withdrawals.withdraw({ request: asked, hospital: 'Northern General' });
   expect(signed.certificate).toMatchObject({ id: 'WC-0001', people: 1, rows: 2 });
-  lock.release();
   // Only one had a program at it; none of them goes on.
-  expect(signed.certificate.fromNowOn.runsStopped).toEqual(['at-work']);
+  expect(signed.certificate.fromNowOn).toMatchObject({ runsStopped: [], runsStopping: ['at-work'] });
+  expect(await withdrawals.list()).toEqual([signed]);
+  lock.release();
+  const [confirmed] = await withdrawals.list();
+  expect(confirmed?.certificate.fromNowOn).toEqual({
+    leftOutOfLoads: true,
+    contentErased: false,
+    runsStopped: ['at-work'],
+  });
   expect(['at-work', 'killed', 'deleted'].map((run) => data.datasets.stoppedBy(run))).toEqual(
     Array.from({ length: 3 }, () => 'WC-0001'),
   );

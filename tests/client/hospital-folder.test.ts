@@ -5,7 +5,7 @@ import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { makeInvitation, readInvitation, type CheckedInvitation } from '../../src-enclave/channel/invitation.ts';
-import { eventsOfFolder } from '../../src-enclave/runs/folder/study-events.ts';
+import { eventsOfFolder } from '../../src-enclave/storage/study-events.ts';
 import { HospitalFolder } from '../../src-enclave/client/hospital/hospital-folder.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -135,8 +135,7 @@ describe('a registered dataset', () => {
     expect([end.exitCode, end.error?.code]).toEqual([4, 'not-permitted']);
     expect(end.error?.message).toContain(`people were taken out of questions (${certificate?.id})`);
     expect(certificate?.people).toBe(20);
-    expect(certificate?.fromNowOn.runsStopped).toHaveLength(1);
-    expect(certificate?.notUndone.map(({ run: name }) => name)).toContain(certificate?.fromNowOn.runsStopped[0]);
+    expect(certificate?.notUndone.map(({ run: name }) => name)).toContain(certificate?.fromNowOn.runsStopping?.[0]);
     const again = await runCli(['simulate', '--resume', 'stopped', '--passphrase-file', 'passphrase.txt'], { folder });
     expect(again.error?.code).toBe('not-permitted');
     const next = await run('train', ['--study', 'pilot', '--epochs', '1', '--out', 'after']);

@@ -234,10 +234,9 @@ describe('a study in the app', () => {
     const [key = ''] = (await readFile(path, 'utf8')).split('\n')[1]?.split(',') ?? [];
     const request = { scope: 'person' as const, keys: [key], dataset: null };
     const { signed } = await api.withdrawals.withdraw({ request, hospital: 'Ash' });
-    expect(signed.certificate.fromNowOn.runsStopped).toEqual(['study-small-ash']);
-    await api.studies.pause({ id });
-    await api.studies.resume({ id });
+    expect(signed.certificate.fromNowOn).toMatchObject({ runsStopped: [], runsStopping: ['study-small-ash'] });
     await until(({ failure }) => failure?.code === 'people-withdrawn');
+    expect((await api.withdrawals.list())[0]?.certificate.fromNowOn.runsStopped).toEqual(['study-small-ash']);
     await api.studies.goOnWithout({ id });
     await until(({ state, progress }) => state === 'running' && progress.link.state === 'offline');
     const [entry] = await api.datasets.list();

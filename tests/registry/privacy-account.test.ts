@@ -35,6 +35,19 @@ describe('the privacy account of a dataset', () => {
     expect((await privacyAccount(log, 'others')).epsilon).toBe(0);
   });
 
+  it('charges only the steps that are left when a withdrawal has changed the rate', async () => {
+    const log = newLog();
+    const run = { dataset, run: 'run-1' };
+    // Five rounds of ten steps; after the third, of eight.
+    const fewer = { ...learning, sampleRate: 0.12, noiseMultiplier: 1.6, planned: 40 };
+    await spendPrivacy(log, run, { ...learning, steps: 30, planned: 50 });
+    for (const steps of [24, 32, 40]) await spendPrivacy(log, run, { ...fewer, steps });
+    const taken = [noise({ ...learning, steps: 30 }), noise({ ...fewer, steps: 16 })];
+    const { runs, epsilon } = await privacyAccount(log, dataset);
+    expect(runs).toMatchObject([{ steps: 46 }]);
+    expect(epsilon).toBeCloseTo(privacyLossEpsilon(taken, delta), 4);
+  });
+
   it('adds up runs so that it holds whatever each was planned after', async () => {
     const log = newLog();
     await spendPrivacy(log, { dataset, run: 'run-1' }, learning);

@@ -18,7 +18,8 @@ import { permissionFor } from '../../registry/permission.ts';
 import { datasetView } from '../../registry/dataset-view.ts';
 import { limitPrivacy, privacyAccount } from '../../registry/privacy-account.ts';
 import { usualDelta } from '../../protocol/dp/dp-plan.ts';
-import { listCertificates } from '../../registry/withdrawal.ts';
+import { relatedIn } from '../../registry/same-people.ts';
+import { confirmedCertificates } from '../../registry/withdrawal-confirmation.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
 import { loadSample } from '../../runs/run-data.ts';
 import type { MeasureLengths } from '../../runs/plan/text-lengths.ts';
@@ -102,7 +103,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     certificates: async () => {
       const { state } = await vault.state();
       if (state === 'absent') return [];
-      return vault.data === null ? null : listCertificates(vault.data.vault);
+      return vault.data === null ? null : await confirmedCertificates(vault.data);
     },
     beginImport: async (path, { answers, isOwned, trial }) => {
       const begun = await vault.expectOpen().imports.begin(path, answers.source, { isOwned, trial });
@@ -152,11 +153,10 @@ export function createDataService(options: DataServiceOptions): DataService {
           const examples = await data.datasets.someRows(card, mostMeasured);
           return await measureLengths({ task: card.task, examples }, model);
         },
-        privacy: async ({ dataset }) => await privacyAccount(vault.expectOpen().log, dataset),
+        privacy: async ({ dataset }) => await accountOf(vault.expectOpen(), dataset),
         limitPrivacy: async ({ dataset, epsilon }) => {
-          const { log } = vault.expectOpen();
-          await limitPrivacy(log, dataset, { epsilon, delta: usualDelta });
-          return await privacyAccount(log, dataset);
+          await limitPrivacy(vault.expectOpen().log, dataset, { epsilon, delta: usualDelta });
+          return await accountOf(vault.expectOpen(), dataset);
         },
         verify: async ({ dataset }) => {
           const data = vault.expectOpen();
@@ -215,6 +215,9 @@ export function createDataService(options: DataServiceOptions): DataService {
   };
 }
 
+const accountOf = async (data: HospitalData, dataset: string) =>
+  await privacyAccount(data.log, dataset, relatedIn(data));
+
 function recordsOf({ records }: HospitalData): GovernanceRecord[] {
   return [
     ...records.list('study'),
@@ -266,11 +269,16 @@ function noticed(dataset: OpenDataset, changed: () => void): OpenDataset {
   return {
     ...dataset,
     begin: async (run) => {
-      await dataset.begin(run);
+      const name = await dataset.begin(run);
       changed();
+      return name;
     },
     roundTrained: (round, sha256) => {
       dataset.roundTrained(round, sha256);
+      changed();
+    },
+    catchUp: async () => {
+      await dataset.catchUp();
       changed();
     },
     goOnWithout: async (run) => {

@@ -3,7 +3,8 @@
 import { writeFile } from 'node:fs/promises';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import { certificateOf, certificateText, listCertificates, withdraw } from '../../registry/withdrawal.ts';
+import { certificateOf, certificateText, withdraw } from '../../registry/withdrawal.ts';
+import { confirmedCertificates } from '../../registry/withdrawal-confirmation.ts';
 import { effectOf } from '../../registry/withdrawal-effect.ts';
 import { underFreeName } from '../save-place.ts';
 import type { DataVault } from './data-vault.ts';
@@ -17,9 +18,15 @@ type WithdrawalsOptions = {
 export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<EnclaveContract>['withdrawals'] {
   const { vault, nowMs, onChanged } = options;
   return {
-    list: () => (vault.data === null ? [] : [...listCertificates(vault.data.vault)]),
+    list: async () => (vault.data === null ? [] : [...(await confirmedCertificates(vault.data))]),
     consider: async (request) => {
-      const { listed: _listed, runsBarred: _barred, ...effect } = await effectOf(request, vault.expectOpen());
+      const {
+        listed: _listed,
+        runsBarred: _barred,
+        touched: _touched,
+        statesOut: _out,
+        ...effect
+      } = await effectOf(request, vault.expectOpen());
       return effect;
     },
     withdraw: async ({ request, hospital }) => {
@@ -31,6 +38,7 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
       return done;
     },
     save: async ({ id, folder }) => {
+      await confirmedCertificates(vault.expectOpen());
       const text = certificateText(certificateOf(vault.expectOpen().vault, id));
       return await underFreeName(folder, [`certificate-${id}`, '.json'], async (path) => {
         await writeFile(path, text, { flag: 'wx', mode: 0o600 });

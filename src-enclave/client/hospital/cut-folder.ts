@@ -9,14 +9,12 @@ import { expectDefined } from '../../base/expect.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import type { StatesProgress } from '../../protocol/results/run-events.ts';
 import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
+import { areVoided, maybeAtServer, removeParts, statesFiles } from '../../storage/sent-states.ts';
 import { bytesOfStates, computePart, planParts, type CutOptions } from '../../training/activations/cut-parts.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 
-const marker = 'made-for';
-const suffix = '.part';
-/** In the place of the parts once they have served: their names, one a line. */
-const served = 'served';
+const { madeFor: marker, partSuffix: suffix, served } = statesFiles;
 
 /** The key of everything that a device seals for one study; it stays the same as long as the device key does. */
 export function cutKeyOf(device: KeyObject, termsHash: string): Uint8Array {
@@ -36,9 +34,14 @@ export class CutFolder {
     this.#key = key;
   }
 
+  /** Whether the server may have states of other rows than these. */
+  static async isStale(folder: string, madeFor: string): Promise<boolean> {
+    return areVoided(folder) || (maybeAtServer(folder) && (await readTextIfThere(join(folder, marker))) !== madeFor);
+  }
+
   /** @param madeFor What decides the states: other ones are removed. @throws Failure disk-full, no-permission. */
   static async open(folder: string, key: Uint8Array, madeFor: string): Promise<CutFolder> {
-    const found = await readTextIfThere(join(folder, marker));
+    const found = areVoided(folder) ? null : await readTextIfThere(join(folder, marker));
     if (found !== madeFor) await rm(folder, { recursive: true, force: true });
     await mkdir(folder, { recursive: true, mode: 0o700 });
     if (found !== madeFor) await writeFileAtomically(join(folder, marker), madeFor, 0o600);
@@ -60,7 +63,7 @@ export class CutFolder {
   /** The study is over: the states are removed, their names stay for a server that asks again. */
   async forget(): Promise<void> {
     await writeFileAtomically(join(this.#folder, served), (await this.parts()).join('\n'), 0o600);
-    for (const name of await this.#files()) await rm(join(this.#folder, name), { force: true });
+    await removeParts(this.#folder);
   }
 
   async read(index: number): Promise<Uint8Array> {

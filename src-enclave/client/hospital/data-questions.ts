@@ -72,6 +72,9 @@ export function whilePermitted<Event>(
   if (data === null) return train;
   return async function* (...asked) {
     await data.expectPermitted(learningOf(asked[0]));
-    return yield* train(...asked);
+    const trained = yield* train(...asked);
+    // A round may take hours.
+    await data.expectPermitted(learningOf(asked[0]));
+    return trained;
   };
 }

@@ -28,9 +28,10 @@ import { evaluateModel, evenlySpread, judgeModel } from '../../training/evaluati
 import type { ModelSession } from '../../training/model-session.ts';
 import { toldLabels } from '../../training/federated/round-rules.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
+import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { whilePermitted, type DataQuestions } from './data-questions.ts';
-import { hiddenStatesFolder, type HospitalFolder } from './hospital-folder.ts';
+import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
@@ -38,7 +39,7 @@ import { HospitalStatusFile } from './hospital-status-file.ts';
 import { privacyHere, roundOptions } from './round-options.ts';
 import { journalledTraining } from './round-training.ts';
 import { ownDecision, testShared, type Judge } from './shared-result.ts';
-import { takeSplitPart, type SplitEvent } from './split-part.ts';
+import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './step-answers.ts';
 import { adapterFolderIn, whileOpen, type Keepers } from './while-open.ts';
 
@@ -202,7 +203,7 @@ class HospitalRun {
     return whilePermitted(this.#data, training, learningOf);
   }
 
-  #withHiddenStates(
+  async *#withHiddenStates(
     split: NonNullable<Recipe['split']>,
     transport: Transport,
     signal: AbortSignal,
@@ -214,9 +215,15 @@ class HospitalRun {
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const key = cutKeyOf(this.#folder.device.privateKey, hash);
+    const madeFor = `${hash} ${inputsSha256}`;
+    // Before new ones are computed, which may take hours.
+    if (await CutFolder.isStale(path, madeFor)) {
+      await removeParts(path);
+      yield* takeBack(transport, hash, signal);
+    }
     const prepare = async function* (this: HospitalRun): AsyncGenerator<SplitEvent, CutFolder, void> {
+      const folder = await CutFolder.open(path, key, madeFor);
       await this.#data?.expectPermitted();
-      const folder = await CutFolder.open(path, key, `${hash} ${inputsSha256}`);
       const endTurn = await this.#surroundings.takeTurn();
       try {
         const session = this.#model.session();
@@ -228,9 +235,10 @@ class HospitalRun {
         await this.#model.releaseEngine();
         endTurn();
       }
+      await this.#data?.expectPermitted();
       return folder;
     };
-    return takeSplitPart(
+    return yield* takeSplitPart(
       {
         hospital: this.#invitation.hospital,
         keepsModel: split.keepsModel === true,

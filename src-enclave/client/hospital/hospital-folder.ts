@@ -18,7 +18,7 @@ import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { SeenEvidence } from './server-check.ts';
 import { arithmeticSchema, type Arithmetic } from '../../protocol/results/run-events.ts';
 import { type HospitalEvent, type TimedEvent } from '../../protocol/study/hospital-events.ts';
-import { eventsOfFolder, studyEventsFile } from '../../runs/folder/study-events.ts';
+import { eventsOfFolder, studyEventsFile } from '../../storage/study-events.ts';
 
 const recordSchema = z.strictObject({
   schema: z.number(),
@@ -36,9 +36,6 @@ export const evidenceFolder = 'server-evidence';
 
 /** The newest policy that the office has sent through the server. */
 const renewalFile = 'policy-renewal.json';
-
-/** Of a split study, until it has ended. */
-export const hiddenStatesFolder = 'hidden-states';
 
 export type DeviceKey = { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
 

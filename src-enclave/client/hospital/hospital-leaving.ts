@@ -1,5 +1,6 @@
 // A hospital that has left tells the server, so that no round waits for it. It checks the server as ever, and goes on until
-// the server has it on disk; the server of a split study has deleted then what it had sent.
+// the server has it on disk; the server of a split study has deleted then what it had sent. One whose permission has ended
+// keeps its place, and has only that deleted.
 
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,12 +9,13 @@ import { expectPrimitives } from '../../channel/self-test.ts';
 import { leaving } from '../../federation/leaving.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { LeavingJob } from '../../protocol/study/hospital-job.ts';
+import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
-import { HospitalFolder, hiddenStatesFolder } from './hospital-folder.ts';
+import { HospitalFolder } from './hospital-folder.ts';
 import { hospitalLink, toldOfLink } from './hospital-link.ts';
 import { writeLeft } from './hospital-status-file.ts';
 import { HospitalConnection } from './hospital-connection.ts';
-import { leaveSplit } from './split-part.ts';
+import { leaveSplit, takeBack } from './split-part.ts';
 
 /** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
 export async function tellLeaving(
@@ -29,11 +31,15 @@ export async function tellLeaving(
     await folder.append(event, atMs);
     emit(event, atMs);
   };
+  const states = join(folder.path, hiddenStatesFolder);
+  const leave =
+    invitation.terms.recipe.split === undefined ? leaving({ id: invitation.hospital, termsHash }) : leaveSplit;
   try {
+    // Whether or not the server can be reached.
+    await removeParts(states);
     const connection = new HospitalConnection<never, void>({
       ...hospitalLink(invitation, job, folder, connect),
-      takePart:
-        invitation.terms.recipe.split === undefined ? leaving({ id: invitation.hospital, termsHash }) : leaveSplit,
+      takePart: job.takesBack === true ? (transport, ended) => takeBack(transport, termsHash, ended) : leave,
     });
     for await (const event of connection.run(signal))
       switch (event.kind) {
@@ -44,15 +50,24 @@ export async function tellLeaving(
         case 'pad-burned':
           await tell(toldOfLink(event));
           break;
+        case 'announced':
+          await tell(event);
+          break;
+        case 'round-completed': {
+          const { round, hospitals, loss, adapterHash } = event;
+          await tell({ kind: 'published', round, hospitals, loss, adapterHash });
+          break;
+        }
+        case 'notice':
+          await tell({ kind: 'status', message: event.message });
+          break;
         case 'training':
         case 'warning':
-        case 'announced':
         case 'contributed':
-        case 'round-completed':
-        case 'notice':
         case 'waiting':
       }
-    await rm(join(folder.path, hiddenStatesFolder), { recursive: true, force: true });
+    await rm(states, { recursive: true, force: true });
+    if (job.takesBack === true) return;
     await tell({ kind: 'left' });
     await writeLeft(folder.path, invitation.hospital);
   } finally {

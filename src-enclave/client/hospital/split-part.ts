@@ -96,7 +96,36 @@ export async function* takeSplitPart(
   }
 }
 
-/** Has the server delete what came from here. @throws Failure transport-closed, message-invalid. */
+/**
+ * Has the server stop training on what came from here and delete it, and keeps the place: it is offered a part that does not exist, in
+ * the place of all that it has, and asks for it once those are gone. Servers of every release do so, and wait for this hospital as for
+ * one that has not sent yet. Tells the last model that learned from the states.
+ * @throws Failure transport-closed, message-invalid.
+ */
+export async function* takeBack(
+  transport: Transport,
+  termsHash: string,
+  signal?: AbortSignal,
+): AsyncGenerator<ParticipantEvent<never>, void, void> {
+  const key = Buffer.alloc(32).toString('base64');
+  const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key, parts: ['0'.repeat(64)] });
+  // The last result follows the first answer, if there is one: the second answer says that nothing more comes.
+  await transport.send(nothing);
+  await transport.send(nothing);
+  let last: Extract<SplitMessage, { kind: 'result' }> | null = null;
+  for (let answers = 0; answers < 2;) {
+    const { message } = readSplitMessage(await transport.receive(signal));
+    if (message.kind === 'want') answers++;
+    if (message.kind === 'result') last = message;
+  }
+  if (last !== null) {
+    const { round, hospitals, loss, adapterHash: hash } = last;
+    yield { kind: 'round-completed', round, hospitals: hospitals.length, loss, adapter: null, adapterHash: hash };
+  }
+  yield { kind: 'notice', message: 'The server has deleted the hidden states of this hospital.' };
+}
+
+/** Has the server delete what came from here, for good. @throws Failure transport-closed, message-invalid. */
 export async function* leaveSplit(
   transport: Transport,
   signal?: AbortSignal,

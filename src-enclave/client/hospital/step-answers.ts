@@ -18,9 +18,6 @@ import type { HospitalModel } from './hospital-model.ts';
 
 type StepEvent = Extract<HospitalEvent, { kind: 'step' }>;
 
-/** Rows that are no longer permitted are learned from for at most so long. */
-const permittedForMs = 2000;
-
 type Folder = Pick<HospitalFolder, 'path' | 'sums'>;
 
 /** From the terms alone: every hospital works it out for itself. */
@@ -50,18 +47,13 @@ export function stepAnswers(
   const fewest = Math.min(plan?.leastRows ?? 1, train.length);
   const noise = noiseOf(recipe, folder);
   const whose = { party: hospital, sharesPeople: isByPerson(train) };
-  let [permittedAt, charged] = [-Infinity, 0];
   return {
     rows: train.length,
     masking: maskingOf(terms, { peersSecret: peersSecret ?? null, noise }),
     ...(plan?.restarts === undefined ? {} : { labels: countLabels(train, recipe.labels.length) }),
     answer: async function* (question, signal) {
       const since = performance.now();
-      if (data !== null && (since - permittedAt > permittedForMs || (noise !== null && question.part >= charged))) {
-        if (noise !== null) charged = Math.max(charged, stepsCharged(noise, question.part));
-        await data.expectPermitted(noise && learningUpTo(noise, whose, charged));
-        permittedAt = performance.now();
-      }
+      await data?.expectPermitted(noise && learningUpTo(noise, whose, stepsCharged(noise, question.part)));
       const { round, step, steps, before, ahead, rate } = question;
       const asked = { ...question, batch: Math.max(question.batch, fewest) };
       const { answer, told } = await source.answer(session(), asked, signal);

@@ -117,6 +117,8 @@ function historyOf(events: readonly TimedEvent[]): StudyHistory {
 
 type StudySource = {
   readonly study: StudyRecord;
+  /** What the records call this hospital's part in it. */
+  readonly run: string;
   readonly events: readonly TimedEvent[];
   /** From the audit log. */
   readonly egress: readonly StudyEgress[];
@@ -125,11 +127,11 @@ type StudySource = {
 
 /** @throws Failure not-approved before the study was agreed to. */
 export function pageOfStudy(
-  { study, events, egress, certificates }: StudySource,
+  { study, run, events, egress, certificates }: StudySource,
   { title, language }: PageRequest,
   nowMs: number,
 ): string {
-  const { terms, agreement, hospital } = study;
+  const { terms, agreement } = study;
   if (agreement === null) throw new Failure('not-approved', 'The terms of this study are not agreed to.');
   const { recipe, model } = terms;
   const { rounds, ...history } = historyOf(events);
@@ -156,7 +158,7 @@ export function pageOfStudy(
     },
     worseOff: [],
     left: { bytes: sent?.relayTotal ?? 0, hasStates: (sent?.sent.activations ?? 0) > 0 },
-    takenOut: isRegistered ? takenOutOf(certificates, `study-${terms.id}-${hospital}`) : [],
+    takenOut: isRegistered ? takenOutOf(certificates, run) : [],
     model: { name: model.name, sha256: model.sha256 },
     adapter: {
       kind: recipe.adapter,

@@ -158,7 +158,7 @@ const writing = { maxNewTokens: 256, temperature: 0, topP: 1, seed: 1 } as const
 
 /** The job of a study that was agreed to, or left. @throws Failure not-approved, study-invalid, invitation-invalid. */
 export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | LeavingJob | AskingJob> {
-  const { dataRoot, study, threads, accelerators, asks, compares } = start;
+  const { dataRoot, study, threads, accelerators, asks, compares, takesBack } = start;
   const folder = new StudyFolder(dataRoot, study);
   const bytes = await folder.invitationBytes();
   const { invitation, officeKey } = readInvitation(bytes);
@@ -175,6 +175,7 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
   const place = { storeRoot: dataFolders(dataRoot).models, threads };
   if (asks !== undefined) return { ...link, ...place, isAsking: true, ...asks, ...writing };
   if ((await folder.leftAtMs()) !== null) return { ...link, isLeaving: true };
+  if (takesBack === true) return { ...link, isLeaving: true, takesBack };
   return {
     ...link,
     ...place,

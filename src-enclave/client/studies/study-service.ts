@@ -20,12 +20,12 @@ import type { PolicySummary, StudyRecord } from '../../protocol/study/study-reco
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../runs/compute/shielded-engine.ts';
-import { eventsOfFolder } from '../../runs/folder/study-events.ts';
+import { eventsOfFolder } from '../../storage/study-events.ts';
 import { evidenceFolder } from '../hospital/hospital-folder.ts';
 import { privacyHere } from '../hospital/round-options.ts';
 import { adapterFolderIn } from '../hospital/while-open.ts';
 import { savingFailure, underFreeName } from '../save-place.ts';
-import { StudyData } from './study-data.ts';
+import { studyDataHandlers } from './study-data.ts';
 import { ownPrivacy, StudyFolder, studyFolder, type Agreement } from './study-folder.ts';
 import { readStudyRows } from './study-rows.ts';
 
@@ -37,7 +37,6 @@ export type StudyAdapter = { readonly folder: string; readonly isMasked: boolean
 
 export type StudyService = {
   readonly handlers: Omit<Calls, 'page'>;
-  readonly data: StudyData;
   /** @throws Failure study-invalid. */
   readonly record: (id: string) => Promise<StudyRecord>;
   /** @throws Failure run-nothing-to-export. */
@@ -75,16 +74,12 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
     throw new Failure('run-nothing-to-export', 'No round of this study is combined yet, so there is no adapter.');
   };
 
-  const uses = new StudyData({
-    open: openDataset,
-    eventsOf: events,
-    useOf: async (id) => {
-      const { agreement } = await agreed(id);
-      const { hospital, terms } = await recordOf(id);
-      if (agreement.data === null || !('dataset' in agreement.data))
-        throw new TypeError('this study learns from no registered dataset');
-      return { ...agreement.data, termsHash: agreement.termsHash, run: `study-${terms.id}-${hospital}` };
-    },
+  const uses = studyDataHandlers(openDataset, async (id) => {
+    const { agreement, folder } = await agreed(id);
+    const { hospital, terms } = await recordOf(id);
+    if (agreement.data === null || !('dataset' in agreement.data))
+      throw new TypeError('this study learns from no registered dataset');
+    return { ...agreement.data, termsHash: agreement.termsHash, folder: folder.path, terms, hospital };
   });
 
   const handlers: StudyService['handlers'] = {
@@ -243,12 +238,9 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       });
     },
 
-    openData: async ({ id, publicKey, isCompared }) => ({ sealed: await uses.open(id, publicKey, isCompared) }),
-    expectPermitted: async ({ id, learning }) => await uses.expectPermitted(id, learning),
-    goOnWithout: async ({ id }) => await uses.goOnWithout(id),
-    closeData: async ({ id, how }) => await uses.close(id, how),
+    ...uses,
   };
-  return { handlers, data: uses, record: recordOf, adapter };
+  return { handlers, record: recordOf, adapter };
 }
 
 async function inNewFolder(target: string, name: string, fill: (path: string) => Promise<void>): Promise<Saved> {

@@ -237,14 +237,13 @@ export const enclaveContract = {
       study.extend({ publicKey: z.string(), isCompared: z.boolean() }),
       z.object({ sealed: z.string() }),
     ),
-    /**
-     * Before each round, with what it takes of people (null: no noise hides them). `hasLostPeople`: people were withdrawn, and the
-     * process has to read the rows again.
-     */
-    expectPermitted: invoke(
-      study.extend({ learning: learningSchema.nullable() }),
-      z.object({ hasLostPeople: z.boolean() }),
+    /** These answer for its registered dataset, as `Permit` of host/permitted-hospital.ts says. */
+    beginData: invoke(study.extend({ isCompared: z.boolean() }), z.void()),
+    askPermit: invoke(
+      study.extend({ learning: learningSchema.nullish(), hasNews: z.boolean() }),
+      z.enum(['go-on', 'read-again']),
     ),
+    hasStatesAtServer: invoke(study, z.boolean()),
     /** A person lets it go on that a withdrawal had stopped, without the rows that were taken out. */
     goOnWithout: invoke(study, z.void()),
     closeData: invoke(study.extend({ how: z.enum(['done', 'cancelled', 'failed']) }), z.void()),

@@ -60,7 +60,7 @@ export const withdrawalEffectSchema = keysFoundSchema.extend({
   /** Null: of whole datasets. */
   people: count.nullable(),
   rows: count,
-  /** Those that a program is at. */
+  /** Those that a program, or the server of a split study, is at. */
   runsStopped: z.array(z.string()),
   notUndone: certificateSchema.shape.notUndone,
 });

@@ -188,7 +188,12 @@ export const certificateSchema = z.strictObject({
   fromNowOn: z.strictObject({
     leftOutOfLoads: z.boolean(),
     contentErased: z.boolean(),
+    /** Confirmed: no program is at them, and no server has their hidden states. */
     runsStopped: z.array(z.string()),
+    /** Told to stop, and not confirmed yet. The certificate is signed anew when they are. */
+    runsStopping: z.array(z.string()).exactOptional(),
+    /** Split studies whose server had hidden states of the rows; `isDeleted` once it has said so. */
+    hiddenStates: z.array(z.strictObject({ run: z.string(), isDeleted: z.boolean() })).exactOptional(),
   }),
   /** Runs and model versions that had used the rows: what they learned is not undone. */
   notUndone: z.array(
@@ -198,6 +203,8 @@ export const certificateSchema = z.strictObject({
       firstRound: z.int().positive().nullable(),
       lastRound: z.int().positive().nullable(),
       models: z.array(hash),
+      /** A study that had not ended: all its later models build on these. `models` has those that this computer has heard of. */
+      hasLaterModels: z.literal(true).exactOptional(),
     }),
   ),
   /**
@@ -208,6 +215,16 @@ export const certificateSchema = z.strictObject({
   audit: z.strictObject({ chain: z.string(), index: count, hash }),
 });
 export type Certificate = z.infer<typeof certificateSchema>;
+
+/** Runs of which a certificate does not say yet that they have stopped, or that their server has deleted hidden states. */
+export function unconfirmedOf({ fromNowOn }: Certificate): Readonly<Record<'atWork' | 'atServer', readonly string[]>> {
+  const { runsStopping = [], hiddenStates = [] } = fromNowOn;
+  const atServer = hiddenStates.flatMap(({ run, isDeleted }) => (isDeleted ? [] : [run]));
+  return { atWork: runsStopping.filter((run) => !atServer.includes(run)), atServer };
+}
+
+export const isConfirmed = (certificate: Certificate): boolean =>
+  Object.values(unconfirmedOf(certificate)).flat().length === 0;
 
 export const signedCertificateSchema = z.strictObject({
   certificate: certificateSchema,

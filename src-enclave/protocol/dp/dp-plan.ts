@@ -78,6 +78,8 @@ export const privacyAccountSchema = z.object({
   runs: z.array(z.object({ run: z.string(), steps: z.int().positive(), epsilon: z.number().nonnegative() })),
   /** Runs that learned from it without noise: of them the account knows nothing. */
   withoutNoise: z.int().nonnegative(),
+  /** Datasets about the same people: their runs and budgets count here too. */
+  sharedWith: z.array(z.string()).optional(),
 });
 export type PrivacyAccount = z.infer<typeof privacyAccountSchema>;
 
@@ -87,5 +89,7 @@ export const learningSchema = noisyTrainingSchema.omit({ people: true }).extend(
   party: z.string().min(1).max(150),
   /** A person may be in the rows of several of them. */
   sharesPeople: z.boolean(),
+  /** Steps of the whole training, where that is known. */
+  planned: z.int().positive().optional(),
 });
 export type Learning = z.infer<typeof learningSchema>;

@@ -116,11 +116,15 @@ export type HospitalJob = z.infer<typeof hospitalJobSchema>;
 /** Tells the server that this hospital leaves. Reads neither data nor model. */
 export const leavingJobSchema = hospitalJobSchema
   .pick({ invitation: true, officeKey: true, folder: true, padFolder: true, server: true, reattestEveryMs: true })
-  .extend({ isLeaving: z.literal(true) });
+  .extend({
+    isLeaving: z.literal(true),
+    /** It keeps its place, and only has the server delete its hidden states. */
+    takesBack: z.literal(true).optional(),
+  });
 export type LeavingJob = z.infer<typeof leavingJobSchema>;
 
 /** Asks the model that the server of a split study keeps. Reads no data. */
-export const askingJobSchema = leavingJobSchema.omit({ isLeaving: true }).extend({
+export const askingJobSchema = leavingJobSchema.omit({ isLeaving: true, takesBack: true }).extend({
   isAsking: z.literal(true),
   storeRoot: text,
   threads: z.int().positive(),
@@ -161,5 +165,7 @@ export const studyStartSchema = z.strictObject({
   asks: askingJobSchema.pick({ question: true, pair: true }).optional(),
   /** Only compares its adapter with what this hospital reaches alone. */
   compares: z.literal(true).optional(),
+  /** Only has its server delete the hidden states of this hospital. */
+  takesBack: z.literal(true).optional(),
 });
 export type StudyStart = z.infer<typeof studyStartSchema>;

@@ -11,7 +11,7 @@ import { casesIn, withConfusion } from '../../protocol/results/case-figures.ts';
 import { pointToFind, type Decision } from '../../protocol/results/decision.ts';
 import type { Confusion, Metrics, RunEvent } from '../../protocol/results/run-events.ts';
 import { accuracy, macroF1OfOccurring, matthewsCorrelation } from '../../training/evaluation/confusion.ts';
-import { eventsOfFolder, studyEventsFile } from '../folder/study-events.ts';
+import { eventsOfFolder, studyEventsFile } from '../../storage/study-events.ts';
 import { RunFolder } from '../folder/run-folder.ts';
 
 type Tested = { readonly metrics: Metrics; readonly confusion: Confusion | null };

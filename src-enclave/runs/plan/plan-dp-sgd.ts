@@ -146,11 +146,11 @@ export function whose({ privacy, data }: RunPlan, name: string): Pick<Learning, 
 }
 
 export function learningUpTo(
-  { noiseMultiplier, sampleRate }: Pick<NoisyTraining, 'noiseMultiplier' | 'sampleRate'>,
+  { noiseMultiplier, sampleRate, steps: planned }: Omit<NoisyTraining, 'people'>,
   who: Pick<Learning, 'party' | 'sharesPeople'>,
   steps: number,
 ): Learning {
-  return { noiseMultiplier, sampleRate, steps, ...who };
+  return { noiseMultiplier, sampleRate, steps, planned, ...who };
 }
 
 /** How a virtual hospital, or the server of a split model, hides people in a round; null where the run hides nobody. */

@@ -15,9 +15,6 @@ import {
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { RunContext } from '../run-context.ts';
 
-/** In the run's folder, until all is trained. */
-export const statesFolder = 'hidden-states';
-
 type Sent = { readonly offer: Offer; readonly bytes: number; readonly examples: number };
 
 /** @param hospitals Whose texts they are, by name. */
@@ -34,7 +31,6 @@ export async function* computeStates(
   const totalBytes = bytesOf([...hospitals.values()].flat());
   const sent = new Map<string, Sent>();
   let doneBytes = 0;
-  registered?.expectPermitted();
   for (const [hospital, texts] of hospitals) {
     yield { kind: 'states', hospital: hospital, doneBytes, totalBytes };
     const key = randomBytes(32);
@@ -43,6 +39,7 @@ export async function* computeStates(
     let bytes = 0;
     await cache.missing(hospital, { key, parts });
     for (const [from, to] of planParts(texts, width, split.format)) {
+      registered?.expectPermitted();
       const part = texts.slice(from, to);
       const { about, records } = await computePart(session, part, initial, options, signal);
       const sealed = sealRecords(key, about, records);

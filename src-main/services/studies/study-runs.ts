@@ -3,7 +3,13 @@
 
 import { availableParallelism } from 'node:os';
 import { Failure } from '../../../src-enclave/base/failure.ts';
-import { HospitalKilled, startHospital, type HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
+import {
+  HospitalKilled,
+  startHospital,
+  type HospitalProcess,
+  type HospitalProcessOptions,
+} from '../../../src-enclave/host/hospital-host.ts';
+import { PermittedHospital } from '../../../src-enclave/host/permitted-hospital.ts';
 import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { HospitalEvent, SealedClass, ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
@@ -14,6 +20,7 @@ import type { Shell } from '../shell.ts';
 import { acceleratorOf } from './study-accelerator.ts';
 import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
 import { askModel, compareWithAlone, type Question } from './study-errands.ts';
+import { permitOf } from './study-permit.ts';
 import { hasWork, newStudy, stateOf, viewOf, type Study } from './study-state.ts';
 
 const noticeMs = 150;
@@ -259,25 +266,20 @@ export class StudyRuns {
     const { host } = new URL(record.server);
     study.failure = null;
     study.progress = unlinked({ ...study.progress, refusal: null }, startedAtMs, 'preparing');
-    const running = startHospital({
-      job: { dataRoot, study: id, threads: availableParallelism(), ...errand },
+    const optionsFor = (isTakingBack: boolean): HospitalProcessOptions => ({
+      job: {
+        dataRoot,
+        study: id,
+        threads: availableParallelism(),
+        ...errand,
+        ...(isTakingBack && { takesBack: true }),
+      },
       onAnswer,
       fork: shell.fork,
       modulePath: shell.hospitalModule,
       ...(errand === null ? acceleratorOf(record, shell, enclave) : {}),
       ...(shell.proxyOf === null ? {} : { proxyOf: shell.proxyOf }),
       onOutput,
-      data: {
-        grantTo: async (publicKey) => (await enclave.openData({ id, publicKey, isCompared: errand !== null })).sealed,
-        expectPermitted: async (learning) => {
-          const { hasLostPeople } = await enclave.expectPermitted({ id, learning });
-          if (!hasLostPeople) return;
-          study.startsAgain = true;
-          running.stop();
-          // Never answered: the process that asks is ending.
-          await new Promise(() => undefined);
-        },
-      },
       onConnect: () => onConnect(host),
       onCounted: (counted) => {
         const of = { study: study.record.terms.id, process: running.processId ?? 0 };
@@ -295,17 +297,16 @@ export class StudyRuns {
       },
       onEvent: (event, atMs) => this.#heard(study, event, atMs, atMs >= startedAtMs),
     });
+    const permit = permitOf(study, enclave);
+    const running = permit === null ? startHospital(optionsFor(false)) : new PermittedHospital({ permit, optionsFor });
     study.process = running;
     study.over = running.ended
       .then(
         () => null,
         (error: unknown) => error,
       )
-      .then(async (error) => {
-        await this.#closeData(study, error, running);
-        // Whoever asked is told what went wrong.
-        this.#ended(study, running, errand === null ? error : null);
-      });
+      // Whoever asked is told what went wrong.
+      .then((error) => this.#ended(study, running, errand === null ? error : null));
     this.#changed(study);
     return running;
   }
@@ -316,18 +317,6 @@ export class StudyRuns {
     study.startsAgain = false;
     study.process?.stop();
     await study.over;
-  }
-
-  async #closeData(
-    { record, progress, errand }: Study,
-    error: unknown,
-    { wasStopped }: HospitalProcess,
-  ): Promise<void> {
-    if ((record.agreement?.registered ?? null) === null) return;
-    const isDone = errand === null ? progress.phase === 'finished' : error === null && !wasStopped;
-    const how = isDone ? 'done' : wasStopped || isCancelled(error) ? 'cancelled' : 'failed';
-    // An enclave that has ended holds nothing.
-    await this.#options.enclave.closeData({ id: record.id, how }).catch(() => {});
   }
 
   #heard(study: Study, event: HospitalEvent, atMs: number, isLive: boolean): void {

@@ -26,7 +26,7 @@ export type Study = {
   errand: Errand | null;
   /** Resolves when the process is gone and what it held is closed. */
   over: Promise<void>;
-  /** Its rows have changed: it starts again when it has stopped. */
+  /** What computes for it has changed: it starts again when it has stopped. */
   startsAgain: boolean;
   bytesOut: number;
   bytesIn: number;

@@ -29,7 +29,7 @@ export function PrivacyCard({
     const changed = await attempt(api.datasets.limitPrivacy({ dataset, epsilon: budget }));
     if (changed !== undefined) setAccount(changed);
   };
-  const { epsilon, budget: most, withoutNoise } = account;
+  const { epsilon, budget: most, withoutNoise, sharedWith } = account;
   const right = format.count(rightOfHundred(account));
   return (
     <Card title={t('data.privacy.title')} help={t('data.privacy.help')}>
@@ -49,6 +49,7 @@ export function PrivacyCard({
             : t('data.privacy.guesses', { right, epsilon: format.epsilon(epsilon) })}
         </p>
         {withoutNoise === 0 ? null : <p>{t('data.privacy.withoutNoise', { count: withoutNoise })}</p>}
+        {sharedWith === undefined ? null : <p>{t('data.privacy.shared', { datasets: sharedWith.join(', ') })}</p>}
         <NumberField
           label={t('data.privacy.budget')}
           value={budget}

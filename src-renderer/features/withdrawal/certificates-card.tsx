@@ -1,9 +1,10 @@
 // Signed certificates of what was taken out: how many, never who.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import type { SignedCertificate } from '../../../src-main/contract/index.ts';
+import { unconfirmedOf, type SignedCertificate } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { api, listen } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
@@ -14,9 +15,18 @@ export async function saveCertificate(id: string): Promise<void> {
   tellSaved(await attempt(api.withdrawals.save({ id })), 'common.savedTo');
 }
 
+/** A server confirms without anything here changing. */
+const lookAgainMs = 3000;
+
 export function CertificatesCard(): ReactElement | null {
   const { t, format } = useTexts();
   const [signed, setSigned] = useState<readonly SignedCertificate[]>([]);
+  const unconfirmed = signed.flatMap(({ certificate }) => {
+    const { atWork, atServer } = unconfirmedOf(certificate);
+    const what = atServer.length > 0 ? ('atServer' as const) : ('atWork' as const);
+    return atWork.length + atServer.length === 0 ? [] : [{ id: certificate.id, what }];
+  });
+  const isWaiting = unconfirmed.length > 0;
   useEffect(() => {
     // What cannot be read now is read with the next change.
     const read = (): void =>
@@ -25,64 +35,76 @@ export function CertificatesCard(): ReactElement | null {
         () => undefined,
       );
     read();
-    return listen('datasets.changed', read);
-  }, []);
+    const timer = isWaiting ? setInterval(read, lookAgainMs) : undefined;
+    const stop = listen('datasets.changed', read);
+    return () => {
+      clearInterval(timer);
+      stop();
+    };
+  }, [isWaiting]);
   if (signed.length === 0) return null;
   return (
-    <Card title={t('withdrawal.certificates')} help={t('withdrawal.certificatesHelp')} padding="none">
-      <SimpleTable
-        label={t('withdrawal.certificates')}
-        rows={signed.toReversed()}
-        rowKey={({ certificate }: SignedCertificate) => certificate.id}
-        columns={[
-          {
-            id: 'id',
-            header: t('withdrawal.columns.id'),
-            isRowHeader: true,
-            cell: ({ certificate }) => certificate.id,
-          },
-          {
-            id: 'scope',
-            header: t('common.takenOut'),
-            isWrapping: true,
-            cell: ({ certificate: { scope, unmatched } }) =>
-              unmatched === undefined
-                ? t(`withdrawal.scopes.${scope}`)
-                : t('withdrawal.withUnmatched', {
-                    count: unmatched.keys,
-                    keys: format.count(unmatched.keys),
-                    scope: t(`withdrawal.scopes.${scope}`),
-                  }),
-          },
-          {
-            id: 'rows',
-            header: t('common.rows'),
-            align: 'end',
-            cell: ({ certificate }) => format.count(certificate.rows),
-          },
-          {
-            id: 'at',
-            header: t('common.when'),
-            priority: 2,
-            cell: ({ certificate }) => format.dateTime(certificate.atMs),
-          },
-          {
-            id: 'save',
-            header: t('withdrawal.save'),
-            isHeaderHidden: true,
-            align: 'end',
-            cell: ({ certificate }) => (
-              <Button
-                size="sm"
-                label={t('withdrawal.saveOf', { id: certificate.id })}
-                onPress={() => void saveCertificate(certificate.id)}
-              >
-                {t('withdrawal.save')}
-              </Button>
-            ),
-          },
-        ]}
-      />
-    </Card>
+    <>
+      {unconfirmed.map(({ id, what }) => (
+        <Note key={id} tone="caution" title={t('withdrawal.unconfirmed.title', { id })}>
+          {t(`withdrawal.unconfirmed.${what}`)}
+        </Note>
+      ))}
+      <Card title={t('withdrawal.certificates')} help={t('withdrawal.certificatesHelp')} padding="none">
+        <SimpleTable
+          label={t('withdrawal.certificates')}
+          rows={signed.toReversed()}
+          rowKey={({ certificate }: SignedCertificate) => certificate.id}
+          columns={[
+            {
+              id: 'id',
+              header: t('withdrawal.columns.id'),
+              isRowHeader: true,
+              cell: ({ certificate }) => certificate.id,
+            },
+            {
+              id: 'scope',
+              header: t('common.takenOut'),
+              isWrapping: true,
+              cell: ({ certificate: { scope, unmatched } }) =>
+                unmatched === undefined
+                  ? t(`withdrawal.scopes.${scope}`)
+                  : t('withdrawal.withUnmatched', {
+                      count: unmatched.keys,
+                      keys: format.count(unmatched.keys),
+                      scope: t(`withdrawal.scopes.${scope}`),
+                    }),
+            },
+            {
+              id: 'rows',
+              header: t('common.rows'),
+              align: 'end',
+              cell: ({ certificate }) => format.count(certificate.rows),
+            },
+            {
+              id: 'at',
+              header: t('common.when'),
+              priority: 2,
+              cell: ({ certificate }) => format.dateTime(certificate.atMs),
+            },
+            {
+              id: 'save',
+              header: t('withdrawal.save'),
+              isHeaderHidden: true,
+              align: 'end',
+              cell: ({ certificate }) => (
+                <Button
+                  size="sm"
+                  label={t('withdrawal.saveOf', { id: certificate.id })}
+                  onPress={() => void saveCertificate(certificate.id)}
+                >
+                  {t('withdrawal.save')}
+                </Button>
+              ),
+            },
+          ]}
+        />
+      </Card>
+    </>
   );
 }

@@ -69,7 +69,9 @@ function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement
   const nameOf = (run: string): string => {
     const known = runs.find(({ id }) => id === run);
     if (known !== undefined) return words.name(known);
-    return studies.find(({ terms, hospital }) => run === `study-${terms.id}-${hospital}`)?.terms.title ?? run;
+    return (
+      studies.find(({ terms, hospital }) => run.split('.')[0] === `study-${terms.id}-${hospital}`)?.terms.title ?? run
+    );
   };
   const used = notUndone.flatMap(({ run, firstRound, lastRound }) =>
     firstRound === null || lastRound === null ? [] : [{ run, firstRound, lastRound }],

@@ -76,6 +76,7 @@ export const data: Texts<typeof english> = {
     withoutNoise_one: '{{count}} Lauf hat ohne Rauschen daraus gelernt. Was sein Modell verrät, ist unbegrenzt.',
     withoutNoise_other:
       '{{count}} Läufe haben ohne Rauschen daraus gelernt. Was ihre Modelle verraten, ist unbegrenzt.',
+    shared: 'Dieselben Menschen stehen in {{datasets}}: Deren Läufe zählen mit, und es gilt das kleinste Budget.',
     budget: 'So viel dürfen alle Läufe zusammen höchstens verraten',
     budgetHelp:
       'Kleiner verbirgt mehr und kostet Genauigkeit. Ein Lauf endet, bevor er mehr verriete; ohne Rauschen beginnt keiner.',

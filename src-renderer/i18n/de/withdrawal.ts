@@ -68,6 +68,12 @@ export const withdrawal: Texts<typeof english> = {
   saveOf: 'Bescheinigung {{id}} speichern',
   certificates: 'Bescheinigungen',
   certificatesHelp: 'jede steht auch im Prüfprotokoll',
+  unconfirmed: {
+    title: 'Die Bescheinigung {{id}} ist noch nicht vollständig.',
+    atWork: 'Ein Lauf soll anhalten. Die Bescheinigung nennt ihn als angehalten, sobald das bestätigt ist.',
+    atServer:
+      'Der Server einer Studie hat noch nicht bestätigt, dass er die verborgenen Zustände dieser Zeilen gelöscht hat, und kann noch daraus lernen. Lassen Sie die Studie hier so lange laufen.',
+  },
   columns: { id: 'Bescheinigung' },
   nobody: {
     title_one: 'Niemand hier hat den Schlüssel {{keys}}.',

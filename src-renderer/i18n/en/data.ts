@@ -70,6 +70,7 @@ export const data = defineTexts({
       'Somebody who sees all these models, and knows all other records, can tell whether a given person is in this data about {{right}} times in 100. A coin is right 50 times (ε {{epsilon}}). Where the data does not say whose a row is, that holds for a row.',
     withoutNoise_one: '{{count}} run learned from it without noise. Nothing bounds what its model tells.',
     withoutNoise_other: '{{count}} runs learned from it without noise. Nothing bounds what their models tell.',
+    shared: 'The same people are in {{datasets}}: their runs count here too, and the smallest budget holds.',
     budget: 'The most that all runs together may tell',
     budgetHelp:
       'Smaller hides more, and costs accuracy. A run stops before it would exceed this; without noise, none begins.',

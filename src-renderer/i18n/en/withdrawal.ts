@@ -57,6 +57,12 @@ export const withdrawal = defineTexts({
   saveOf: 'Save certificate {{id}}',
   certificates: 'Certificates',
   certificatesHelp: 'each is also in the audit log',
+  unconfirmed: {
+    title: 'Certificate {{id}} is not complete yet.',
+    atWork: 'A run has been told to stop. The certificate says that it has stopped once that is confirmed.',
+    atServer:
+      'A study’s server has not confirmed that it deleted the hidden states of these rows, and can still learn from them. Keep the study running here until it has.',
+  },
   columns: { id: 'Certificate' },
   nobody: {
     title_one: 'Nobody here has the key {{keys}}.',

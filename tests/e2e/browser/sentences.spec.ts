@@ -195,7 +195,13 @@ test('every number on the page for colleagues of a study is that of its record',
     { kind: 'finished', adapterHash, rounds: rounds.length, folder: null },
     { kind: 'compared', ...compared },
   ];
-  const source = { study, events: events.map((event) => ({ event, atMs: finishedAtMs })), egress, certificates: [] };
+  const source = {
+    study,
+    run: 'study',
+    events: events.map((event) => ({ event, atMs: finishedAtMs })),
+    egress,
+    certificates: [],
+  };
   await page.setContent(pageOfStudy(source, { title: study.terms.title, language: 'en' }, pictureNowMs));
   await expectTrue(page, [...sentencesOfStudy(study), ...sentencesOfStudyPage(study, sent, { ...made, finishedAtMs })]);
 });

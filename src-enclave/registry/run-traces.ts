@@ -1,0 +1,62 @@
+// What the folder of a run, or of a part in a study, shows of it: whether a program is at it, which rounds it was in, and whether hidden
+// states of its rows are anywhere. A certificate rests on these, not on what a run was told to do.
+
+import { existsSync } from 'node:fs';
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../base/atomic-file.ts';
+import { hasCode } from '../base/failure.ts';
+import { isFolderTaken } from '../base/folder-lock.ts';
+import { areVoided, hiddenStatesFolder, maybeAtServer, removeParts, statesFiles } from '../storage/sent-states.ts';
+import { eventsOfFolder } from '../storage/study-events.ts';
+import type { DatasetRegistry, UsePlace } from './datasets.ts';
+
+/** Where the folder is not known, until it has ended in order. */
+export async function isAtWork({ folder, hasEnded }: UsePlace): Promise<boolean> {
+  if (hasEnded || folder === null) return !hasEnded;
+  return await isFolderTaken(folder).catch((error: unknown) => !hasCode(error, 'ENOENT', 'ENOTDIR'));
+}
+
+const statesOf = ({ kind, folder }: UsePlace): string | null =>
+  kind === 'join' && folder !== null ? join(folder, hiddenStatesFolder) : null;
+
+export function hasStatesAtServer(use: UsePlace): boolean {
+  const states = statesOf(use);
+  return states !== null && maybeAtServer(states);
+}
+
+/** After `voidStates`: whether the server has said that they are gone. A folder that was moved or deleted shows nothing. */
+export function areStatesDeleted(use: UsePlace): boolean {
+  const states = statesOf(use);
+  return states !== null && existsSync(use.folder ?? '') && !areVoided(states);
+}
+
+/** Rows behind its hidden states were withdrawn. A program that is at work deletes them itself. */
+export async function voidStates(use: UsePlace): Promise<void> {
+  const states = statesOf(use);
+  if (states !== null && maybeAtServer(states)) await writeFileAtomically(join(states, statesFiles.voided), '', 0o600);
+  if (await isAtWork(use)) return;
+  await (states === null ? removeStates(use) : removeParts(states));
+}
+
+/** Of a run on this computer: its own, and those of its virtual hospitals and their server. */
+export async function removeStates({ folder }: UsePlace): Promise<void> {
+  if (folder === null || !existsSync(folder)) return;
+  const federation = join(folder, 'federation');
+  const parties = existsSync(federation) ? await readdir(federation, { withFileTypes: true }) : [];
+  const holders = [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
+  for (const holder of holders) await rm(join(holder, hiddenStatesFolder), { recursive: true, force: true });
+}
+
+/** Writes down the rounds that a part in a study has told of. Returns whether the study may have gone on since. */
+export async function catchUp({ run, kind, folder }: UsePlace, datasets: DatasetRegistry): Promise<boolean> {
+  if (kind !== 'join' || folder === null) return false;
+  const events = (await eventsOfFolder(folder)).map(({ event }) => event);
+  const known = datasets.modelsOf(run);
+  const begun = events.flatMap((event) => (event.kind === 'announced' ? [event.round] : []));
+  for (const round of new Set([...begun.slice(0, 1), ...begun.slice(-1)])) datasets.recordRoundBegun(run, round);
+  for (const event of events)
+    if (event.kind === 'published' && !known.some(({ round }) => round === event.round))
+      datasets.recordRound(run, event.round, event.adapterHash);
+  return events.every((event) => event.kind !== 'finished');
+}

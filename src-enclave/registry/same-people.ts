@@ -1,0 +1,78 @@
+// Which datasets are about the same people, whatever they are called: one that is imported again, in whole or in part, must not get a
+// fresh privacy account. Told by the hashes of person keys, and where there are none in common by texts that are the same.
+
+import { hash } from 'node:crypto';
+import { z } from 'zod';
+import { countedAs } from '../storage/person-key.ts';
+import type { Vault } from '../storage/vault.ts';
+import type { DatasetRegistry } from './datasets.ts';
+
+/** Fewer equal texts are chance: "No findings." stands in many files. */
+const leastSameTexts = 10;
+/** Of each kind, that outlast the rows. */
+const marksKept = 256;
+
+type Registry = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
+/** 52 bits of a hash each. */
+type Marks = { readonly person: Set<number>; readonly text: Set<number> };
+
+/** Those of `others` that have people in common with a dataset, or with one that has. */
+export type Related = (dataset: string, others: readonly string[]) => Promise<readonly string[]>;
+
+/** Compares two datasets once. */
+export function relatedIn(registry: Registry): Related {
+  const compared = new Map<string, boolean>();
+  return async (dataset, others) => {
+    const group = new Set([dataset]);
+    for (const member of group) {
+      let own: Marks | null = null;
+      for (const other of others) {
+        if (group.has(other)) continue;
+        const pair = [member, other].toSorted().join(' ');
+        if (!compared.has(pair)) {
+          own ??= await marksOf(member, registry);
+          compared.set(pair, overlap(own, await marksOf(other, registry)));
+        }
+        if (compared.get(pair) === true) group.add(other);
+      }
+    }
+    return [...group].slice(1);
+  };
+}
+
+/** Before the rows of a dataset are erased: a sample of marks by which they are known if they come again. */
+export async function keepMarks(dataset: string, registry: Registry): Promise<void> {
+  const marks = await marksOf(dataset, registry);
+  const { database } = registry.vault;
+  database.transaction(() => {
+    for (const kind of ['person', 'text'] as const)
+      for (const mark of Float64Array.from(marks[kind]).toSorted().subarray(0, marksKept))
+        database.run('insert into erased_mark values (?, ?, ?) on conflict do nothing', [dataset, kind, mark]);
+  });
+}
+
+function overlap(one: Marks, other: Marks): boolean {
+  const inBoth = (kind: keyof Marks): number => [...one[kind]].filter((mark) => other[kind].has(mark)).length;
+  if (inBoth('person') > 0) return true;
+  const same = inBoth('text');
+  return same > 0 && same >= Math.min(leastSameTexts, one.text.size, other.text.size);
+}
+
+async function marksOf(dataset: string, { vault, datasets }: Registry): Promise<Marks> {
+  const marks: Marks = { person: new Set(), text: new Set() };
+  const row = z.object({ kind: z.enum(['person', 'text']), mark: z.number() });
+  for (const { kind, mark } of vault.database.all(
+    'select kind, mark from erased_mark where dataset = ?',
+    [dataset],
+    row,
+  ))
+    marks[kind].add(mark);
+  for (const { card, state } of datasets.versionsOf(dataset)) {
+    if (state === 'removed' || state === 'damaged') continue;
+    for await (const { person, first, second } of datasets.rows(card)) {
+      if (person !== null) marks.person.add(countedAs(person));
+      marks.text.add(countedAs(hash('sha256', `${first}\u0000${second ?? ''}`)));
+    }
+  }
+  return marks;
+}

@@ -1,0 +1,101 @@
+// Answers for the registered dataset of a hospital's part in a study, for the command and the app alike: whether it may begin and go on,
+// and what a round takes of its people. host/permitted-hospital.ts asks, and does what follows from the answers.
+
+import { mkdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { writeFileAtomically } from '../base/atomic-file.ts';
+import { whileDoing } from '../base/failure.ts';
+import { readTextIfThere } from '../base/read-if-there.ts';
+import type { Permit, PermitAnswer, PermitQuestion } from '../host/permitted-hospital.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import type { OpenDataset, OpenDatasets, UseEnd } from '../registry/dataset-access.ts';
+import { hiddenStatesFolder, maybeAtServer } from '../storage/sent-states.ts';
+import { eventsOfFolder } from '../storage/study-events.ts';
+
+const nameFile = 'run-name';
+
+type Part = { readonly folder: string; readonly terms: Pick<StudyTerms, 'id'>; readonly hospital: string };
+
+export type StudyUse = Part & {
+  readonly dataset: string;
+  /** Among the records. */
+  readonly study: string;
+  readonly termsHash: string;
+  /** Only to measure what joining brought: no model that learns from the rows is kept. */
+  readonly isCompared: boolean;
+};
+
+/** What the records call a part in a study: the folder says, since two studies may have one title. Earlier releases went by the title. */
+export async function runOfStudy({ folder, terms, hospital }: Part): Promise<{ run: string; isResumed: boolean }> {
+  const kept = await readTextIfThere(join(folder, nameFile));
+  if (kept !== null) return { run: kept.trim(), isResumed: true };
+  return { run: `study-${terms.id}-${hospital}`, isResumed: (await eventsOfFolder(folder)).length > 0 };
+}
+
+export class StudyPermit implements Permit {
+  readonly #open: OpenDatasets;
+  readonly #use: StudyUse;
+  #dataset: OpenDataset | null = null;
+
+  constructor(open: OpenDatasets, use: StudyUse) {
+    this.#open = open;
+    this.#use = use;
+  }
+
+  /** @throws Failure vault-locked, not-permitted, people-withdrawn, dataset-missing, dataset-damaged. */
+  async begin(): Promise<void> {
+    await this.end('cancelled');
+    const { folder, isCompared } = this.#use;
+    const { run, isResumed } = await runOfStudy(this.#use);
+    const dataset = await this.#opened();
+    const name = await dataset.begin(
+      isCompared
+        ? { run: `${run}-alone`, folder: null, isResumed: false }
+        : { run, folder: resolve(folder), isResumed },
+    );
+    this.#dataset = dataset;
+    if (isCompared || isResumed) return;
+    await whileDoing(`making ${folder}`, mkdir(folder, { recursive: true, mode: 0o700 }), 'join again');
+    await whileDoing(
+      `writing in ${folder}`,
+      writeFileAtomically(join(folder, nameFile), `${name}\n`, 0o600),
+      'join again',
+    );
+  }
+
+  /** After a withdrawal that had stopped it. @throws Failure vault-locked, not-permitted, dataset-missing. */
+  async goOnWithout(): Promise<void> {
+    await (await this.#opened()).goOnWithout((await runOfStudy(this.#use)).run);
+  }
+
+  async grantTo(publicKey: string): Promise<string> {
+    // The process that answers was started anew.
+    if (this.#dataset === null) await this.begin();
+    return await (this.#dataset ?? (await this.#opened())).grantTo(publicKey);
+  }
+
+  async ask({ learning, hasNews }: PermitQuestion): Promise<PermitAnswer> {
+    const dataset = this.#dataset;
+    if (dataset === null) return 'read-again';
+    if (hasNews) await dataset.catchUp();
+    dataset.expectPermitted();
+    if (dataset.hasLostPeople()) return 'read-again';
+    if (learning !== undefined) await dataset.spend(learning);
+    return 'go-on';
+  }
+
+  async hasStatesAtServer(): Promise<boolean> {
+    return await Promise.resolve(maybeAtServer(join(this.#use.folder, hiddenStatesFolder)));
+  }
+
+  async end(how: UseEnd): Promise<void> {
+    const dataset = this.#dataset;
+    this.#dataset = null;
+    await dataset?.end(how);
+  }
+
+  async #opened(): Promise<OpenDataset> {
+    const { dataset, study, termsHash, isCompared } = this.#use;
+    return await this.#open({ dataset, study, termsHash, kind: isCompared ? 'evaluate' : 'join' });
+  }
+}

@@ -1,0 +1,131 @@
+// The ways round a privacy budget, on the real store: a name that is used again, the same rows under another name, a backup.
+
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { makeBackup, restoreBackup } from '../../src-enclave/registry/backup.ts';
+import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
+import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import { limitPrivacy, privacyAccount } from '../../src-enclave/registry/privacy-account.ts';
+import { relatedIn } from '../../src-enclave/registry/same-people.ts';
+import { withdraw } from '../../src-enclave/registry/withdrawal.ts';
+import { StudyPermit } from '../../src-enclave/runs/study-permit.ts';
+import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
+import { noKeystore } from '../../src-enclave/storage/keystore.ts';
+import { shortRows } from '../support/cli-data.ts';
+import {
+  importFile,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+} from '../support/steward.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const nowMs = (): number => Date.now();
+const termsHash = 'a'.repeat(64);
+/** ε 2.6: a budget of 3 lasts for it once. */
+const learning = { noiseMultiplier: 1.5, sampleRate: 0.1, steps: 50, party: 'ash', sharesPeople: false };
+const rows = shortRows(120);
+
+async function register(data: HospitalData, dataset: string, lines: readonly string[]): Promise<void> {
+  const path = join(temporaryFolder(), 'data.csv');
+  writeFileSync(path, ['pid,chq,faq,entails', ...lines, ''].join('\n'));
+  const task = { task: 'pair', dataset, title: dataset, noun: 'pair', description: '', licence: 'none' } as const;
+  await importFile(data, path, questionAnswers({ task }));
+}
+
+async function hospital(home = temporaryFolder()): Promise<HospitalData> {
+  const data = await openStewardData(home);
+  onTestFinished(() => data.close());
+  data.records.add({ ...pilotStudy, termsHash }, nowMs());
+  data.records.add(pilotApproval, nowMs());
+  await register(data, 'first', rows.slice(0, 60));
+  await limitPrivacy(data.log, 'first', { epsilon: 3, delta: 1e-5 });
+  return data;
+}
+
+async function train(data: HospitalData, dataset: string, isResumed = false): Promise<string> {
+  const open = await datasetAccess(data, nowMs)({ dataset, study: 'pilot', kind: 'train' });
+  const name = await open.begin({ run: '2027-01-05', folder: null, isResumed });
+  await open.spend(learning);
+  await open.end('done');
+  return name;
+}
+
+it('charges a second run, and a second study, of the same name', async () => {
+  const data = await hospital();
+  await train(data, 'first');
+  expect(await train(data, 'first', true)).toBe('2027-01-05');
+  await expect(train(data, 'first')).rejects.toThrow(/does not last/);
+
+  await limitPrivacy(data.log, 'first', { epsilon: 4.5, delta: 1e-5 });
+  const use = {
+    dataset: 'first',
+    study: 'pilot',
+    termsHash,
+    terms: { id: 'wards' },
+    hospital: 'ash',
+    isCompared: false,
+  };
+  const takePart = async (folder: string, steps: number): Promise<void> => {
+    const permit = new StudyPermit(datasetAccess(data, nowMs), { ...use, folder });
+    await permit.begin();
+    await permit.ask({ learning: { ...learning, steps, planned: 50 }, hasNews: false });
+    await permit.end('done');
+  };
+  const folder = temporaryFolder();
+  await takePart(folder, 25);
+  await takePart(folder, 50);
+  // Before its first step, which the budget would last for.
+  await expect(takePart(temporaryFolder(), 1)).rejects.toThrow(/does not last/);
+  expect((await privacyAccount(data.log, 'first')).runs).toMatchObject([
+    { run: '2027-01-05', steps: 50 },
+    { run: 'study-wards-ash', steps: 50 },
+  ]);
+});
+
+it('is one for datasets with people or texts in common, also after the first was erased', async () => {
+  const data = await hospital();
+  await train(data, 'first');
+  const rekeyed = (lines: readonly string[]): string[] => lines.map((line) => `other-${line}`);
+  await register(
+    data,
+    'strangers',
+    rekeyed(rows.slice(60)).map((line, index) => line.replace(',', `,visit ${index} `)),
+  );
+  await train(data, 'strangers');
+  await register(data, 'same-texts', rekeyed(rows.slice(0, 60)));
+  await expect(train(data, 'same-texts')).rejects.toThrow(/with the same people as first\) does not last/);
+
+  await data.log.use(
+    async (log) => await withdraw({ scope: 'dataset', dataset: 'first' }, { ...data, log, hospital: 'Ash', nowMs }),
+  );
+  await register(
+    data,
+    'same-people',
+    rows.slice(0, 60).map((line, index) => line.replace(',', `,again ${index} `)),
+  );
+  expect(await privacyAccount(data.log, 'same-people', relatedIn(data))).toMatchObject({
+    budget: 3,
+    sharedWith: ['first'],
+    runs: [{ run: '2027-01-05 (first)', steps: 50 }],
+  });
+});
+
+it('travels with a backup, and is not counted twice where it comes back', async () => {
+  const [home, elsewhere, copies] = [temporaryFolder(), temporaryFolder(), temporaryFolder()];
+  const data = await hospital(home);
+  await train(data, 'first');
+  const { withoutNoise: _, ...account } = await privacyAccount(data.log, 'first');
+  data.close();
+  const move = async (from: string, name: string, to: string): Promise<void> => {
+    await makeBackup(from, { unlock: { passphrase, keystore: noKeystore }, to: join(copies, name), passphrase }, nowMs);
+    rmSync(join(from, 'vault'), { recursive: true });
+    await restoreBackup(to, join(copies, name), { passphrase }, nowMs);
+    expect(await privacyAccount(openAuditLog(join(to, 'ledger'), nowMs), 'first')).toMatchObject(account);
+  };
+  await move(home, 'there', elsewhere);
+  await move(elsewhere, 'back', home);
+});
