@@ -27,6 +27,7 @@ const patient = {
 /** Whole studies and runs: most of them on processes of their own, and disturbed. */
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
+  'tests/cli/chat.test.ts',
   'tests/cli/whole-letters.test.ts',
   'tests/client/enclave-runs.test.ts',
   'tests/main/browser-shell/program.test.ts',

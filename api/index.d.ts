@@ -1,7 +1,7 @@
 // The types of `import … from 'cloister'`. They name what most programs need; every other flag and key is there too.
 // tests/processes/api.test.ts holds them to the product's own.
 
-export type Task = 'classification' | 'pair' | 'context' | 'generation';
+export type Task = 'classification' | 'pair' | 'context' | 'generation' | 'chat' | 'pretraining';
 
 /** Any flag of the command, in camel case: `maxTokens: 64` is `--max-tokens 64`, `words: false` is `--no-words`. */
 export type Options = { readonly [flag: string]: string | number | boolean | readonly string[] | undefined };

@@ -16,6 +16,7 @@ import { figureRows } from '../protocol/words/case-words.ts';
 import { findingLines } from '../protocol/words/finding-words.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
 import { findingOf, mainMetrics } from '../protocol/results/run-finding.ts';
+import { partsOf, type ShownAnswer } from '../protocol/results/written.ts';
 import { en } from '../report/words/en.ts';
 import { labelTable } from '../protocol/words/label-words.ts';
 import { printable } from './asked.ts';
@@ -77,7 +78,25 @@ export function closingTable(result: RunResult): string {
     ...fieldLines(main),
     ...labelLines(main),
   ];
-  return ['', ...tables.map((line) => `  ${line}`.trimEnd()), '', ...closingLines(result), ''].join('\n');
+  return [
+    '',
+    ...tables.map((line) => `  ${line}`.trimEnd()),
+    '',
+    ...(result.shown ?? []).flatMap(answerLines),
+    ...closingLines(result),
+    '',
+  ].join('\n');
+}
+
+function answerLines(answer: ShownAnswer): readonly string[] {
+  const added = partsOf(answer).flatMap(({ text, kind }) => (kind === undefined ? [] : [`${text} (${kind})`]));
+  const texts = { Input: answer.input, Wanted: answer.wanted, Written: answer.written, Added: added.join(', ') };
+  const lines = Object.entries(texts).flatMap(([name, text]) =>
+    (name === 'Added' && text === '' ? [] : text.split(/\r?\n/)).map(
+      (line, place) => `${(place === 0 ? name : '').padEnd(9)}${printable(line)}`,
+    ),
+  );
+  return [...lines, ''];
 }
 
 const mostLabelLines = 30;
@@ -132,6 +151,10 @@ function closingLines(result: RunResult): readonly string[] {
       printable(`Report   ${join(result.out, 'report.html')}`),
       printable(`Adapter  ${join(result.out, 'adapter')}`),
     );
+    if (mainMetrics(result)?.answers !== undefined)
+      lines.push(
+        'Answers  cloister evaluate --show 5, with this adapter and the same rows, prints some beside the wanted ones',
+      );
   }
   return lines;
 }

@@ -2,7 +2,7 @@
 
 import { flushCompileCache } from 'node:module';
 import { keepYoungHeapSmall } from '../base/source-program.ts';
-import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import type { EvaluateOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { CommandTable } from './commands.ts';
 
@@ -28,6 +28,21 @@ async function findWhatIsFast({
   await tryGraphics(storeRoot, threads);
 }
 
+/** That rows of a registered dataset were read, without their text. */
+async function logShown(ledger: string, { dataset, study }: EvaluateOptions, rows: number): Promise<void> {
+  if (dataset === null || study === null) return;
+  const { openAuditLog } = await import('../ledger/audit-log.ts');
+  await openAuditLog(ledger, () => Date.now()).append({
+    action: 'rows.shown',
+    role: 'steward',
+    outcome: 'done',
+    study,
+    object: { kind: 'dataset', id: dataset.split('@')[0] ?? dataset },
+    ids: { kind: 'answers' },
+    counts: { rows },
+  });
+}
+
 /** @param ledger Folder of the audit log. */
 export function connectedCommands(ledger: string): CommandTable {
   return {
@@ -48,7 +63,10 @@ export function connectedCommands(ledger: string): CommandTable {
     },
     async *evaluate(options, signal, datasets, onReading) {
       const { evaluate } = await import('../runs/evaluation/evaluate.ts');
-      yield* evaluate(options, signal, datasets, onReading);
+      for await (const event of evaluate(options, signal, datasets, onReading)) {
+        if (event.kind === 'result' && event.shown !== undefined) await logShown(ledger, options, event.shown.length);
+        yield event;
+      }
     },
     async *generate(...asked) {
       const { writeAnswer } = await import('../runs/predict/write-answer.ts');

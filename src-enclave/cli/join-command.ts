@@ -11,6 +11,7 @@ import { allRoundsAreComplete } from '../federation/coordinator-status.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
@@ -27,8 +28,14 @@ import { neededText, optionalText, readOr } from './given-flags.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 
-const placeFlags = ['threads', 'shielded', 'masks', 'accelerator', 'epsilon', 'delta'] as const;
+const placeFlags = ['threads', 'weights', 'engine', 'shielded', 'masks', 'accelerator', 'epsilon', 'delta'] as const;
 const defaultReattestMinutes = 30;
+
+/** `gpu` is the first that computes right here. @throws Failure engine-failed. */
+async function engineNamed({ engine, storeRoot }: TrainOptions): Promise<HospitalJob['engine']> {
+  const { resolveComputing } = await import('../engine/choose-engine.ts');
+  return (await resolveComputing({ engine, storeRoot, arithmetic: 'float32' })).engine;
+}
 
 /** How often the server must prove itself again. @throws Failure option-invalid. */
 function reattestMs(given: GivenFlags): number {
@@ -225,7 +232,7 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   if (terms.recipe.sparse !== undefined && options.weights !== 'stored')
     throw new Failure(
       'option-invalid',
-      'This study trains rows of the model itself, which every hospital must have alike. Leave --shielded out.',
+      'This study trains rows of the model itself, which every hospital must have alike. Leave --shielded and --weights out.',
     );
   const isComparing = given['alone'] === true;
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
@@ -237,6 +244,7 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
     storeRoot: context.storeRoot,
     threads,
     weights: options.weights,
+    ...(options.engine === 'auto' ? {} : { engine: await engineNamed(options) }),
     data: {
       ...fileChoicesOf(options),
       labelMap: labelMap(given, labels),

@@ -1,7 +1,7 @@
 // model list, info and remove, once commander has read the flags. Loaded only when one of them runs.
 
-import { totalmem } from 'node:os';
 import { dataFolders } from '../base/data-root.ts';
+import { memoryBytes as ofComputer } from '../base/memory.ts';
 import { partialDownloads, removePartial, type PartialDownload } from '../host/hub/partial-downloads.ts';
 import type { ModelSummary } from '../model/store/model-catalogue.ts';
 import { suggestedModels, writingModelsFor } from '../protocol/results/suggested-models.ts';
@@ -25,7 +25,7 @@ export async function runModelCommand(action: ModelAction, name: string, { conte
       break;
     }
     case 'suggest': {
-      const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+      const memoryBytes = ofComputer();
       const writing = writingModelsFor(memoryBytes);
       const lines = [...describeSuggestions(), '', ...describeWriting(writing, memoryBytes)];
       print({ models: suggestedModels, memoryBytes, writing }, lines);

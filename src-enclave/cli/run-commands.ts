@@ -2,8 +2,10 @@
 
 import { Failure } from '../base/failure.ts';
 import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import { specOf, taskNames } from '../protocol/tasks/index.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { RunCommand } from './commands.ts';
+import { withEarlierFlags } from './earlier-flags.ts';
 import type { ExitCode } from './exit-codes.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
@@ -22,7 +24,8 @@ const runCommand =
     const { isJson, context } = asked;
     const commands: { readonly [Each in keyof Options]: RunCommand<Options[Each]> } = context.commands;
     return await withDatasets(asked, async ({ flags, machine, open }) => {
-      const options = await parsed(flags, () => parse(flags, machine));
+      const all = await withEarlierFlags(flags, context.storeRoot);
+      const options = await parsed(all, () => parse(all, machine));
       return await runToEnd(
         {
           command,
@@ -47,7 +50,9 @@ async function parsed<Given>(flags: GivenFlags, parse: () => Given): Promise<Giv
   try {
     return parse();
   } catch (error) {
-    const lacksColumns = flags['data'] !== undefined && (flags['task'] === undefined || flags['text'] === undefined);
+    const task = taskNames.find((name) => name === flags['task']);
+    const isNamed = task !== undefined && (flags['text'] ?? specOf(task).usualColumns) !== undefined;
+    const lacksColumns = flags['data'] !== undefined && !isNamed;
     if (!(error instanceof Failure) || !lacksColumns) throw error;
     const { withSuggestion } = await import('./suggest-flags.ts');
     throw await withSuggestion(flags, error);

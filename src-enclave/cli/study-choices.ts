@@ -7,6 +7,7 @@ import { withDpRecipe } from '../runs/plan/dp-options.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
+import { withEarlierFlags } from './earlier-flags.ts';
 import { parseTrainOptions, parse } from './parse-options.ts';
 import { defaultCombining, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
@@ -55,7 +56,7 @@ async function trainingOf(given: GivenFlags, chosen: Chosen, context: CliContext
 
 /** What the office chooses, from its flags. @throws Failure option-invalid. */
 export async function choicesOf(flags: GivenFlags, context: CliContext): Promise<StudyChoices> {
-  const given = withSecure(flags);
+  const given = withSecure(await withEarlierFlags(flags, context.storeRoot));
   const chosen = parse(studySchema, given);
   const { title, office, purpose, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
   const training = await trainingOf(given, chosen, context);
@@ -99,6 +100,8 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
       }),
       maxTokens: training.maxTokens,
       ...(training.headFirst && cut !== null && epsilon === null && { headFirst: true }),
+      ...(training.system !== null && { system: training.system }),
+      ...(training.from !== null && { from: training.from }),
       ...(open.includes('batch') && { hasSmallerBatches: true }),
     },
   };

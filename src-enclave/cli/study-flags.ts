@@ -13,6 +13,7 @@ import {
 } from './flags.ts';
 import { dataHeading, registeredHeading } from '../protocol/options/commands.ts';
 import {
+  computeOptions,
   dataOptions,
   privacyOptions,
   registeredOptions,
@@ -79,7 +80,7 @@ export const joinFlags: readonly FlagGroup[] = [
     serverFlag,
     ['--reattest <minutes>', 'how often the server must prove itself again', '30'],
     threadsFlag,
-    ...flagsOf(shieldingOptions),
+    ...flagsOf({ weights: computeOptions.weights, engine: computeOptions.engine, ...shieldingOptions }),
   ],
   [
     'Once the study is over:',

@@ -217,7 +217,7 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
   return {
     first: text,
     second: hasPair(task) ? needs(pair, 'pair') : null,
-    outcome: writes(task) ? needs(answer, 'answer') : needs(label, 'label'),
+    outcome: specOf(task).columns.length === 1 ? text : writes(task) ? needs(answer, 'answer') : needs(label, 'label'),
     person: person ?? null,
   };
 }

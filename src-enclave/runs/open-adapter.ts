@@ -42,7 +42,7 @@ export function adapterFolder(path: string): string {
 }
 
 /** The base model that the adapter names; the embedded one for an adapter of Cloister's that names none. */
-function namedBaseModel(folder: string): string {
+export function namedBaseModel(folder: string): string {
   const file = join(folder, 'adapter_config.json');
   if (!existsSync(file)) return 'minilm-med';
   const name = orFail(

@@ -41,6 +41,10 @@ import {
   startPrefix,
   type SharedOptions,
 } from './run-model.ts';
+import { textsToAnswer } from './evaluation/written-answers.ts';
+import { beginFrom } from './plan/earlier-adapter.ts';
+import { expectMemory } from './plan/what-fits.ts';
+import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../protocol/options/recorded.ts';
 
@@ -61,6 +65,9 @@ export type PreparedRun = {
   /** The same as places in `texts.train`. */
   readonly hospitalRows: ReadonlyMap<string, readonly number[]> | null;
   readonly initial: Float32Array;
+  /** Test rows that a model that writes is to answer. */
+  readonly toAnswer: readonly EncodedText[];
+  readonly tokenizer: TextTokenizer;
   /** Null where the plan has no head fitted first. */
   readonly frozen: FrozenModel | null;
   /** Fingerprint of all tokens and labels, their order and who holds them: a run continues only with the same. */
@@ -200,6 +207,17 @@ async function prepareWith(
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
   const hospitals = parts ? planHospitals(parts, dataset) : null;
 
+  expectMemory(checkpoint, definition, [...train.texts, ...validation.texts, ...test.texts]);
+  const toAnswer = await textsToAnswer(
+    dataset,
+    dataset.examples.test,
+    { checkpoint, definition },
+    reading,
+    options.answers,
+  );
+  const initial = initialParameters(definition, options.seed, checkpoint);
+  const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
+
   const { shielding } = options;
   // An accelerator multiplies integers of its own kind.
   const computing = await computingFor(
@@ -235,6 +253,7 @@ async function prepareWith(
     adapter: {
       ...describeAdapter(options, definition),
       ...sparseOf(options),
+      ...(from && { from }),
       ...(isAlone && !writes(dataset.task) && { classifier: published ? 'published' : 'new' }),
     },
     training: {
@@ -271,9 +290,8 @@ async function prepareWith(
   // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk.
   const kept = command === 'train' && recipe.headFirst === undefined ? 0 : (cut ?? 0);
   const session = openSession(definition, engine.executor, kept, Object.values(texts));
-  const initial = initialParameters(definition, options.seed, checkpoint);
   try {
-    await startPrefix(session, tokenizer, initial);
+    if (from === null) await startPrefix(session, tokenizer, initial);
   } catch (error) {
     await engine.dispose();
     throw error;
@@ -300,6 +318,8 @@ async function prepareWith(
     hospitalRows:
       parts && hospitals ? new Map(hospitals.map(({ id }, index) => [id, expectDefined(parts[index], 'rows')])) : null,
     initial,
+    toAnswer,
+    tokenizer,
     frozen: recipe.headFirst === undefined ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,
     registered,

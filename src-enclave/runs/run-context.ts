@@ -24,7 +24,14 @@ import { saveRunAdapter } from './folder/run-adapter.ts';
 import { RunFolder } from './folder/run-folder.ts';
 import { RunJudge, type Judged, type Split, type Trained } from './evaluation/run-judge.ts';
 import { initialRunState, type RunState } from './folder/run-state.ts';
-import { earlyWarning, fewCasesWarnings, remaskedWarning, warningsOf, type RunWarning } from './plan/run-warnings.ts';
+import {
+  earlyWarning,
+  fewCasesWarnings,
+  longRunWarnings,
+  remaskedWarning,
+  warningsOf,
+  type RunWarning,
+} from './plan/run-warnings.ts';
 import { seenWarnings } from './plan/seen-rows.ts';
 
 /** Steps between two journal entries: what a crash may cost is this much work, never a different result. */
@@ -175,7 +182,8 @@ export class RunContext {
       yield* this.emit(event);
       const { prepared } = this;
       const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...seenWarnings(prepared.texts)];
-      for (const warning of [...known, ...warnings]) yield* this.emit({ kind: 'warning', ...warning });
+      for (const warning of [...known, ...warnings, ...(await longRunWarnings(prepared, this.options))])
+        yield* this.emit({ kind: 'warning', ...warning });
     }
     if (this.#isRemasked && !this.state.isFinished) yield* this.emit({ kind: 'warning', ...remaskedWarning });
   }
@@ -279,7 +287,8 @@ export class RunContext {
 
   /** A model that stands beside the run's own, on test rows, with a decision of its own that is not kept. */
   async testOther(trained: Trained, limit = Infinity): Promise<Judged> {
-    return await this.#judge.judge(trained, 'test', limit, await this.#judge.decisionOf(trained, limit));
+    const judged = await this.#judge.judge(trained, 'test', limit, await this.#judge.decisionOf(trained, limit));
+    return await this.#judge.withAnswers(judged, trained, false);
   }
 
   /**
@@ -290,7 +299,7 @@ export class RunContext {
     if (this.prepared.plan.privacy === undefined) this.state.decision = await this.#judge.decisionOf(trained);
     const { evaluation, said } = await this.#judge.test(trained, this.state.decision);
     const metrics = await this.besideUntrained(evaluation.metrics, trained.parameters, 'test');
-    return { evaluation: { ...evaluation, metrics }, said };
+    return await this.#judge.withAnswers({ evaluation: { ...evaluation, metrics }, said }, trained, true);
   }
 
   /** Saves the adapter, writes the report around the result and ends the run. */

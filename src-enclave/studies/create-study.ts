@@ -14,7 +14,7 @@ import { weightSource } from '../model/weights/weight-source.ts';
 import { studyFiles, termsSchema, type Recipe, type StudyTerms } from '../protocol/study/study.ts';
 import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/wire/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { mostStepBytes } from '../training/generation/answer-memory.ts';
+import { mostStepBytes } from '../training/batching/step-memory.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
 import { leastRows, steppingPlan } from '../training/federated/stepping-plan.ts';
@@ -32,6 +32,7 @@ import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
 import type { Reading } from '../protocol/options/reading.ts';
 import type { HeadSteps } from '../protocol/results/run-events.ts';
+import { beginFrom } from '../runs/plan/earlier-adapter.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { hasLinearHead } from '../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
@@ -126,22 +127,25 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
       );
     const definition = defineModel(checkpoint, chosen, { ...chosen, classes });
     const { headFirst, ...trained } = chosen;
+    const initial = initialParameters(definition, chosen.seed, checkpoint);
+    const from = chosen.from && beginFrom(chosen.from, checkpoint, { definition, labels: chosen.labels }, initial);
     const recipe = {
       ...trained,
+      ...(from && { from }),
       ...(headFirst && hasLinearHead(definition) && { headFirst }),
       ...chooseReading({ ...chosen, readsWhole: true, stepBytes: mostStepBytes }, definition),
     };
     const rest = { ...others, recipe };
     expectSendable(definition);
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
-    const initial = initialParameters(definition, recipe.seed, checkpoint);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
     let head: HeadSteps | undefined;
     try {
       const session = new ModelSession(definition, executor);
-      await startPrefix(session, checkpoint.tokenizer(), initial);
+      if (from === undefined) await startPrefix(session, checkpoint.tokenizer(), initial);
       // Where nobody chose a learning rate.
-      if (together?.restarts !== undefined && hasLinearHead(definition)) head = await planHeadSteps(session, initial);
+      if (together?.restarts !== undefined && from === undefined && hasLinearHead(definition))
+        head = await planHeadSteps(session, initial);
     } finally {
       await executor.dispose();
     }

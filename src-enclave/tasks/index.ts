@@ -6,7 +6,7 @@ import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Task } from '../protocol/tasks/index.ts';
 import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
-import { generation } from './generation/index.ts';
+import { chat, generation, pretraining } from './generation/index.ts';
 import { singleLabel } from './single-label/index.ts';
 import type { TaskKind } from './task-kind.ts';
 
@@ -15,6 +15,8 @@ const kinds: Readonly<Record<Task, TaskKind>> = {
   pair: singleLabel,
   context: singleLabel,
   generation,
+  chat,
+  pretraining,
 };
 
 export const kindOf = (task: Task): TaskKind => kinds[task];

@@ -6,10 +6,11 @@ import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine
 import { poolWindows } from '../model/heads/window-pooling.ts';
 import { plusWords } from '../model/heads/word-head.ts';
 import { classesOf, type Bucket, type ModelDefinition, type ProgramMode } from '../model/model-definition.ts';
-import { fittingTexts, inParts, longestOf, type StepResult } from './generation/answer-memory.ts';
+import { fittingTexts, inParts, type StepResult } from './batching/step-memory.ts';
 import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
 import type { EncodedText } from './batching/encode.ts';
+import { windowsOf } from './batching/windows.ts';
 import { leadProgram } from '../model/lead-program.ts';
 import { textLoss } from '../model/objectives/index.ts';
 import { gradientNorm } from './optimizer/clip.ts';
@@ -124,6 +125,8 @@ export class ModelSession {
     signal?: AbortSignal,
     labelOffsets: Float32Array | null = null,
   ): Promise<StepResult> {
+    if (this.#writes && texts.some(hasWindows))
+      return await this.step(texts.flatMap(windowsOf), batchSize, divisor, parameters, dropout, signal);
     if (texts.some(hasWindows)) {
       const [long, short] = [texts.filter(hasWindows), texts.filter((text) => !hasWindows(text))];
       const ofShort =
@@ -135,13 +138,13 @@ export class ModelSession {
       const loss = await addWindowGradients(this.#inWindows(parameters, signal), long, weighed, gradients);
       return { loss: loss + (ofShort?.loss ?? 0), gradients, tokens: tokensOf(texts) };
     }
-    const atOnce = fittingTexts(this.definition, longestOf(texts));
+    const atOnce = Math.min(batchSize, fittingTexts(this.definition, texts));
     if (texts.length > atOnce)
       return await inParts(texts, atOnce, async (some, part) => {
         const drawn = { ...dropout, step: dropout.step + part };
         return await this.step(some, atOnce, divisor, parameters, drawn, signal, labelOffsets);
       });
-    const batch = batchInputs(texts, this.shape(Math.min(batchSize, atOnce)), divisor);
+    const batch = batchInputs(texts, this.shape(atOnce), divisor);
     const program = await this.#program(batch.bucket, labelOffsets === null ? 'train' : 'train-adjusted');
     const inputs = new Map(labelOffsets === null ? [] : [['labelOffsets', labelOffsets]]);
     const given = { inputs, parameters, dropout };
@@ -161,7 +164,9 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepResult> {
-    if (texts.some(hasWindows)) return await this.#stepPersonByPerson(texts, people, clipNorm, parameters, signal);
+    const isTooLarge = this.#writes && texts.length > fittingTexts(this.definition, texts);
+    if (isTooLarge || texts.some(hasWindows))
+      return await this.#stepPersonByPerson(texts, people, clipNorm, parameters, signal);
     const batch = batchInputs(texts, this.shape(batchSize), 1);
     const size = batch.bucket.batch;
     const members = new Float32Array(size * size);
@@ -190,10 +195,34 @@ export class ModelSession {
     let loss = 0;
     for (const person of new Set(people)) {
       const own = texts.filter((_, place) => people[place] === person);
-      loss += await addWindowGradients(model, own, { weight: 1 / own.length }, ofPerson.fill(0));
+      ofPerson.fill(0);
+      loss += this.#writes
+        ? await this.#addSequences(own.flatMap(windowsOf), parameters, ofPerson, signal)
+        : await addWindowGradients(model, own, { weight: 1 / own.length }, ofPerson);
       addScaled(gradients, ofPerson, Math.min(1, clipNorm / (gradientNorm(ofPerson) + 1e-6)));
     }
     return { loss, gradients, tokens: tokensOf(texts) };
+  }
+
+  /** Adds the mean gradient of sequences of a model that writes, one at a time and unclipped. Returns their mean loss. */
+  async #addSequences(
+    sequences: readonly EncodedText[],
+    parameters: Float32Array,
+    into: Float32Array,
+    signal?: AbortSignal,
+  ) {
+    let loss = 0;
+    for (const sequence of sequences) {
+      const own = await this.stepByPerson([sequence], [0], { batchSize: 1, clipNorm: 1e30 }, parameters, signal);
+      addScaled(into, own.gradients, 1 / sequences.length);
+      loss += own.loss / sequences.length;
+    }
+    return loss;
+  }
+
+  /** Its windows are then sequences by themselves, whose losses add up. */
+  get #writes(): boolean {
+    return this.definition.head.kind === 'languageModel';
   }
 
   #inWindows(parameters: Float32Array, signal?: AbortSignal): WindowModel {

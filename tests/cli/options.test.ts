@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runProgram } from '../../src-enclave/cli/program.ts';
 import type { RunOptions } from '../../src-enclave/protocol/options/run-options.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { taskNames } from '../../src-enclave/protocol/tasks/index.ts';
 import { fakeContext, stream } from './support/fake-context.ts';
 import { resultEvent } from './support/sample-events.ts';
 
@@ -123,9 +124,9 @@ describe('a wrong value', () => {
     ['--alpha NaN', '--alpha must be a number from 0.001 to 65536, not "NaN".'],
     ['--virtual-tokens x', '--virtual-tokens must be a whole number from 1 to 512, not "x".'],
     ['--partition skew', '--partition must be iid or dirichlet:ALPHA with ALPHA from 0.01 to 1000, not "skew".'],
-    ['--task pairs', '--task must be one of classification, pair, context, generation, not "pairs".'],
+    ['--task pairs', `--task must be one of ${taskNames.join(', ')}, not "pairs".`],
     ['--task context', '--task needs --data: the embedded sample is a pair task, it has no context.'],
-    ['--data x.csv', '--task is needed with --data: one of classification, pair, context, generation.'],
+    ['--data x.csv', `--task is needed with --data: one of ${taskNames.join(', ')}.`],
     ['--adapter prefix --dora', '--dora goes with --adapter lora.'],
     ['--rank 0 --seed x', '--rank must be a whole number from 1 to 1024, not "0". --seed must be a whole number'],
   ])('is refused by name and range before anything runs: %s', async (flags, sentence) => {

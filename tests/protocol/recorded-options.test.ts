@@ -34,7 +34,8 @@ function otherValue(option: Option): string | boolean {
 }
 
 const recorded = Object.entries<Option>({ ...adapterOptions, ...trainingOptions }).filter(
-  ([, entry]) => entry.recorded,
+  // These two need a model that writes and an adapter: tests/cli/chat.test.ts.
+  ([name, entry]) => entry.recorded && name !== 'system' && name !== 'from',
 );
 
 let [root, model] = ['', ''];

@@ -32,6 +32,11 @@ describe('defaults', () => {
   it('are the reference recipe for a bare simulation', () => {
     expect(simulate({})).toEqual({
       sample: 'pairs',
+      answers: 50,
+      from: null,
+      system: null,
+      warmup: null,
+      weightDecay: 0,
       method: 'federated',
       together: null,
       aggregate: { rule: 'mean', clip: 2 },

@@ -32,7 +32,7 @@ import { classOf } from '../../model/objectives/objective.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledTraining } from './round-training.ts';
-import { ownDecision, type Judge } from './shared-result.ts';
+import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen } from './while-open.ts';
 
 /**
@@ -96,7 +96,8 @@ async function* triedAlone(
     const values = yield* tune(train, initial, null);
     const judge: Judge = (parameters, texts, decision) =>
       judgeModel(model.session(), texts, model.evaluator, parameters, evaluationBatch, signal, undefined, decision);
-    return await judge(values, test, await ownDecision(model, judge, values));
+    const judged = await judge(values, test, await ownDecision(model, judge, values));
+    return { ...judged, metrics: { ...judged.metrics, ...(await answersOf(model, values, null, signal)) } };
   }
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
@@ -118,7 +119,8 @@ async function judgeTogether(
     try {
       const session = new ModelSession(definition, executor);
       const values = flatParameters(definition.layout, parameters);
-      return await judgeModel(
+      const written = await answersOf({ ...test, session: () => session }, values, null, signal);
+      const judged = await judgeModel(
         session,
         test.test,
         test.evaluator,
@@ -128,6 +130,7 @@ async function judgeTogether(
         undefined,
         asTrained(decision),
       );
+      return { ...judged, metrics: { ...judged.metrics, ...written } };
     } finally {
       await executor.dispose();
     }

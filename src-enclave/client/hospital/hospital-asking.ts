@@ -10,6 +10,7 @@ import type { ServerAnswer } from '../../protocol/study/hospital-events.ts';
 import type { AskingJob } from '../../protocol/study/hospital-job.ts';
 import { encodeSplitMessage } from '../../protocol/wire/split-messages.ts';
 import type { Recipe } from '../../protocol/study/study.ts';
+import { askedText } from '../../runs/predict/asked-text.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
 import type { AnsweringModel } from '../../training/model-session.ts';
 import { frontModel, type Ask } from '../../training/activations/split-answers.ts';
@@ -103,7 +104,12 @@ async function* answersOf(
   if (writes(task)) {
     const writer = { session: front, tokenizer, parameters };
     const sampling = { temperature, topP };
-    for await (const text of streamAnswer(writer, question, { maxNewTokens, sampling, seed }, signal))
+    for await (const text of streamAnswer(
+      writer,
+      askedText(question, checkpoint, recipe),
+      { maxNewTokens, sampling, seed },
+      signal,
+    ))
       yield { kind: 'wrote', text };
     return;
   }

@@ -16,7 +16,11 @@ import type { StudyTerms } from '../../protocol/study/study.ts';
 import { expectRoom } from '../../runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
-import { cutTexts } from '../../runs/plan/run-warnings.ts';
+import { usualAnswers } from '../../protocol/results/written.ts';
+import { textsToAnswer } from '../../runs/evaluation/written-answers.ts';
+import { stepCost } from '../../runs/plan/expected-work.ts';
+import { cutTexts, earlierUnderNoise } from '../../runs/plan/run-warnings.ts';
+import { expectMemory, sayHours } from '../../runs/plan/what-fits.ts';
 import { textsSha256, type EncodedText } from '../../training/batching/encode.ts';
 import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
@@ -30,6 +34,9 @@ export type HospitalModel = {
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
   readonly test: readonly EncodedText[];
+  /** Test rows that a model that writes is to answer. */
+  readonly toAnswer: readonly EncodedText[];
+  readonly checkpoint: Checkpoint;
   readonly labels: readonly string[];
   readonly evaluator: Evaluator;
   readonly inputsSha256: string;
@@ -151,7 +158,7 @@ export async function openHospitalModel(
   let texts: readonly (readonly EncodedText[])[] = [];
   const model = await openStudyModel(terms, job, () => texts);
   try {
-    const rows = await rowsFor(model.checkpoint, terms, { job, data, kept });
+    const rows = await rowsFor(model, terms, { job, data, kept });
     texts = [rows.train, rows.validation, rows.test];
     return { ...model, ...rows };
   } catch (error) {
@@ -161,13 +168,21 @@ export async function openHospitalModel(
 }
 
 async function rowsFor(
-  checkpoint: Checkpoint,
-  { recipe, steps }: StudyTerms,
-  { job, data, kept }: { job: HospitalJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
+  model: StudyModel,
+  { recipe, steps, rounds }: StudyTerms,
+  {
+    job,
+    data,
+    kept,
+  }: { job: HospitalJob & Pick<ModelPlace, 'lender'>; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
 ): Promise<
-  Pick<HospitalModel, 'notes' | 'train' | 'validation' | 'test' | 'labels' | 'evaluator' | 'inputsSha256' | 'masking'>
+  Pick<
+    HospitalModel,
+    'notes' | 'toAnswer' | 'train' | 'validation' | 'test' | 'labels' | 'evaluator' | 'inputsSha256' | 'masking'
+  >
 > {
   const { labels: asked } = recipe;
+  const { checkpoint, definition } = model;
   const dataset = await rowsOf(job, kept, recipe, data);
   await kept?.save();
   if (dataset.labels.join('\n') !== asked.join('\n'))
@@ -184,8 +199,14 @@ async function rowsFor(
   const inputsSha256 = await textsSha256(train);
   if (job.data.inputsSha256 !== undefined && job.data.inputsSha256 !== inputsSha256)
     throw new Failure('run-invalid', 'The data file changed since this run began. Start a new run.');
+  // A virtual hospital computes with the engine of its run, which has looked at this.
+  const isOwnEngine = job.lender === undefined;
+  if (isOwnEngine) expectMemory(checkpoint, definition, train);
+  const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
+  const hours = isOwnEngine && recipe.split === undefined ? await sayHours(definition, train, passes, job) : null;
   return {
     train,
+    toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
     validation: isFollowed ? encode(examples.validation) : [],
     test: job.evaluatesShared ? encode(examples.test) : [],
     labels: dataset.labels,
@@ -197,6 +218,8 @@ async function rowsFor(
       ...(truncated === 0
         ? []
         : [`${cutTexts(truncated, train.length, recipe.maxTokens)} The terms of the study fix this length.`]),
+      ...(hours === null ? [] : [hours]),
+      ...(recipe.from !== undefined && recipe.privacy !== undefined ? [earlierUnderNoise] : []),
       ...(kept?.change == null ? [] : [kept.change]),
     ],
   };

@@ -3,6 +3,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
+import type { Metrics } from '../../protocol/results/metrics.ts';
+import { scoreWriting } from '../../runs/evaluation/written-answers.ts';
 import { withBaseline } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
@@ -28,6 +30,17 @@ export async function ownDecision(
   return saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
 }
 
+/** What a model that writes answers to this hospital's test rows, in figures. */
+export async function answersOf(
+  { session, checkpoint, toAnswer }: Pick<HospitalModel, 'session' | 'checkpoint' | 'toAnswer'>,
+  parameters: Float32Array,
+  initial: Float32Array | null,
+  signal: AbortSignal,
+): Promise<Partial<Metrics>> {
+  const writer = { session: session(), tokenizer: checkpoint.tokenizer(), parameters };
+  return await scoreWriting(writer, toAnswer, initial, { signal });
+}
+
 export async function testShared(
   model: HospitalModel,
   judge: Judge,
@@ -38,5 +51,7 @@ export async function testShared(
   const judgement = await judge(parameters, test, decision);
   const metrics = await withBaseline(judgement, model, { signal });
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
-  return { confusion: judgement.confusion, metrics: await besideUntrained(metrics, { parameters, initial, evaluate }) };
+  const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);
+  const beside = await besideUntrained(metrics, { parameters, initial, evaluate });
+  return { confusion: judgement.confusion, metrics: { ...beside, ...written } };
 }

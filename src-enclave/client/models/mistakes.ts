@@ -1,4 +1,4 @@
-// Test rows that a model got wrong, the ones it was surest of first, for a person who reads them in place. Of a registered
+// Test rows that a model got wrong, the ones it was surest of first, or some answers that it wrote, for a person who reads them in place. Of a registered
 // dataset only while it is open and may be used for its study; written to the audit log as a count.
 
 import type { AuditLog } from '../../ledger/audit-log.ts';
@@ -11,10 +11,15 @@ import {
   type TriedModel,
 } from '../../protocol/results/tried-models.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
+import { shownAnswers } from '../../runs/evaluation/shown-answers.ts';
+import { textsToAnswer } from '../../runs/evaluation/written-answers.ts';
 import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import { openChosenData } from '../../runs/run-data.ts';
-import { expectSupport } from '../../protocol/tasks/index.ts';
+import { expectSupport, writes } from '../../protocol/tasks/index.ts';
 import type { OpenedModel } from './opened-models.ts';
+
+/** Each takes seconds to write. */
+const mostWritten = 8;
 
 export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
   /** The sample is; everything else is shown as it would be learned from. */
@@ -44,6 +49,29 @@ export async function mistakesOf(
   expectSupport(task, 'mistakes');
   const { dataset, registered, isPublic, study } = await readRows();
   const examples = dataset.examples.test;
+  const logShown = (rows: number) =>
+    log.append({
+      action: 'rows.shown',
+      role: registered === null ? 'researcher' : 'steward',
+      outcome: 'done',
+      ...(study === null ? {} : { study }),
+      object: { kind: from, id },
+      ids: { kind: 'mistakes', ...(registered === null ? {} : { dataset: registered.card.dataset }) },
+      counts: { rows },
+    });
+  if (writes(task)) {
+    const { checkpoint, session } = model;
+    const texts = await textsToAnswer(
+      dataset,
+      examples,
+      { checkpoint, definition: session.definition },
+      model,
+      mostWritten,
+    );
+    const written = await shownAnswers({ ...model, tokenizer: checkpoint.tokenizer() }, texts, isPublic, signal);
+    await logShown(written.length);
+    return { examples: examples.length, wrong: 0, rows: [], written };
+  }
   // They were masked when they were read.
   const cases = examples.map(({ first, second }) => ({ text: first, pair: second }));
   const wrong = (await predictTexts({ ...model, masking: null }, cases, signal)).flatMap((one, index) => {
@@ -63,14 +91,6 @@ export async function mistakesOf(
       pair: second === null ? null : shown(second).slice(0, mostMistakeLetters),
       isCut: Math.max(first.length, second?.length ?? 0) > mostMistakeLetters,
     }));
-  await log.append({
-    action: 'rows.shown',
-    role: registered === null ? 'researcher' : 'steward',
-    outcome: 'done',
-    ...(study === null ? {} : { study }),
-    object: { kind: from, id },
-    ids: { kind: 'mistakes', ...(registered === null ? {} : { dataset: registered.card.dataset }) },
-    counts: { rows: rows.length },
-  });
+  await logShown(rows.length);
   return { examples: examples.length, wrong: wrong.length, rows };
 }

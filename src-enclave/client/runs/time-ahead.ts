@@ -1,21 +1,15 @@
-// How long a run would take on this computer, before anybody starts it. The pace is measured on the built-in model, with tokens that are
-// nobody's text, and carried over to another by the size of its layers: that one may be too large to open for an estimate.
+// How long a run would take on this computer, before anybody starts it.
 
-import { createExecutor } from '../../engine/choose-engine.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
-import { ModelDefinition } from '../../model/model-definition.ts';
-import { weightSource } from '../../model/weights/weight-source.ts';
-import { sampleSimulation, type RunAhead, type TimeAhead } from '../../protocol/contracts/enclave-contract.ts';
+import type { RunAhead, TimeAhead } from '../../protocol/contracts/enclave-contract.ts';
 import { usualThreads } from '../../protocol/options/run-options.ts';
-import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expected-work.ts';
-import { computingFor } from '../../runs/compute/model-computing.ts';
-import { initialParameters, openNamedModel } from '../../runs/run-model.ts';
-import { ModelSession } from '../../training/model-session.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
-import { classTarget } from '../../model/objectives/objective.ts';
+import { measurePace } from '../../runs/compute/measure-pace.ts';
+import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expected-work.ts';
+import { openNamedModel } from '../../runs/run-model.ts';
+import { layerWeights } from '../../training/batching/step-memory.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
-const probe = { texts: 16, tokens: 64, times: 3 };
 /** What else the computer does changes. */
 const paceLastsMs = 60_000;
 /** Of a text that takes several windows. */
@@ -24,44 +18,6 @@ const longTokens = 128;
 const steadySeconds = 5;
 /** Beside a plain step: docs/shielding.md. */
 const shieldedFactor = 5;
-
-/** That a token is multiplied with on its way through the layers. */
-function weightsOf(config: ModelConfig): number {
-  const { layers, hiddenSize, intermediateSize, heads, keyValueHeads, headDim } = config;
-  const widened = config.architecture === 'rotary' || config.architecture === 'modernbert' ? 3 : 2;
-  return layers * hiddenSize * (2 * (heads + keyValueHeads) * headDim + widened * intermediateSize);
-}
-
-/** Seconds for one token and one weight. */
-async function measurePace({ cores, modelsFolder: storeRoot }: ChoiceSurroundings): Promise<number> {
-  const checkpoint = await openNamedModel(storeRoot, sampleSimulation.model);
-  try {
-    const threads = usualThreads(cores);
-    const computing = await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads });
-    const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
-    try {
-      const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
-      const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, head);
-      const session = new ModelSession(definition, executor);
-      const parameters = initialParameters(definition, 0, checkpoint);
-      const ids = Array.from({ length: probe.tokens }, (_, id) => id);
-      const text = { ids, typeIds: ids.map(() => 0), target: classTarget(0) };
-      const texts = Array.from({ length: probe.texts }, () => text);
-      let since = 0;
-      // The first time builds its program.
-      for (let time = 0; time <= probe.times; time++) {
-        if (time === 1) since = performance.now();
-        await session.predict(texts, probe.texts, parameters);
-      }
-      const tokens = probe.times * probe.texts * probe.tokens;
-      return (performance.now() - since) / 1000 / tokens / weightsOf(checkpoint.config);
-    } finally {
-      await executor.dispose();
-    }
-  } finally {
-    checkpoint.close();
-  }
-}
 
 /** As runs/plan/choose-recipe.ts will find of the texts themselves. */
 function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: ModelConfig): RunShape {
@@ -89,7 +45,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
 /** @param pace Seconds for one token and one weight. */
 export function timeAhead(run: RunAhead, config: ModelConfig, pace: number): TimeAhead {
   const isShielded = run.choice.kind === 'simulate' && run.choice.method.kind === 'shielded';
-  const secondsPerRow = run.tokens * weightsOf(config) * pace * (isShielded ? shieldedFactor : 1);
+  const secondsPerRow = run.tokens * layerWeights(config) * pace * (isShielded ? shieldedFactor : 1);
   const work = Object.values(expectedWork(shapeOf(run, config)));
   const secondsOf = (end: 'least' | 'most'): number =>
     steadySeconds + secondsPerRow * work.reduce((sum, stage) => sum + stage[end], 0);
@@ -104,7 +60,10 @@ export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunAhead)
     const { config } = checkpoint;
     checkpoint.close();
     if (measured === null || performance.now() - measured.atMs > paceLastsMs)
-      measured = { pace: measurePace(surroundings), atMs: performance.now() };
+      measured = {
+        pace: measurePace({ storeRoot: surroundings.modelsFolder, threads: usualThreads(surroundings.cores) }),
+        atMs: performance.now(),
+      };
     return timeAhead(run, config, await measured.pace);
   };
 }

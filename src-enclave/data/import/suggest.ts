@@ -87,7 +87,14 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   const longAnswer = named(names.longAnswer, (column) => isLong(column) && !isLabel(column));
   const label = named(names.answer, isLabel) ?? named(names.longAnswer, isLabel) ?? named(names.kind, isLabel);
   let task: Task = 'classification';
-  if (question !== undefined && longAnswer !== undefined && label === undefined) {
+  const [conversation, completion] = ['conversation', 'completion'].map((made) =>
+    filled.find(({ name }) => name === made),
+  );
+  if (conversation !== undefined && completion !== undefined) {
+    task = 'chat';
+    take('text', conversation);
+    take('answer', completion);
+  } else if (question !== undefined && longAnswer !== undefined && label === undefined) {
     task = 'generation';
     take('text', question);
     take('answer', longAnswer);

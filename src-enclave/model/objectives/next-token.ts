@@ -2,24 +2,37 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { roundUp } from '../../base/round-up.ts';
-import { padded, type Objective, type Targeted } from './objective.ts';
+import { padded, type Completion, type Objective, type Targeted, type TargetedText } from './objective.ts';
 
 const labelledStep = 64;
 
 /** 0 for a text without one. */
 export const completionStart = ({ target }: Targeted): number => (target.kind === 'completion' ? target.start : 0);
 
+type Learned = TargetedText & { readonly windows?: readonly number[] };
+
+/** The first token of a sequence has no position before it. */
+function spansOf({ ids, target }: Learned): NonNullable<Completion['learned']> {
+  return (target.kind === 'completion' && target.learned) || [[Math.max(1, completionStart({ target })), ids.length]];
+}
+
 export const nextToken: Objective = {
-  count: (text) => Math.max(0, text.ids.length - Math.max(1, completionStart(text))),
+  count: (text: Learned) =>
+    spansOf(text).reduce((sum, [start, end]) => sum + Math.max(0, end - start), 1 - (text.windows?.length ?? 1)),
   collate: (texts, { batch, tokens }) => {
     const [rows, labels]: [number[], number[]] = [[], []];
     for (const [row, text] of texts.entries())
-      for (let position = Math.max(1, completionStart(text)); position < text.ids.length; position++) {
-        rows.push(row * tokens + position - 1);
-        labels.push(expectDefined(text.ids[position], 'id'));
-      }
+      for (const [start, end] of spansOf(text))
+        for (let position = start; position < end; position++) {
+          rows.push(row * tokens + position - 1);
+          labels.push(expectDefined(text.ids[position], 'id'));
+        }
     const labelled = Math.min(roundUp(Math.max(rows.length, 1), labelledStep), batch * tokens);
     return { labelled, inputs: { labels: padded(labels, labelled), rows: padded(rows, labelled) } };
   },
-  numbers: (target) => [-1, completionStart({ target })],
+  numbers: (target) => [
+    -1,
+    completionStart({ target }),
+    ...((target.kind === 'completion' && target.learned?.flat()) || []),
+  ],
 };

@@ -2,10 +2,15 @@
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 
-export type Target =
-  | { readonly kind: 'class'; readonly label: number }
-  /** From `start` on, tokens are the completion, which is what the loss counts. */
-  | { readonly kind: 'completion'; readonly start: number };
+/** From `start` on, tokens are the completion, which is what the loss counts. */
+export type Completion = {
+  readonly kind: 'completion';
+  readonly start: number;
+  /** Of a conversation, the loss counts these instead: each answer from its first token to behind its last. `start` is the last one's. */
+  readonly learned?: readonly (readonly [start: number, end: number])[];
+};
+
+export type Target = { readonly kind: 'class'; readonly label: number } | Completion;
 
 export type Targeted = { readonly target: Target };
 export type TargetedText = Targeted & { readonly ids: ArrayLike<number> };

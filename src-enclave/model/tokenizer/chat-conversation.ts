@@ -24,8 +24,8 @@ export function templateOf({ template }: ChatSource, hasToken: (token: string) =
 const markOf = (turn: number): string => `TURN7f3a${turn}END`;
 
 /**
- * @throws Failure data-invalid where the template refuses these turns or leaves one out, in words that hold none of their text;
- * model-unsupported where it cannot be used at all.
+ * @throws Failure model-unsupported where the template cannot be used, refuses these turns or leaves one out, in words that hold none
+ * of their text.
  */
 export function writeConversation(
   source: ChatSource & { readonly template: string },
@@ -74,7 +74,7 @@ function orRefused(render: () => string, isMarked: boolean): string {
 
 function refused(reason: string): Failure {
   return new Failure(
-    'data-invalid',
+    'model-unsupported',
     `The chat template of the model refuses this conversation: ${reason}. Change its turns or its system prompt, or choose another model.`,
   );
 }

@@ -26,6 +26,9 @@ const words = toggle('no word counts as an input of the head: the adapter is all
   default: true,
 });
 
+const system = { ...trainingOptions.system, otherwise: 'as the adapter was trained' };
+const answers = whole(0, 1_000_000, 'test rows that a model that writes answers, for ROUGE', { default: 50 });
+
 const runFolder = {
   out: text('<dir>', 'run folder', { otherwise: 'a new one under runs' }),
   resume: parsed('[dir]', 'resume', 'continue the run in dir, in --out, or the newest one under runs', {
@@ -44,7 +47,7 @@ export const commandOptions = {
     ...rows,
     'Model and adapter:': adapterOptions,
     'Federation:': { ...simulationOptions, ...acceleratorOptions, ...computeOptions },
-    'Training:': { ...trainingOptions, words },
+    'Training:': { ...trainingOptions, words, answers },
     'People in the data:': privacyOptions,
     'Output:': runFolder,
   },
@@ -66,6 +69,7 @@ export const commandOptions = {
         { value: '<layers>', otherwise: 'none; two thirds for long texts' },
       ),
       words,
+      answers,
       folds: whole(2, 20, 'the result is that of k-fold cross-validation over all rows', {
         value: '<k>',
         otherwise: 'the test rows',
@@ -104,15 +108,17 @@ export const commandOptions = {
       }),
       batch: { ...batch, help: 'examples at a time', otherwise: '16; generation 8' },
       maxTokens: { ...maxTokens, help: 'longer texts are cut', otherwise: 'as the adapter was trained' },
-      answers: whole(0, 1_000_000, 'answers to write and compare (generation)', { default: 50 }),
+      system,
+      answers,
+      show: whole(1, 50, 'print so many answers beside the wanted ones, identifiers masked', { otherwise: 'none' }),
       seed: { ...seed, help: 'decides a split by ratio; use that of the training' },
       threads,
     },
   },
-  generate: { 'Who answers:': { ...trained, weights, threads }, 'How:': writingOptions },
-  answer: { 'Who answers:': { ...trained, weights, arithmetic, threads } },
+  answer: { 'Who answers:': { ...trained, system, weights, arithmetic, threads } },
+  generate: { 'Who answers:': { ...trained, system, weights, threads }, 'How:': writingOptions },
   predict: {
-    'Who answers:': { ...trained, weights, arithmetic, threads },
+    'Who answers:': { ...trained, system, weights, arithmetic, threads },
     'New texts:': {
       ...sourceOptions,
       data: { ...sourceOptions.data, isNeeded: true },

@@ -43,7 +43,8 @@ export function checkData(
     return;
   }
   for (const field of specOf(options.task).columns)
-    if (options[field] === null) complain(field, `is needed for the task ${options.task}: the name of that column`);
+    if (options[field] === null && specOf(options.task).usualColumns?.[field] === undefined)
+      complain(field, `is needed for the task ${options.task}: the name of that column`);
 }
 
 /** The sample letters stay with the hospitals that wrote them, unless another partition or number is asked for. */
@@ -60,4 +61,12 @@ export function partitionOf(
   return isLetters && hospitals === hospitalsOfLetters && !given.includes('partition')
     ? { kind: 'hospital' }
     : partition;
+}
+
+/** With those that a task has where nobody names them. Who names the list of a conversation's messages means its turns. */
+export function columnsOf({ data, task, text, answer }: DataChoice): Pick<DataChoice, 'text' | 'answer'> {
+  if (data === null || task === null) return { text, answer };
+  const { usualColumns: usual, input } = specOf(task);
+  const named = input === 'conversation' && (text === 'messages' || text === 'conversations') ? null : text;
+  return { text: named ?? usual?.text ?? null, answer: answer ?? usual?.answer ?? null };
 }

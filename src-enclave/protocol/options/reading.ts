@@ -14,12 +14,19 @@ export const readingFields = {
   whole: z.literal(true).optional(),
   /** A text of more tokens than this is read in windows, whose logits are pooled. */
   window: z.int().min(8).max(8192).optional(),
+  /** System prompt of a question, and of a conversation that has none of its own. */
+  system: z.string().min(1).max(20_000).optional(),
 };
 export type Reading = z.infer<z.ZodObject<typeof readingFields>>;
 
 /** The reading alone, of anything that has one. */
-export function readingOf({ maxTokens, whole, window }: Reading): Reading {
-  return { maxTokens, ...(whole && { whole }), ...(window === undefined ? {} : { window }) };
+export function readingOf({ maxTokens, whole, window, system }: Reading): Reading {
+  return {
+    maxTokens,
+    ...(system === undefined ? {} : { system }),
+    ...(whole && { whole }),
+    ...(window === undefined ? {} : { window }),
+  };
 }
 
 /** Where an adapter or a published classifier does not say. */

@@ -3,8 +3,8 @@
 
 import type { z } from 'zod';
 import { defaultCombining, type Aggregation } from '../wire/aggregation-rule.ts';
-import { checkData, partitionOf, type DataChoice } from './data-options.ts';
 import type { DpSchedule } from '../dp/dp-plan.ts';
+import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
 import type { MaskStyle } from '../datasets/masking.ts';
 import { complainTo, type DataSplit } from './option-values.ts';
 import { usualBatch, usualNumbers } from './usual-numbers.ts';
@@ -134,7 +134,8 @@ export function resolveRunOptions(
     restarts: hasRates ? 0 : mostRestarts,
     readsMean: true,
     readsWhole: true,
-    headFirst: !hasRates,
+    // A head that is fitted first reads the model as it was published.
+    headFirst: !hasRates && choices.from === null,
     keepsPeople: true,
     maskStyle: 'words' as const,
     // An accelerator multiplies integers.
@@ -177,6 +178,7 @@ function resolveShared(
   const defaultSplit: DataSplit = { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1 };
   return {
     task,
+    ...columnsOf(choices),
     split: choices.split ?? (choices.data === null ? null : defaultSplit),
     batch: choices.batch ?? usualBatch(task),
     threads: choices.threads ?? usualThreads(surroundings.cores),

@@ -24,7 +24,7 @@ export const dataOptions = {
   text: text('<column>', 'column of the text, the first text, or the question'),
   pair: text('<column>', 'column of the second text (pair) or the context (context)'),
   label: text('<column>', 'column of the label'),
-  answer: text('<column>', 'column of the answer (generation)'),
+  answer: text('<column>', 'column of the answer (generation, chat)'),
   person: text('<column>', 'column that says whose a row is: nobody is in train and test'),
   split: parsed(
     '<file|ratio>',
@@ -48,6 +48,7 @@ const inForm = { form: { min: 1, max: 256 } };
 
 export const adapterOptions = {
   model: text('<name|path>', 'model of the store, model folder or GGUF file', { default: 'minilm-med' }),
+  from: text('<dir>', 'begin from this earlier adapter or run, with its model and shape', { recorded: 'apart' }),
   adapter: choice('<kind>', ['lora', 'prefix', 'prompt', 'head'], 'lora, prefix (P-tuning v2), prompt or head', {
     default: 'lora',
     recorded: 'always',
@@ -107,6 +108,7 @@ export const trainingOptions = {
   maxTokens: whole(8, 65_536, 'longer texts are cut, and the result says how much', {
     otherwise: 'none: texts are read whole',
   }),
+  system: text('<prompt>', 'system prompt of questions, and of conversations that have none', { recorded: 'apart' }),
   seed: whole(0, 4_294_967_295, 'decides every random choice', { default: 1, recorded: 'always' }),
   threads: whole(1, 256, 'CPU threads', { otherwise: 'all cores, at most 8' }),
 };

@@ -8,6 +8,7 @@ import { aggregationSchema } from '../wire/aggregation-rule.ts';
 import { confusionSchema, metricsSchema } from './metrics.ts';
 import { toldNoteSchema } from '../words/note-words.ts';
 import { hidingSchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
+import { shownAnswerSchema } from './written.ts';
 import { readingFields } from '../options/reading.ts';
 import { planFields } from '../options/recorded.ts';
 import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../options/table.ts';
@@ -122,6 +123,8 @@ export const planSchema = z.object({
     sparse: sparseSchema.optional(),
     /** Of `train`: whether the classifier began anew or as the model came with it. Absent elsewhere. */
     classifier: z.enum(['new', 'published']).optional(),
+    /** The earlier adapter that it began from: its name and the beginning of its hash. */
+    from: z.string().optional(),
   }),
   training: z.object({
     ...planFields('training'),
@@ -171,9 +174,9 @@ export const planSchema = z.object({
 export type RunPlan = z.infer<typeof planSchema>;
 
 /** What a plan says of training under the names of the options, as the recipe of a study has it. */
-export function plannedRecipe({ seed, adapter, training }: RunPlan) {
+export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
   const { batchSize: batch, warmupFraction: warmup } = training;
-  return { ...adapter, ...training, adapter: adapter.kind, seed, batch, warmup };
+  return { ...adapter, ...training, adapter: adapter.kind, system: data.system, seed, batch, warmup };
 }
 
 export const stepNumbers = {
@@ -261,6 +264,8 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     kind: z.literal('result'),
     command: z.enum(['simulate', 'train', 'evaluate']),
     task: taskSchema,
+    /** Of `evaluate --show`, which has no folder: for who asked. */
+    shown: z.array(shownAnswerSchema).readonly().optional(),
     federated: metricsSchema.optional(),
     localOnly: metricsSchema.optional(),
     centralised: metricsSchema.optional(),

@@ -39,7 +39,7 @@ export type WrittenScores = z.infer<typeof writtenScoresSchema>;
 /** Test rows that a run lets its model answer, where nobody chose. */
 export const usualAnswers = 50;
 
-/** Record text, masked: for a person who asked to read it, and never in an event. */
+/** Record text, masked: for a person who asked to read it, and never in what is stored. */
 export const shownAnswerSchema = z.object({
   input: z.string(),
   wanted: z.string(),

@@ -38,6 +38,8 @@ const recipeSchema = z.strictObject({
   ...readingFields,
   maxTokens: readingFields.maxTokens.min(8),
   ...recipeFields,
+  /** The earlier adapter that the study begins from: its name and the beginning of its hash. */
+  from: line.optional(),
   /** As an option of a run. Absent in studies whose model has nothing else to read. */
   readsMean: z.literal(true).optional(),
   /** Who has few rows takes fewer of them at a time than `batch`. Absent in studies without. */

@@ -2,15 +2,17 @@
 // comparison of a task with its name anywhere else.
 
 import { Failure } from '../../base/failure.ts';
+import { chat } from './chat.ts';
 import { generation } from './generation.ts';
+import { pretraining } from './pretraining.ts';
 import { classification, context, pair } from './single-label.ts';
 import type { Feature, TaskSpec } from './spec.ts';
 
 /** Plain data: `--help` lists them, and loads no zod. */
-export const taskNames = ['classification', 'pair', 'context', 'generation'] as const;
+export const taskNames = ['classification', 'pair', 'context', 'generation', 'chat', 'pretraining'] as const;
 export type Task = (typeof taskNames)[number];
 
-const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation };
+const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation, chat, pretraining };
 
 export const specOf = (task: Task): TaskSpec => specs[task];
 
@@ -22,11 +24,13 @@ export const hasPair = (task: Task): boolean => specs[task].columns.includes('pa
 /** Its target is text that a decoder writes; that of all others is made of labels. */
 export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
 
-export const supports = (task: Task, feature: Feature): boolean => !specs[task].lacks.includes(feature);
+export const supports = (task: Task, feature: Feature): boolean =>
+  !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || writes(task));
 
 /** The features that a person can ask for. The others are left out by themselves. */
 const refusals = {
   split: (task) => `A split model cannot learn the task ${task}. Let the hospitals train it themselves.`,
+  'system-prompt': (task) => `--system does not go with the task ${task}. Leave it out.`,
   folds: (task) => `--folds does not go with the task ${task}. Leave it out.`,
   mistakes: (task) => `Mistakes can be read of models whose answers are right or wrong, not for the task ${task}.`,
 } satisfies Partial<Record<Feature, (task: Task) => string>>;

@@ -30,7 +30,15 @@ export type TargetSpec = {
 
 /** What not every task can do. */
 export type Feature =
-  'trial' | 'split' | 'head-first' | 'folds' | 'restarts' | 'label-counts' | 'published-classifier' | 'mistakes';
+  | 'trial'
+  | 'split'
+  | 'head-first'
+  | 'folds'
+  | 'restarts'
+  | 'label-counts'
+  | 'published-classifier'
+  | 'mistakes'
+  | 'system-prompt';
 
 type TaskWords = {
   /** In reports. */
@@ -44,9 +52,11 @@ type TaskWords = {
 
 export type TaskSpec = {
   /** `pair`: two texts, of which the longer is cut first. `context`: a question, and a text that alone is cut. */
-  readonly input: 'text' | 'question' | 'pair' | 'context';
+  readonly input: 'text' | 'question' | 'conversation' | 'pair' | 'context';
   readonly target: TargetSpec;
   readonly columns: readonly ColumnRole[];
+  /** Where nobody names them. */
+  readonly usualColumns?: Readonly<Partial<Record<ColumnRole, string>>>;
   /** Tokens of a window; null where a text is always one sequence. */
   readonly window: number | null;
   readonly defaults: {

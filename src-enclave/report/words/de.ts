@@ -33,6 +33,9 @@ const warned: Readonly<Record<string, (data: RunPlan['data']) => string>> = {
     'Die Krankenhäuser machen in allen Runden zusammen wenige Schritte, wenig zum Lernen. Mehr Runden helfen.',
   'not-calibrated': () =>
     'Mit Rauschen gibt das Modell seine wahrscheinlichste Antwort, und seine Wahrscheinlichkeiten sind nicht kalibriert: Eine Schwelle aus zurückgehaltenen Zeilen würde ohne Rauschen etwas über sie verraten.',
+  'long-run': () => 'Das Training wurde vorab auf mehr als eine halbe Stunde geschätzt.',
+  'earlier-adapter': () =>
+    'Epsilon gilt nur für dieses Training. Was der frühere Adapter über jemanden gelernt hat, kann auch der neue verraten.',
   'rounds-shortened': () => 'Es gab weniger Runden als geplant, damit es nicht länger dauert.',
   'begun-again': () => 'Das Training begann von vorn, sanfter, weil anfangs nichts gelernt wurde.',
   'learns-nothing-yet': () => 'Die erste Messung gab kein klares Zeichen, dass es lernt.',

@@ -9,18 +9,18 @@ import { weightSource } from '../../model/weights/weight-source.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { EvaluateOptions } from '../../protocol/options/run-options.ts';
 import { samples } from '../../protocol/datasets/samples.ts';
-import { scoreWriting } from '../../training/generation/answers.ts';
-import { evenlySpread, judgeModel } from '../../training/evaluation/evaluation.ts';
+import { judgeModel } from '../../training/evaluation/evaluation.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { environment } from '../folder/environment.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
-import { chooseReading, readingToAsk } from '../plan/choose-reading.ts';
+import { chooseReading, readingToAsk, withSystem } from '../plan/choose-reading.ts';
 import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
 import { MemoryWatch } from '../compute/memory-watch.ts';
 import { computingFor } from '../compute/model-computing.ts';
 import { openAnswerer } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
+import { scoreWriting, textsToAnswer } from './written-answers.ts';
 import { cutTexts } from '../plan/run-warnings.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { classesOf } from '../../model/model-definition.ts';
@@ -77,9 +77,18 @@ export async function* evaluate(
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
   const isOpen = writes(dataset.task) && (sidecar === null || options.maxTokens !== null);
-  const reading = isOpen
-    ? chooseReading({ ...options, readsWhole: true }, definition)
-    : readingToAsk({ sidecar, published, definition }, options.maxTokens);
+  const reading = withSystem(
+    isOpen
+      ? chooseReading({ ...options, readsWhole: true }, definition)
+      : readingToAsk({ sidecar, published, definition }, options.maxTokens),
+    dataset.task,
+    options.system ?? sidecar?.system,
+  );
+  if (options.show !== null && !writes(dataset.task))
+    throw new Failure(
+      'option-invalid',
+      '--show is for a model that writes. cloister predict gives the label of each row.',
+    );
   const { maxTokens } = reading;
   const { train, validation, test } = dataset.examples;
   const examples =
@@ -119,9 +128,16 @@ export async function* evaluate(
     );
     if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
     const { confusion } = evaluation;
-    const asked = writes(dataset.task) ? evenlySpread(examples, options.answers) : [];
-    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat, ...reading };
-    const written = asked.length === 0 ? {} : await scoreWriting(writer, asked, options.batch, signal);
+    const toAnswer = (count: number) => textsToAnswer(dataset, examples, { checkpoint, definition }, reading, count);
+    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
+    const written = await scoreWriting(writer, await toAnswer(options.answers), null, { signal });
+    const isPublic = options.data === null && registered === null;
+    const shown =
+      options.show === null
+        ? null
+        : await (
+            await import('./shown-answers.ts')
+          ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
     const metrics = { ...evaluation.metrics, ...written };
     const split = options.part === 'validation' ? 'validation' : 'test';
     hasResult = true;
@@ -131,6 +147,7 @@ export async function* evaluate(
       command: 'evaluate',
       task: dataset.task,
       test: metrics,
+      ...(shown && { shown }),
       seconds: (performance.now() - startedMs) / 1000,
       out: null,
       peakMemoryBytes: memory.peakBytes(),

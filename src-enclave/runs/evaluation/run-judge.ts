@@ -12,6 +12,7 @@ import {
 } from '../../training/evaluation/evaluation.ts';
 import type { Learned } from '../../training/head-first/head-first.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
+import { scoreWriting } from './written-answers.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 
@@ -66,6 +67,14 @@ export class RunJudge {
     const patience = { signal: this.#signal, onSign: this.#onSign };
     const metrics = await withBaseline(judgement, { ...texts, evaluator }, patience);
     return { evaluation: { metrics, confusion }, said };
+  }
+
+  /** With what a model that writes answers to test rows; `isOwn`: beside what it did before training. */
+  async withAnswers({ evaluation, said }: Judged, { parameters }: Trained, isOwn: boolean): Promise<Judged> {
+    const { session, tokenizer, toAnswer, initial } = this.#prepared;
+    const patience = { signal: this.#signal, onSign: this.#onSign };
+    const written = await scoreWriting({ session, tokenizer, parameters }, toAnswer, isOwn ? initial : null, patience);
+    return { evaluation: { ...evaluation, metrics: { ...evaluation.metrics, ...written } }, said };
   }
 
   /** Its own, else fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */

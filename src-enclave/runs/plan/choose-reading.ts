@@ -1,12 +1,11 @@
 // How a new run or study reads its texts, from what a person chose and what the model has room for.
 
-import { totalmem } from 'node:os';
 import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { mostTextTokens, plainReading, readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
-import { mostStepBytes, tokensWithin } from '../../training/generation/answer-memory.ts';
-import { writes, specOf } from '../../protocol/tasks/index.ts';
+import { stepRoom, tokensWithin } from '../../training/batching/step-memory.ts';
+import { expectSupport, specOf, writes } from '../../protocol/tasks/index.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
 
@@ -18,21 +17,20 @@ type Chosen = {
   readonly readsWhole: boolean;
   /** Memory for a step, where it is not this computer that trains. */
   readonly stepBytes?: number;
+  readonly system?: string | null | undefined;
 };
 
 /**
  * Of a question with its answer: what the model's positions and the memory hold. It is only a limit, each batch is as long as its rows;
  * so it tells nothing of anybody's text, and terms can fix it beforehand.
  */
-function longestWritten(
-  { config, virtualTokens }: Model,
-  stepBytes = Math.min(mostStepBytes, memoryBytes() / 4),
-): number {
-  return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, stepBytes));
+function longestWritten({ config, virtualTokens }: Model, window: number | null, stepBytes = stepRoom(config)): number {
+  return Math.min(
+    config.maxPositions - virtualTokens,
+    tokensWithin(config, stepBytes, window !== null),
+    window ?? Infinity,
+  );
 }
-
-/** In a container, its own. */
-const memoryBytes = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity);
 
 /** @throws Failure data-invalid where most rows would be cut at a length that nobody chose: the model would learn to make answers up. */
 export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, cut: number, rows: number): void {
@@ -44,15 +42,22 @@ export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, 
 }
 
 /** @throws Failure option-invalid for a limit that the model has no room for. */
-export function chooseReading({ task, maxTokens, readsWhole, stepBytes }: Chosen, model: Model): Reading {
+export function chooseReading({ task, maxTokens, readsWhole, stepBytes, system }: Chosen, model: Model): Reading {
   const { window } = specOf(task);
   const reading: Reading = !readsWhole
     ? { maxTokens: maxTokens ?? plainReading.maxTokens }
-    : window === null
-      ? { maxTokens: maxTokens ?? longestWritten(model, stepBytes), whole: true }
+    : window === null || writes(task)
+      ? { maxTokens: maxTokens ?? longestWritten(model, window, stepBytes), whole: true }
       : forLabels(window, maxTokens, model);
   expectRoom(model, reading);
-  return reading;
+  return withSystem(reading, task, system);
+}
+
+/** With another system prompt, where one is named. @throws Failure option-invalid for a task that has none. */
+export function withSystem(reading: Reading, task: Task, system: string | null | undefined): Reading {
+  if (system === null || system === undefined) return reading;
+  expectSupport(task, 'system-prompt');
+  return { ...reading, system };
 }
 
 /** A limit that the model has room for makes one sequence of a text. */

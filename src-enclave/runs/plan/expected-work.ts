@@ -33,7 +33,7 @@ export type RunShape = {
 export const usualFolds = 5;
 
 /** Forward and backward through layers whose own weights are frozen. */
-const stepCost = 2.5;
+export const stepCost = 2.5;
 /** Of a head and word counts, on rows that are read. */
 const fitCost = 0.12;
 

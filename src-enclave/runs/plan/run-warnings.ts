@@ -11,12 +11,18 @@ import { formatCount, formatPercent, formatPerplexity, plural } from '../../repo
 import { Trainer } from '../../training/trainer.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
 import { stepsOf, trainingHospitals } from './fitting-batch.ts';
+import { expectedWork, shapeOfPlan } from './expected-work.ts';
+import { sayHours } from './what-fits.ts';
+import type { Computer } from '../compute/measure-pace.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 
 export type RunWarning = { readonly code: string; readonly message: string; readonly note?: ToldNote };
 
 /** Below this a hospital's adapter has hardly left its start: measured in docs/accuracy.md. */
 const fewSteps = 30;
+
+export const earlierUnderNoise =
+  'Epsilon covers this training only. What the earlier adapter learned of anybody, the new one may tell too.';
 
 /** @param all How many texts there are. */
 export function cutTexts(truncated: number, all: number, maxTokens: number): string {
@@ -65,6 +71,16 @@ export function fewCasesWarnings({
   return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} ${how}`, note }];
 }
 
+export async function longRunWarnings(
+  { plan, definition, texts }: Pick<PreparedRun, 'plan' | 'definition' | 'texts'>,
+  options: Computer & { readonly local?: boolean },
+): Promise<readonly RunWarning[]> {
+  const work = Object.values(expectedWork(shapeOfPlan(plan, options.local ?? false)));
+  const passes = work.reduce((sum, { most }) => sum + most, 0) / plan.data.train;
+  const message = await sayHours(definition, texts.train, passes, options);
+  return message === null ? [] : [{ code: 'long-run', message }];
+}
+
 export function warningsOf({
   plan,
   registered,
@@ -76,6 +92,8 @@ export function warningsOf({
     message,
     note: { code, args },
   }));
+  if (plan.adapter.from !== undefined && plan.privacy !== undefined)
+    warnings.push({ code: 'earlier-adapter', message: earlierUnderNoise });
   if (truncated > 0)
     warnings.push({
       code: 'text-truncated',

@@ -4,6 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
+import { writes } from '../../protocol/tasks/index.ts';
 import { planEvaluation } from '../../training/batching/batches.ts';
 import { encodeExamples, kindOf } from '../../tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../tasks/task-kind.ts';
@@ -23,7 +24,8 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => string)
   try {
     const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
     // From half a question, a model that writes makes an answer up.
-    if (truncated > 0 && model.whole === true) return { kind: 'too-long' };
+    const isInParts = writes(model.task) && texts[0]?.windows !== undefined;
+    if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
     return { kind: 'read', text, pair, encoded: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
   } catch (error) {
     if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long' };

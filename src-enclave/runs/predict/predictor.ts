@@ -6,12 +6,12 @@ import { flatParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import type { Masking } from '../../protocol/datasets/masking.ts';
 import type { TextProfile } from '../../protocol/results/predictions.ts';
-import type { Reading } from '../../protocol/options/reading.ts';
+import { readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
 import type { EvaluateOptions } from '../../protocol/options/run-options.ts';
 import type { ModelFacts } from '../../protocol/results/tried-models.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { chooseReading, readingToAsk } from '../plan/choose-reading.ts';
+import { chooseReading, readingToAsk, withSystem } from '../plan/choose-reading.ts';
 import { computingFor } from '../compute/model-computing.ts';
 import { adapterFolder, openAnswerer } from '../open-adapter.ts';
 import { hasPair, writes } from '../../protocol/tasks/index.ts';
@@ -34,6 +34,8 @@ type PredictorChoice = Pick<
   readonly hasPair?: boolean;
   /** Also for an adapter that does not say so. */
   readonly maskIdentifiers?: boolean;
+  /** In the place of the one that it was trained with. */
+  readonly system?: string | null;
 };
 
 /** As it was trained; but a model that writes is asked with as much as it can hold, as `generate` asks it. */
@@ -41,7 +43,7 @@ export function askedReading(task: Task, model: Parameters<typeof readingToAsk>[
   const { sidecar: trained, definition } = model;
   if (!writes(task) || (trained !== null && trained.whole !== true)) return readingToAsk(model);
   const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
-  return { maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true };
+  return readingOf({ ...trained, maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true });
 }
 
 /** @throws Failure as `openAnswerer`, and engine-failed. */
@@ -60,7 +62,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       task,
       // As transformers calls labels that have no names.
       labels: sidecar?.labels ?? published?.labels ?? Array.from({ length: classes }, (_, row) => `LABEL_${row}`),
-      ...askedReading(task, { sidecar, published, definition }),
+      ...withSystem(askedReading(task, { sidecar, published, definition }), task, choice.system),
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? { style } : null),
       decision,
       profile,

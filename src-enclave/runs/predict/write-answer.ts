@@ -9,8 +9,10 @@ import type { GenerateOptions } from '../../protocol/options/run-options.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
 import { decide } from '../../tasks/single-label/decision.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { readingToAsk } from '../plan/choose-reading.ts';
+import { readingToAsk, withSystem } from '../plan/choose-reading.ts';
 import { openAnswerer, type Answerer } from '../open-adapter.ts';
+import { plainReading } from '../../protocol/options/reading.ts';
+import { askedText } from './asked-text.ts';
 import { cutQuestion } from '../plan/run-warnings.ts';
 import { hasPair } from '../../protocol/tasks/index.ts';
 import { encodeExamples } from '../../tasks/index.ts';
@@ -29,13 +31,17 @@ export async function* writeAnswer(
     try {
       const session = new ModelSession(definition, executor);
       const flat = flatParameters(definition.layout, parameters);
+      const task =
+        answerer.sidecar?.task ?? (definition.head.kind === 'languageModel' ? 'generation' : 'classification');
+      const { system } = withSystem(answerer.sidecar ?? plainReading, task, options.system);
       if (definition.head.kind === 'classification') {
         yield* classesOf(question, answerer, { session, parameters: flat, warn }, signal);
         return;
       }
       const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
       const { maxNewTokens, temperature, topP, seed } = options;
-      yield* streamAnswer(writer, question, { maxNewTokens, sampling: { temperature, topP }, seed }, signal);
+      const asked = askedText(question, checkpoint, { task, system });
+      yield* streamAnswer(writer, asked, { maxNewTokens, sampling: { temperature, topP }, seed }, signal);
     } finally {
       await executor.dispose();
     }

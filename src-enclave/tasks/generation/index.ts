@@ -1,16 +1,15 @@
-// A decoder learns to write the completion of a question.
+// A decoder learns to write: the completion of a question, the answers of a conversation, or plain text.
 
 import { Failure } from '../../base/failure.ts';
 import { isEncoder } from '../../model/config.ts';
-import { usualBatch } from '../../protocol/options/usual-numbers.ts';
-import { encodeAnswer } from '../../training/batching/encode-answer.ts';
 import { unreadOf } from '../../training/evaluation/evaluation.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
 import type { TaskKind } from '../task-kind.ts';
+import { encodeAnswer, encodeConversation, encodePlainText, usualAnswerTokens } from './encode.ts';
 
-export const generation: TaskKind = {
+const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
-    if (!isEncoder(config)) return encodeAnswer(example, tokenizer, config, options).text;
+    if (!isEncoder(config)) return encode(example, tokenizer, config, options);
     throw new Failure(
       'model-unsupported',
       'Answering questions needs a model that writes text, and this one only reads it. Choose another model, for example SmolLM2-135M-Instruct.',
@@ -28,8 +27,17 @@ export const generation: TaskKind = {
   }),
   predict: async (model, batch, signal) => {
     const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
-    const questions = batch.map(({ text }) => text);
-    const written = await writeAnswers(writer, questions, usualBatch(model.task), signal);
+    const room = model.whole ? usualAnswerTokens : Math.floor(model.maxTokens / 2);
+    const written = await writeAnswers(
+      writer,
+      batch.map(({ encoded }) => encoded),
+      room,
+      signal,
+    );
     return written.map((answer) => ({ kind: 'written', answer }));
   },
-};
+});
+
+export const generation = writing(encodeAnswer);
+export const chat = writing(encodeConversation);
+export const pretraining = writing(encodePlainText);

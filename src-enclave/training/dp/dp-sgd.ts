@@ -6,7 +6,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { sha256Hex } from '../../base/digest.ts';
 import { bytesOf } from '../../model/weights/float-buffer.ts';
 import { addNoise, secretDraws } from '../../privacy/noise.ts';
-import { fittingTexts, longestOf } from '../generation/answer-memory.ts';
+import { fittingTexts, longestOf } from '../batching/step-memory.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { addScaled } from '../batching/window-steps.ts';
 import { FrozenModel, isLinearProbe } from '../head-first/frozen-model.ts';
@@ -58,11 +58,11 @@ export function textsByPerson(texts: readonly Pick<EncodedText, 'person'>[]): re
 }
 
 /** Groups of people whose texts fit into one call of the engine, those with short texts together. */
-function groupsOf(people: People, atOnce: (tokens: number) => number): readonly People[] {
+function groupsOf(people: People, atOnce: (texts: readonly EncodedText[]) => number): readonly People[] {
   const groups: (readonly EncodedText[])[][] = [];
   let taken = Infinity;
   for (const texts of people.toSorted((a, b) => longestOf(a) - longestOf(b))) {
-    if (taken + texts.length > atOnce(longestOf(texts))) {
+    if (taken + texts.length > atOnce(texts)) {
       groups.push([]);
       taken = 0;
     }
@@ -112,14 +112,15 @@ export class ClippedSums {
   }
 
   async #addOfAdapter(session: ModelSession, people: People, parameters: Float32Array, signal?: AbortSignal) {
-    const atOnce = (length: number): number => Math.min(textsAtOnce, fittingTexts(session.definition, length));
+    const atOnce = (texts: readonly EncodedText[]): number =>
+      Math.min(textsAtOnce, fittingTexts(session.definition, texts));
     let loss = 0;
     for (const group of groupsOf(people, atOnce)) {
       const texts = group.flat();
       const result = await session.stepByPerson(
         texts,
         group.flatMap((own, person) => own.map(() => person)),
-        { batchSize: Math.max(texts.length, atOnce(longestOf(texts))), clipNorm: this.#sampling.clipNorm },
+        { batchSize: Math.max(texts.length, atOnce(texts)), clipNorm: this.#sampling.clipNorm },
         parameters,
         signal,
       );

@@ -4,8 +4,8 @@ import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { briefly } from '../../protocol/results/case-figures.ts';
 import type { Confusion, Metrics } from '../../protocol/results/metrics.ts';
-import { fittingTexts, longestOf } from '../generation/answer-memory.ts';
-import { planEvaluation } from '../batching/batches.ts';
+import { fittingTexts, planByMemory } from '../batching/step-memory.ts';
+import { windowsOf } from '../batching/windows.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
@@ -88,13 +88,13 @@ export async function judgeModel(
   const all = texts.map(() => new Float32Array(0));
   const classes = classesOf(session.definition.head);
   let [totalLoss, counted] = [0, 0];
-  const atOnce = Math.min(batchSize, fittingTexts(session.definition, longestOf(texts)));
-  for (const indices of planEvaluation(
-    texts.map((text) => text.ids.length),
-    atOnce,
-  )) {
+  const { definition } = session;
+  // The losses of a language model's windows add up.
+  const sequences = definition.head.kind === 'languageModel' ? texts.flatMap(windowsOf) : texts;
+  for (const indices of planByMemory(definition, sequences, batchSize)) {
     if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
-    const batchTexts = indices.map((index) => expectDefined(texts[index], 'text'));
+    const batchTexts = indices.map((index) => expectDefined(sequences[index], 'text'));
+    const atOnce = Math.min(batchSize, fittingTexts(definition, batchTexts));
     const { logits, rowLosses, batch } = await session.predict(batchTexts, atOnce, parameters, signal);
     for (let row = 0; row < batch.labelled; row++) totalLoss += expectDefined(rowLosses[row], 'loss');
     counted += batch.labelled;

@@ -1,73 +1,67 @@
-// Questions to written answers: the model's chat format around the question, tokens to text as they come. Texts are record
-// data: they go to the caller and nowhere else.
+// Encoded questions to written answers, tokens to text as they come. Texts are record data: they go to the caller and nowhere else.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
-import type { Example } from '../../data/task-data.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
+import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
-import type { Reading } from '../../protocol/options/reading.ts';
-import type { Metrics } from '../../protocol/results/run-events.ts';
-import { fittingTexts, mostStepBytes, tokensWithin } from './answer-memory.ts';
-import { planEvaluation } from '../batching/batches.ts';
-import { encodeAnswer, questionIds, usualAnswerTokens } from '../batching/encode-answer.ts';
+import type { EncodedText } from '../batching/encode.ts';
+import { mostStepBytes, planByMemory, tokensWithin } from '../batching/step-memory.ts';
+import type { Answered } from '../evaluation/written-metrics.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
-import { exactMatch, rougeL, rougeN } from '../evaluation/text-metrics.ts';
-import { completionStart } from '../../model/objectives/next-token.ts';
 
-type WritingModel = {
+export type Writer = {
   readonly session: AnsweringModel;
   readonly tokenizer: TextTokenizer;
   readonly parameters: Float32Array;
 };
 
-/** With the reading that it was trained with. */
-export type Writer = WritingModel & Reading;
-
-type Asked = Pick<Example, 'first' | 'answer'>;
+type Patience = { readonly signal?: AbortSignal | undefined; readonly onSign?: (() => void) | undefined };
 
 /** The most that the messages of a split study carry. */
 const mostQuestionTokens = 8192;
+const mostAtOnce = 16;
+/** Plain text has no answer: after at most so many tokens of its first half, so many are to be continued. */
+const continuing = { after: 512, tokens: 64 };
 
-function stopIdsOf({ session, tokenizer }: WritingModel): ReadonlySet<number> {
+/** The most tokens that a model is asked with. Without gradients a text takes about a quarter of the memory. */
+export function mostAskedTokens({ config, virtualTokens }: Pick<ModelDefinition, 'config' | 'virtualTokens'>): number {
+  return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, 4 * mostStepBytes), mostQuestionTokens);
+}
+
+function stopIdsOf({ session, tokenizer }: Writer): ReadonlySet<number> {
   const { endId } = tokenizer.chat();
   return new Set([...(endId === null ? [] : [endId]), ...session.definition.config.eosTokenIds]);
 }
 
-/** @throws Failure data-invalid where the model's positions or the memory do not hold it and some answer. */
-function wholeQuestion(
-  { session, tokenizer }: WritingModel,
-  question: string,
-  maxNewTokens: number,
-): readonly number[] {
-  const { config, virtualTokens } = session.definition;
-  const positions = config.maxPositions - virtualTokens;
-  const room = Math.min(
-    positions - Math.min(maxNewTokens, Math.floor(positions / 4)),
-    // Without gradients a text takes about a quarter.
-    tokensWithin(config, 4 * mostStepBytes),
-    mostQuestionTokens,
-  );
-  const ids = questionIds(question, tokenizer);
-  if (ids.length <= room) return ids;
-  throw new Failure(
-    'data-invalid',
-    `The question has ${ids.length.toLocaleString('en')} tokens; this model reads ${room.toLocaleString('en')} and leaves the rest to its answer. Shorten it, or ask about one part at a time.`,
-  );
+/** All before the last answer; of plain text all but the token that ends it. */
+function promptOf(writer: Writer, text: EncodedText): readonly number[] {
+  const [all, answerStart] = [Array.from(text.ids), completionStart(text)];
+  if (answerStart > 0) return all.slice(0, answerStart);
+  return all.length > 1 && stopIdsOf(writer).has(all.at(-1) ?? -1) ? all.slice(0, -1) : all;
 }
 
 /**
- * One answer as it is written; the pieces make the whole text. The question is read whole.
- * @throws Failure data-invalid for a question that is too long for that; cancelled; model-unsupported when the model's chat template
- * cannot be used.
+ * One answer as it is written; the pieces make the whole text.
+ * @param asked Encoded whole.
+ * @throws Failure data-invalid where the model's positions or the memory do not hold it and some answer; cancelled.
  */
 export async function* streamAnswer(
-  writer: WritingModel,
-  question: string,
+  writer: Writer,
+  asked: EncodedText,
   how: { readonly maxNewTokens: number; readonly sampling: Sampling; readonly seed: number },
   signal?: AbortSignal,
 ): AsyncGenerator<string, void, void> {
-  const prompt = wholeQuestion(writer, question, how.maxNewTokens);
+  const { definition } = writer.session;
+  const positions = definition.config.maxPositions - definition.virtualTokens;
+  const room = Math.min(positions - Math.min(how.maxNewTokens, Math.floor(positions / 4)), mostAskedTokens(definition));
+  const prompt = promptOf(writer, asked);
+  if (prompt.length > room)
+    throw new Failure(
+      'data-invalid',
+      `The question has ${prompt.length.toLocaleString('en')} tokens; this model reads ${room.toLocaleString('en')} and leaves the rest to its answer. Shorten it, or ask about one part at a time.`,
+    );
   const written: number[] = [];
   let shown = '';
   const options = { ...how, stopIds: stopIdsOf(writer) };
@@ -82,86 +76,70 @@ export async function* streamAnswer(
   }
 }
 
-/** Where the wanted answers are known, one of twice their length is wrong however it goes on. */
-function answerRoom({ maxTokens, whole, tokenizer }: Writer, asked: readonly Asked[]): number {
-  if (whole !== true) return Math.floor(maxTokens / 2);
-  return asked.reduce((most, { answer }) => {
-    if (answer === null) return Math.max(most, usualAnswerTokens);
-    return Math.max(most, 2 * tokenizer.encode(answer, { addSpecialTokens: false }).ids.length);
-  }, 32);
-}
-
-/** Questions are cut as `encodeExamples` cuts them, which says so. */
+/** The likeliest answers, as many at a time as the memory holds. */
 async function answersTo(
   writer: Writer,
-  asked: readonly Asked[],
-  batchSize: number,
-  signal?: AbortSignal,
-): Promise<readonly { readonly text: string; readonly hasEnded: boolean }[]> {
-  const { session, tokenizer, parameters } = writer;
+  prompts: readonly (readonly number[])[],
+  mostTokens: number,
+  { signal, onSign }: Patience,
+): Promise<readonly { readonly ids: readonly number[]; readonly hasEnded: boolean }[]> {
+  const { session, parameters } = writer;
   const { config, virtualTokens } = session.definition;
-  const prompts = asked.map((one) => {
-    const { text } = encodeAnswer(one, tokenizer, config, writer);
-    return text.ids.slice(0, completionStart(text));
-  });
-  const wanted = answerRoom(writer, asked);
-  const lengths = prompts.map(({ length }) => length);
-  const longest = lengths.reduce((most, length) => Math.max(most, length), 1);
-  const batch = Math.min(batchSize, Math.max(1, prompts.length), fittingTexts(session.definition, longest));
-  const answers = prompts.map(() => ({ text: '', hasEnded: false }));
-  for (const places of planEvaluation(lengths, batch)) {
+  const texts = prompts.map((ids) => ({
+    ids,
+    typeIds: [],
+    target: { kind: 'completion', start: ids.length } as const,
+  }));
+  const answers = prompts.map(() => ({ ids: Array<number>(), hasEnded: false }));
+  for (const places of planByMemory(session.definition, texts, mostAtOnce)) {
     const some = places.map((place) => expectDefined(prompts[place], 'prompt'));
+    const own = places.map((place) => expectDefined(answers[place], 'answer'));
     const left = config.maxPositions - virtualTokens - Math.max(...some.map(({ length }) => length));
-    const maxNewTokens = Math.min(wanted, left);
-    const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling: greedy, seed: 0, batch };
-    const written = some.map((): number[] => []);
-    for await (const next of session.generator.generate(some, parameters, options, signal))
-      for (const [row, id] of next.entries()) if (id !== null) written[row]?.push(id);
-    for (const [row, ids] of written.entries())
-      answers[expectDefined(places[row], 'place')] = {
-        text: tokenizer.decode(ids).trim(),
-        hasEnded: ids.length < maxNewTokens,
-      };
+    const maxNewTokens = Math.min(mostTokens, left);
+    const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling: greedy, seed: 0 };
+    for await (const next of session.generator.generate(some, parameters, options, signal)) {
+      for (const [row, id] of next.entries()) if (id !== null) own[row]?.ids.push(id);
+      onSign?.();
+    }
+    for (const answer of own) answer.hasEnded = answer.ids.length < maxNewTokens;
   }
   return answers;
 }
 
-/**
- * The likeliest answers, `batchSize` questions at a time. One that was broken off at the limit ends in “…”.
- * @throws Failure cancelled; model-unsupported when the model's chat template cannot be used.
- */
+/** The likeliest answers. One that was broken off at the limit ends in “…”. @throws Failure cancelled. */
 export async function writeAnswers(
   writer: Writer,
-  questions: readonly string[],
-  batchSize: number,
+  asked: readonly EncodedText[],
+  mostTokens: number,
   signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  const asked = questions.map((first) => ({ first, answer: null }));
-  return (await answersTo(writer, asked, batchSize, signal)).map(({ text, hasEnded }) =>
-    hasEnded ? text : `${text}…`,
+  const prompts = asked.map((text) => promptOf(writer, text));
+  return (await answersTo(writer, prompts, mostTokens, { signal })).map(
+    ({ ids, hasEnded }) => `${writer.tokenizer.decode(ids).trim()}${hasEnded ? '' : '…'}`,
   );
 }
 
-/**
- * Answers the questions of examples and compares with their own answers: means of exact match and of the F1 of ROUGE-1, -2
- * and -L. @throws Failure as writeAnswers.
- */
-export async function scoreWriting(
+/** Lets the model write the last answer of each text anew. @throws Failure cancelled. */
+export async function answerAnew(
   writer: Writer,
-  examples: readonly Asked[],
-  batchSize: number,
-  signal?: AbortSignal,
-): Promise<Pick<Metrics, 'answers' | 'exactMatch' | 'rouge1' | 'rouge2' | 'rougeL'>> {
-  const pairs = (await answersTo(writer, examples, batchSize, signal)).map(
-    ({ text }, index) => [text, examples[index]?.answer ?? ''] as const,
-  );
-  const mean = (score: (written: string, wanted: string) => number): number =>
-    pairs.reduce((sum, [written, wanted]) => sum + score(written, wanted), 0) / pairs.length;
-  return {
-    answers: pairs.length,
-    exactMatch: mean((written, wanted) => exactMatch(written, [wanted])),
-    rouge1: mean((written, wanted) => rougeN(written, wanted, 1).f1),
-    rouge2: mean((written, wanted) => rougeN(written, wanted, 2).f1),
-    rougeL: mean((written, wanted) => rougeL(written, wanted).f1),
-  };
+  texts: readonly EncodedText[],
+  patience: Patience = {},
+): Promise<readonly Answered[]> {
+  const { tokenizer, session } = writer;
+  const rows = texts.map((text) => {
+    const [{ ids }, answerStart] = [text, completionStart(text)];
+    const half = Math.min(Math.ceil(ids.length / 2), continuing.after, mostAskedTokens(session.definition) >> 1);
+    const [start, end] = answerStart > 0 ? [answerStart, ids.length] : [half, half + continuing.tokens];
+    return { prompt: Array.from(ids).slice(0, start), wanted: Array.from(ids).slice(start, end) };
+  });
+  const isPlain = texts.every((text) => completionStart(text) === 0);
+  // One of twice the length of the longest that is wanted is wrong however it goes on.
+  const room = isPlain ? continuing.tokens : rows.reduce((most, { wanted }) => Math.max(most, 2 * wanted.length), 32);
+  const prompts = rows.map(({ prompt }) => prompt);
+  const answers = await answersTo(writer, prompts, room, patience);
+  return rows.map(({ prompt, wanted }, row) => ({
+    input: tokenizer.decode(prompt, { keepSpecial: true }),
+    wanted: tokenizer.decode(wanted).trim(),
+    written: tokenizer.decode(answers[row]?.ids.slice(0, isPlain ? wanted.length : room) ?? []).trim(),
+  }));
 }

@@ -79,8 +79,8 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
   );
 }
 
-/** Cut texts have a line of their own. */
-const toldElsewhere = new Set(['text-truncated', 'data-truncated']);
+/** Cut texts and the time have lines of their own. */
+const toldElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run']);
 const remarkCodes = [
   'steps-few',
   'rounds-shortened',

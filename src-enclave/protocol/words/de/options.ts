@@ -1,4 +1,6 @@
 export const options = {
+  from: 'Beginnt mit',
+  system: 'Systemanweisung',
   alpha: 'Alpha',
   dropout: 'Dropout',
   targets: 'An',

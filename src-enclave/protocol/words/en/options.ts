@@ -1,6 +1,8 @@
 // What report and terms call the recorded options of protocol/options/table.ts.
 
 export const options = {
+  from: 'Begins from',
+  system: 'System prompt',
   alpha: 'Alpha',
   dropout: 'Dropout',
   targets: 'On',

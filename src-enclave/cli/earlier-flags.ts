@@ -1,0 +1,12 @@
+// `--from ADAPTER`: model and shape of the adapter are its own where a person names no other.
+
+import type { GivenFlags } from './asked.ts';
+import { optionalText } from './given-flags.ts';
+
+/** @throws Failure adapter-invalid, adapter-mismatch, model-missing. */
+export async function withEarlierFlags(given: GivenFlags, storeRoot: string): Promise<GivenFlags> {
+  const from = optionalText(given, 'from');
+  if (from === null || given['resume'] !== undefined) return given;
+  const { flagsOfAdapter } = await import('../runs/plan/earlier-adapter.ts');
+  return { ...(await flagsOfAdapter(from, optionalText(given, 'model'), storeRoot)), ...given };
+}

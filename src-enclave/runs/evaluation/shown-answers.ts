@@ -1,0 +1,30 @@
+// Answers beside the wanted ones, for a person who asked to read them. They go to that person and are kept nowhere.
+
+import { defaultMasked } from '../../data/identifiers/default-masked.ts';
+import type { ShownAnswer } from '../../protocol/results/written.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { unsupportedIn } from '../../training/evaluation/unsupported.ts';
+import { answerAnew, type Writer } from '../../training/generation/answers.ts';
+
+/** What a template puts around turns: <|im_start|>, <start_of_turn>, [INST]. */
+function withoutSpecial(input: string, { tokenizer }: Writer): string {
+  const spellings = tokenizer.specialIds.map((id) => tokenizer.decode([id], { keepSpecial: true }));
+  return spellings
+    .reduce((text, spelling) => (spelling === '' ? text : text.replaceAll(spelling, '\n')), input)
+    .replaceAll(/\n\s*\n/gu, '\n')
+    .trim();
+}
+
+/** @param isPublic Nothing is masked then. */
+export async function shownAnswers(
+  writer: Writer,
+  texts: readonly EncodedText[],
+  isPublic: boolean,
+  signal: AbortSignal,
+): Promise<readonly ShownAnswer[]> {
+  const shown = isPublic ? (text: string) => text : defaultMasked;
+  return (await answerAnew(writer, texts, { signal })).map((row) => {
+    const [input, written] = [shown(withoutSpecial(row.input, writer)), shown(row.written)];
+    return { input, wanted: shown(row.wanted), written, unsupported: unsupportedIn(written, input) };
+  });
+}

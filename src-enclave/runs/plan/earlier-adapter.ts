@@ -1,0 +1,74 @@
+// Training that begins from an earlier adapter (`--from`): its values, in the place of fresh ones.
+
+import { basename, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../../base/failure.ts';
+import { adapterHash } from '../../federation/adapter-hash.ts';
+import { loadAdapter } from '../../model/adapters/adapter-files.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { AdapterConfig, ModelDefinition } from '../../model/model-definition.ts';
+import { adapterFolder, namedBaseModel, openAdapter } from '../open-adapter.ts';
+
+/**
+ * The options that the adapter was made with, as flags.
+ * @throws Failure adapter-invalid, adapter-mismatch, and those of opening its model.
+ */
+export async function flagsOfAdapter(
+  from: string,
+  model: string | null,
+  storeRoot: string,
+): Promise<Readonly<Record<string, string | boolean>>> {
+  const { checkpoint, definition } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
+  checkpoint.close();
+  const baseModel = model ?? namedBaseModel(adapterFolder(from));
+  const made = definition.adapterConfig;
+  if (made.kind === 'ia3')
+    throw new Failure('adapter-mismatch', 'Cloister uses IA3 adapters, and does not train them. Leave out --from.');
+  if (made.kind === 'head') return { model: baseModel, adapter: made.kind };
+  if (made.kind !== 'lora') return { model: baseModel, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
+  return {
+    model: baseModel,
+    rank: String(made.rank),
+    alpha: String(made.alpha),
+    targets: made.targets === 'all-linear' ? 'all' : [made.targets].flat().join(','),
+    ...(made.isRankStabilized && { rslora: true }),
+    ...(made.trainsLengths && { dora: true }),
+    ...(made.trainsBiases && { biases: true }),
+  };
+}
+
+/** What gives the same tensors another meaning. */
+const scaleOf = (adapter: AdapterConfig): unknown =>
+  adapter.kind === 'lora' ? [adapter.alpha, adapter.isRankStabilized, adapter.alphaPattern] : adapter.kind;
+
+/**
+ * Writes the earlier values into `initial`. A head is taken where it has the same labels; layers that the earlier adapter lacks begin
+ * anew. Returns what plans and terms call it: its name and the beginning of its hash.
+ * @throws Failure adapter-invalid, adapter-mismatch.
+ */
+export function beginFrom(
+  from: string,
+  checkpoint: Checkpoint,
+  { definition, labels }: { readonly definition: ModelDefinition; readonly labels: readonly string[] },
+  initial: Float32Array,
+): string {
+  const earlier = loadAdapter(adapterFolder(from), checkpoint.config, checkpoint.weights);
+  const mismatch = (what: string): Failure =>
+    new Failure('adapter-mismatch', `Training cannot begin from ${from}: ${what}.`);
+  if (earlier.sidecar !== null && earlier.sidecar.baseModelSha256 !== checkpoint.sha256())
+    throw mismatch(`it was trained on other weights than those of ${checkpoint.name}. Leave out --model`);
+  if (earlier.changed.size > 0 || earlier.definition.sparseRows !== null)
+    throw mismatch('it changes weights of its base model. Export it merged, and train on that model');
+  const other = 'Leave out --adapter, --rank, --alpha, --targets and --cut: they are taken from it';
+  if (!isDeepStrictEqual(scaleOf(earlier.definition.adapterConfig), scaleOf(definition.adapterConfig)))
+    throw mismatch(`it is of another kind or scale. ${other}`);
+  const { head } = earlier.definition;
+  const hasSameHead = isDeepStrictEqual(earlier.sidecar?.labels, labels);
+  for (const [name, { shape, values }] of earlier.parameters) {
+    if (head.kind === 'classification' && name.includes(`${head.module}.`) && !hasSameHead) continue;
+    const entry = definition.layout.entries.find((one) => one.name === name);
+    if (entry === undefined || !isDeepStrictEqual(entry.shape, shape)) throw mismatch(`${name} does not fit. ${other}`);
+    initial.set(values, entry.offset);
+  }
+  return `${basename(resolve(from)).slice(0, 100)} (${adapterHash(earlier.parameters).slice(0, 12)})`;
+}

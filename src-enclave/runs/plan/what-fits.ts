@@ -1,0 +1,86 @@
+// Whether a training fits this computer, before it starts: refused where the memory cannot hold it, with what would; and how many
+// hours a long one takes.
+
+import { Failure } from '../../base/failure.ts';
+import { memoryBytes } from '../../base/memory.ts';
+import { elementCount } from '../../base/named-tensors.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { ModelDefinition } from '../../model/model-definition.ts';
+import type { WeightFormat } from '../../model/weights/weight-store.ts';
+import { formatBytes, formatCount, formatDuration } from '../../report/format.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import {
+  bytesPerWeight,
+  largestBytes,
+  layerWeights,
+  programBytes,
+  stepBytes,
+  tokensWithin,
+} from '../../training/batching/step-memory.ts';
+import { measurePace, type Computer } from '../compute/measure-pace.ts';
+
+/** Formats that the engine holds as integers, with their scales. All others become float32. */
+const heldBytes: Readonly<Partial<Record<WeightFormat, number>>> = {
+  INT8_ROWS: 1,
+  INT4_GROUPS: 0.625,
+  Q8_0: 1.125,
+  Q4_0: 0.625,
+};
+/** Values, gradients, their sum, and AdamW's two moments. */
+const bytesPerTrained = 5 * Float32Array.BYTES_PER_ELEMENT;
+
+/** @throws Failure option-invalid where weights, adapter and the largest text by itself need more than there is. */
+export function expectMemory(
+  { weights, parameters, name }: Pick<Checkpoint, 'weights' | 'parameters' | 'name'>,
+  definition: ModelDefinition,
+  texts: readonly EncodedText[],
+  memory = memoryBytes(),
+): void {
+  const held = [...weights.tensors.values()].reduce(
+    (sum, { format, shape }) => sum + elementCount(shape) * (heldBytes[format] ?? bytesPerWeight.stored),
+    0,
+  );
+  const step = largestBytes(definition, texts);
+  const room = memory - programBytes - bytesPerTrained * definition.layout.length;
+  if (held + step <= room) return;
+  const form = (['int8', 'int4'] as const).find((each) => parameters * bytesPerWeight[each] + step <= room);
+  const tokens = tokensWithin(definition.config, room - held, true);
+  const ways = [
+    ...(form === undefined ? [] : [`--weights ${form}`]),
+    ...(held + stepBytes(definition.config, tokens, tokens) <= room ? [`--max-tokens ${tokens}`] : []),
+    'a smaller model (cloister model suggest)',
+  ];
+  throw new Failure(
+    'option-invalid',
+    `Training ${name} needs at least ${formatBytes(held + step + memory - room)} of memory, ${formatBytes(held)} of it for the weights and ${formatBytes(step)} for the longest text. ` +
+      `This computer has ${formatBytes(memory)}. It would fit with ${ways.join(', or with ')}.`,
+  );
+}
+
+const longSeconds = 1800;
+/** Products that a slow core does in that time. With fewer, nothing is measured. */
+const fewProducts = 5e9 * longSeconds;
+
+/**
+ * What is said of a training of half an hour or more; null for a shorter one.
+ * @param passes How often the tokens of these texts go forward through the model, a backward pass counted by what it costs.
+ */
+export async function sayHours(
+  { config, head }: Pick<ModelDefinition, 'config' | 'head'>,
+  texts: readonly EncodedText[],
+  passes: number,
+  computer: Computer,
+  paceOf = measurePace,
+): Promise<string | null> {
+  const tokens = texts.reduce((sum, { ids }) => sum + ids.length, 0);
+  const logits = head.kind === 'languageModel' ? (config.vocabSize * config.hiddenSize) / 2 : 0;
+  const products = passes * tokens * (layerWeights(config) + logits);
+  if (products < fewProducts) return null;
+  const seconds = products * (await paceOf(computer));
+  if (seconds < longSeconds) return null;
+  const hours =
+    seconds < 3600
+      ? formatDuration(Math.round(seconds / 600) * 600)
+      : `${(seconds / 3600).toFixed(seconds < 36_000 ? 1 : 0)} hours`;
+  return `Training on ${formatCount(tokens)} tokens takes roughly ${hours} on this computer's CPU. It can be stopped, and goes on where it was.`;
+}

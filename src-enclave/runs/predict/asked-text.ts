@@ -1,0 +1,18 @@
+// One typed question as a model that writes is asked with it: whole, and in the format that it was trained with.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { Task } from '../../protocol/results/run-events.ts';
+import { encodeExamples } from '../../tasks/index.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+
+export function askedText(
+  question: string,
+  checkpoint: Checkpoint,
+  { task, system }: { readonly task: Task; readonly system?: string | undefined },
+): EncodedText {
+  const example = { row: 0, first: question, second: null, label: null, answer: null };
+  const unbounded = { ...checkpoint.config, maxPositions: Infinity };
+  const reading = { task, system, maxTokens: Number.MAX_SAFE_INTEGER, whole: true } as const;
+  return expectDefined(encodeExamples([example], checkpoint.tokenizer(), unbounded, reading).texts[0], 'text');
+}
