@@ -1,7 +1,7 @@
 // The types of `import … from 'cloister'`. They name what most programs need; every other flag and key is there too.
 // tests/processes/api.test.ts holds them to the product's own.
 
-export type Task = 'classification' | 'pair' | 'context' | 'generation' | 'chat' | 'pretraining';
+export type Task = 'classification' | 'pair' | 'context' | 'generation' | 'chat' | 'pretraining' | 'spans';
 
 /** Any flag of the command, in camel case: `maxTokens: 64` is `--max-tokens 64`, `words: false` is `--no-words`. */
 export type Options = { readonly [flag: string]: string | number | boolean | readonly string[] | undefined };
@@ -101,6 +101,15 @@ export function simulate(options: SimulateOptions, controls?: Controls): Run<Run
 export function evaluate(options: EvaluateOptions, controls?: Controls): Run<RunResult>;
 export function predict(options: PredictOptions, controls?: Controls): Run<PredictResult>;
 
+/** `start` and `end` are as `String.slice` takes them. */
+export type Span = {
+  readonly start: number;
+  readonly end: number;
+  readonly label: string;
+  readonly text: string;
+  readonly probability: number;
+};
+
 export type Prediction =
   | {
       readonly kind: 'label';
@@ -111,6 +120,7 @@ export type Prediction =
       /** The end of the text was not read. */
       readonly isTruncated: boolean;
     }
+  | { readonly kind: 'spans'; readonly spans: readonly Span[]; readonly isTruncated: boolean }
   | { readonly kind: 'written'; readonly answer: string; readonly isTruncated: boolean }
   | { readonly kind: 'empty' | 'too-long' };
 

@@ -5,6 +5,7 @@ import { answerSchema } from '../protocol/options/run-options.ts';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
+import { givenSpans } from '../runs/predict/found-spans.ts';
 import { predictTexts, type Prediction } from '../runs/predict/predict-texts.ts';
 import { expectTexts, openPredictor, type Predictor } from '../runs/predict/predictor.ts';
 import type { Case } from '../tasks/task-kind.ts';
@@ -44,6 +45,8 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
         isTruncated,
       };
     }
+    case 'spans':
+      return { kind: prediction.kind, spans: givenSpans(prediction), isTruncated };
     case 'written':
       return { kind: prediction.kind, answer: prediction.answer, isTruncated };
   }

@@ -122,7 +122,7 @@ async function openEnclave(
     paths,
     tryTraining: trainingTrial({ cores: surroundings.cores, storeRoot: folders.models }),
     measureLengths,
-    detectors: wordDetectors({ cores: surroundings.cores, storeRoot: folders.models }),
+    detectors: wordDetectors({ dataRoot, cores: surroundings.cores, storeRoot: folders.models }),
     // It has done its work; where it is worked on again, its time will come.
     onTrialImported: (run) => void runs.remove(run).catch(() => undefined),
   });

@@ -9,11 +9,13 @@ import { formatIn } from '../protocol/words/number-format.ts';
 import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
-import { writes, specOf } from '../protocol/tasks/index.ts';
+import { hasOffsets, writes, specOf } from '../protocol/tasks/index.ts';
+import type { Masked } from './identifiers/mask-text.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
 import type { ReadControls, ReadOptions } from './readers/source-types.ts';
 import { RowDraw } from './row-draw.ts';
+import { RowOutcomes } from './row-outcomes.ts';
 import type { FixedSplit } from './split.ts';
 
 const { count } = formatIn('en');
@@ -70,11 +72,15 @@ export async function readRows(
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
   const hasAnswers = writes(task);
-  const bare = ({ second, outcome, ...rest }: Raw): Raw => ({
-    ...rest,
+  // Its lists of names and terms take as long to load as all else that reads rows.
+  const mask = masks && (await import('./identifiers/default-masked.ts')).editedAs.bind(null, { style: masks });
+  const masked = (raw: Raw): Raw => (mask === null ? raw : maskedBy(raw, mask, task));
+  const bare = (raw: Raw): Raw => ({
+    ...raw,
     first: '',
-    second: second === null ? null : '',
-    outcome: hasAnswers ? '' : outcome,
+    second: raw.second === null ? null : '',
+    // Offsets count in the text as it is read again.
+    outcome: hasAnswers ? '' : (hasOffsets(task) ? masked(raw) : raw).outcome,
   });
   let [last, characters, isHeld] = [-1, 0, true];
   for await (const raw of rawsOf(options, columns, controls, notes)) {
@@ -122,9 +128,6 @@ export async function readRows(
       message: `${count(drawn.length)} of ${count(draw.seen)} rows were drawn at random.`,
       args: { drawn: drawn.length, rows: draw.seen },
     });
-  // Its lists of names and terms take as long to load as all else that reads rows.
-  const mask = masks && (await import('./identifiers/default-masked.ts')).maskedAs.bind(null, { style: masks });
-  const masked = (raw: Raw): Raw => (mask === null ? raw : maskedBy(raw, mask, task));
   const readAgain = async function* again(watching: Watching = {}): AsyncGenerator<Raw, void, void> {
     for await (const raw of rawsOf(options, columns, watching, [])) yield masked(raw);
   };
@@ -140,7 +143,10 @@ async function* rawsOf(
   const asked = [columns.first, columns.second, columns.outcome, columns.person].filter((name) => name !== null);
   const columnOf = new ColumnFinder(basename(path), asked);
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
-  for await (const { fields, row } of readRecords(path, { ...reading, named: asked }, { ...controls, onFinish })) {
+  const outcomes = new RowOutcomes(specOf(task).target);
+  const options = { ...reading, named: asked, isVerbatim: hasOffsets(task) };
+  for await (const record of readRecords(path, options, { ...controls, onFinish })) {
+    const { fields, row } = record;
     const field = (name: string): string => fields.get(columnOf.find(name, fields)) ?? '';
     const outcome = field(columns.outcome);
     const person = columns.person === null ? '' : field(columns.person).trim();
@@ -149,20 +155,22 @@ async function* rawsOf(
       row,
       first: field(columns.first),
       second: columns.second === null ? null : field(columns.second),
-      outcome: specOf(task).target.read(outcome),
+      outcome: outcomes.of(outcome, field(columns.first), record),
       ...(person === '' ? {} : { person }),
     };
   }
   await columnOf.end();
+  notes.push(...outcomes.notes);
 }
 
 /** Labels are names of classes, and stay. */
-function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string) => string, task: Task): Raw {
+function maskedBy({ first, second, outcome, ...rest }: Raw, mask: (text: string) => Masked, task: Task): Raw {
+  const { text, edits } = mask(first);
   return {
     ...rest,
-    first: mask(first),
-    second: second === null ? null : mask(second),
-    outcome: writes(task) ? mask(outcome) : outcome,
+    first: text,
+    second: second === null ? null : mask(second).text,
+    outcome: writes(task) ? mask(outcome).text : (specOf(task).target.offsets?.moved(outcome, edits) ?? outcome),
   };
 }
 

@@ -44,8 +44,10 @@ import type { Objective } from './objectives/objective.ts';
 export type AdapterConfig = LoraConfig | Ia3Config | PrefixConfig | PromptConfig | { readonly kind: 'head' };
 export type HeadConfig = ClassificationHead | { readonly kind: 'languageModel' };
 
+export const isTokenHead = (head: HeadConfig): boolean => head.kind === 'classification' && head.pooling === 'tokens';
+
 export const objectiveOf = (head: HeadConfig): Objective =>
-  objectives[head.kind === 'classification' ? 'class' : 'completion'];
+  objectives[isTokenHead(head) ? 'tokens' : head.kind === 'classification' ? 'class' : 'completion'];
 
 /** Logits in a row; 0 for a language model. */
 export const classesOf = (head: HeadConfig): number => (head.kind === 'classification' ? head.classes : 0);
@@ -226,6 +228,8 @@ export class ModelDefinition {
     switch (head.pooling) {
       case 'mean':
         return meanPool(graph, text, textRows(graph, last, inputs, text));
+      case 'tokens':
+        return textRows(graph, last, inputs, text);
       case 'last':
         return operators(graph).gather(
           textRows(graph, last, inputs, text),
@@ -244,7 +248,7 @@ export class ModelDefinition {
   /**
    * Loss and, for classification, logits; with gradients unless it evaluates.
    * Inputs (int32 unless said): ids, mask, positions, typeIds (BERT) [batch, tokens]; labels [labelled];
-   * rowWeights float32 [labelled], which sum to 1 over the rows that count; rows [labelled] for language models: the
+   * rowWeights float32 [labelled], which sum to 1 over the rows that count; rows [labelled] for language models and token heads: the
    * flat positions whose output is compared with the label; lastRows [batch] for pooling `last`.
    * A packed bucket also takes packedRows and gridRows, as packRows does; `train-adjusted` labelOffsets float32 [1, classes];
    * `train-slopes` slopes float32 [batch, classes].
@@ -266,9 +270,11 @@ export class ModelDefinition {
     let rowLosses: Tensor;
     if (this.head.kind === 'classification') {
       const pooled = this.#pooled(graph, this.head, options, last, inputs, text);
-      const logits = classify(graph, this.head, this.config, this.#headParameters, pooled, training);
+      const all = classify(graph, this.head, this.config, this.#headParameters, pooled, training);
+      // Picked behind the head, so that its gradients can be told apart by text.
+      const logits = isTokenHead(this.head) ? op.gather(all, graph.input('rows', [bucket.labelled], 'int32')) : all;
       outputs.set('logits', logits);
-      if (mode === 'evaluate') outputs.set('pooled', pooled);
+      if (mode === 'evaluate' && !isTokenHead(this.head)) outputs.set('pooled', pooled);
       const adjusted =
         mode === 'train-adjusted' ? op.add(logits, graph.input('labelOffsets', [1, this.head.classes])) : logits;
       rowLosses =

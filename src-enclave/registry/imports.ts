@@ -277,7 +277,7 @@ export class Imports {
     const { path, key } = this.#staged(draft);
     const rows: PreviewRows['rows'] = [];
     for await (const staged of readStaging(path, key)) {
-      const { first, second, outcome } = decisions.masked(staged);
+      const { first, second, outcome } = decisions.masked(staged, draft.answers.task?.task ?? 'classification');
       rows.push({
         first: first.slice(0, 2000),
         second: second?.slice(0, 2000) ?? null,

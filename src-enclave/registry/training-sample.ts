@@ -37,7 +37,7 @@ export async function trainingSample(
     if (examples.length === sampleRows) break;
     index++;
     if (index % every !== 0) continue;
-    const { first, second, outcome } = decisions.masked(row);
+    const { first, second, outcome } = decisions.masked(row, task);
     examples.push({ row: index, first, second, ...specOf(task).target.numbered(outcome, numberOf) });
   }
   return { task, labels, examples };

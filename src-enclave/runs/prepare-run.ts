@@ -6,6 +6,7 @@ import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
 import { partitionByHash } from '../data/by-hash.ts';
+import { withMaskedSpansNoted } from '../data/masked-spans.ts';
 import type { TaskDataset } from '../data/task-data.ts';
 import { partitionDirichlet, partitionIid } from '../data/partition.ts';
 import type { Computing } from '../engine/choose-engine.ts';
@@ -186,7 +187,11 @@ async function prepareWith(
     );
   const ofLabels = await labelsOutsideNoise(options, chosen);
   const isAlone = 'newHead' in options;
-  const { dataset, published, note } = startingClassifier(checkpoint, chosen, !isAlone || options.newHead);
+  const { dataset, published, note } = startingClassifier(
+    checkpoint,
+    await withMaskedSpansNoted(chosen),
+    !isAlone || options.newHead,
+  );
   const classes = dataset.labels.length;
   const defineWith = (cut: number | null): ModelDefinition =>
     defineModel(checkpoint, options, {

@@ -1,28 +1,38 @@
-// The models of this computer that label words, as second detectors of the identifiers check.
+// The models of this computer that label words, and its adapters that find spans, as second detectors of the identifiers check.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { createModelStore } from '../model/store/model-store.ts';
 import { openCheckpoint } from '../model/checkpoint.ts';
 import { resolveEngine } from '../engine/choose-engine.ts';
 import type { SecondDetector } from '../data/identifiers/second-detector.ts';
 import { TokenLabeller, tokenLabels } from '../training/token-labels.ts';
 import { openPlainEngine } from './compute/run-engine.ts';
+import { adapterFolder } from './open-adapter.ts';
+import { listSpanDetectors, openSpanDetector } from './span-detectors.ts';
 import { embeddedModels, openNamedModel } from './run-model.ts';
 
 export type Detectors = {
   readonly list: () => Promise<readonly string[]>;
-  /** @throws Failure model-missing, model-unsupported for a model that does not label words. */
+  /** By a name of the list, or by a path. @throws Failure model-missing, model-unsupported for a model that does not label words. */
   readonly open: (model: string) => Promise<SecondDetector>;
 };
 
-export function wordDetectors({ cores, storeRoot }: { readonly cores: number; readonly storeRoot: string }): Detectors {
+type Computer = { readonly cores: number; readonly storeRoot: string; readonly dataRoot: string };
+
+export function wordDetectors({ cores, storeRoot, dataRoot }: Computer): Detectors {
   return {
     list: async () => {
       const store = createModelStore(storeRoot, { embedded: embeddedModels() });
       const names: string[] = [];
       for (const { name } of await store.list()) if (await labelsWords(storeRoot, name)) names.push(name);
-      return names;
+      return [...names, ...(await listSpanDetectors(dataRoot))];
     },
     open: async (model) => {
+      const adapter = [join(dataRoot, model), model].find((path) =>
+        existsSync(join(adapterFolder(path), 'adapter_model.safetensors')),
+      );
+      if (adapter !== undefined) return await openSpanDetector(adapter, storeRoot, cores);
       const checkpoint = await openNamedModel(storeRoot, model);
       try {
         tokenLabels(checkpoint);

@@ -34,6 +34,7 @@ export function meanMetrics(all: readonly Metrics[]): Metrics {
     'microF1',
     'microPrecision',
     'microRecall',
+    'overlapF1',
     'matthews',
     'auroc',
     'expectedCalibrationError',

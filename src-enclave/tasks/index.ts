@@ -8,6 +8,7 @@ import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import { chat, generation, pretraining } from './generation/index.ts';
 import { singleLabel } from './single-label/index.ts';
+import { spans } from './spans/index.ts';
 import type { TaskKind } from './task-kind.ts';
 
 const kinds: Readonly<Record<Task, TaskKind>> = {
@@ -17,6 +18,7 @@ const kinds: Readonly<Record<Task, TaskKind>> = {
   generation,
   chat,
   pretraining,
+  spans,
 };
 
 export const kindOf = (task: Task): TaskKind => kinds[task];

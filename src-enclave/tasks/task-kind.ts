@@ -9,6 +9,7 @@ import type { Target } from '../model/objectives/objective.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Decision } from '../protocol/results/decision.ts';
 import type { ModelFacts } from '../protocol/results/tried-models.ts';
+import type { Edit, FoundSpan } from '../protocol/tasks/spans/offsets.ts';
 import type { DecidingPassage } from '../training/attribution/passage.ts';
 import type { EncodedText, EncodeOptions, FreshText } from '../training/batching/encode.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
@@ -25,7 +26,12 @@ export type TrainedModel = ModelFacts & {
 export type Case = { readonly text: string; readonly pair: string | null };
 
 /** A case as the model reads it: masked as in training. */
-export type ReadCase = Case & { readonly encoded: EncodedText; readonly isTruncated: boolean };
+export type ReadCase = Case & {
+  readonly encoded: EncodedText;
+  readonly isTruncated: boolean;
+  /** What masking made of `text`. */
+  readonly edits: readonly Edit[];
+};
 
 /** What a model makes of a case; the table of predictions and the screens draw each kind. */
 export type Answer =
@@ -35,6 +41,8 @@ export type Answer =
       readonly probabilities: readonly number[];
       readonly passage: DecidingPassage;
     }
+  /** In the text as it was read. */
+  | { readonly kind: 'spans'; readonly spans: readonly FoundSpan[] }
   | { readonly kind: 'written'; readonly answer: string };
 
 export type TaskKind = {

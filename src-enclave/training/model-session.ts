@@ -5,7 +5,13 @@ import { expectDefined } from '../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine/executor.ts';
 import { poolWindows } from '../model/heads/window-pooling.ts';
 import { plusWords } from '../model/heads/word-head.ts';
-import { classesOf, type Bucket, type ModelDefinition, type ProgramMode } from '../model/model-definition.ts';
+import {
+  classesOf,
+  isTokenHead,
+  type Bucket,
+  type ModelDefinition,
+  type ProgramMode,
+} from '../model/model-definition.ts';
 import { fittingTexts, inParts, type StepResult } from './batching/step-memory.ts';
 import { batchInputs, labelledCount, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
@@ -21,6 +27,7 @@ import {
   addWindowGradients,
   joined,
   overWindows,
+  predictTokens,
   rowsIn,
   windowsAtOnce,
   type WindowModel,
@@ -125,8 +132,10 @@ export class ModelSession {
     signal?: AbortSignal,
     labelOffsets: Float32Array | null = null,
   ): Promise<StepResult> {
-    if (this.#writes && texts.some(hasWindows))
-      return await this.step(texts.flatMap(windowsOf), batchSize, divisor, parameters, dropout, signal);
+    if (this.#addsUp && texts.some(hasWindows)) {
+      const size = isTokenHead(this.definition.head) ? windowsAtOnce : batchSize;
+      return await this.step(texts.flatMap(windowsOf), size, divisor, parameters, dropout, signal);
+    }
     if (texts.some(hasWindows)) {
       const [long, short] = [texts.filter(hasWindows), texts.filter((text) => !hasWindows(text))];
       const ofShort =
@@ -164,7 +173,7 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepResult> {
-    const isTooLarge = this.#writes && texts.length > fittingTexts(this.definition, texts);
+    const isTooLarge = this.#addsUp && texts.length > fittingTexts(this.definition, texts);
     if (isTooLarge || texts.some(hasWindows))
       return await this.#stepPersonByPerson(texts, people, clipNorm, parameters, signal);
     const batch = batchInputs(texts, this.shape(batchSize), 1);
@@ -196,7 +205,7 @@ export class ModelSession {
     for (const person of new Set(people)) {
       const own = texts.filter((_, place) => people[place] === person);
       ofPerson.fill(0);
-      loss += this.#writes
+      loss += this.#addsUp
         ? await this.#addSequences(own.flatMap(windowsOf), parameters, ofPerson, signal)
         : await addWindowGradients(model, own, { weight: 1 / own.length }, ofPerson);
       addScaled(gradients, ofPerson, Math.min(1, clipNorm / (gradientNorm(ofPerson) + 1e-6)));
@@ -204,7 +213,7 @@ export class ModelSession {
     return { loss, gradients, tokens: tokensOf(texts) };
   }
 
-  /** Adds the mean gradient of sequences of a model that writes, one at a time and unclipped. Returns their mean loss. */
+  /** Adds the mean gradient of sequences whose losses add up, one at a time and unclipped. Returns their mean loss. */
   async #addSequences(
     sequences: readonly EncodedText[],
     parameters: Float32Array,
@@ -220,9 +229,9 @@ export class ModelSession {
     return loss;
   }
 
-  /** Its windows are then sequences by themselves, whose losses add up. */
-  get #writes(): boolean {
-    return this.definition.head.kind === 'languageModel';
+  /** Its loss is a sum over tokens: windows are sequences by themselves, and nothing is pooled. */
+  get #addsUp(): boolean {
+    return this.definition.head.kind === 'languageModel' || isTokenHead(this.definition.head);
   }
 
   #inWindows(parameters: Float32Array, signal?: AbortSignal): WindowModel {
@@ -289,7 +298,9 @@ export class ModelSession {
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<OwnPrediction> {
-    const [{ words }, classes] = [this.definition, this.#classes];
+    const [{ words, head }, classes] = [this.definition, this.#classes];
+    if (isTokenHead(head))
+      return await predictTokens(texts, classes, (batch) => this.#evaluate(batch, windowsAtOnce, parameters, signal));
     if (words === null && !texts.some(hasWindows)) {
       const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
       const logits = outputs.get('logits') ?? new Float32Array();

@@ -56,7 +56,8 @@ export function trainingRecipe(
   if (!isLong) halveTo(smallestBatch);
   if (writes(task)) addPasses();
   // A person's own batches go with the rates that they always had.
-  const share = (isOpen('batch') ? Math.sqrt(batch / usualBatch(task)) : 1) * (isLong ? overLongTexts.rateShare : 1);
+  const share =
+    (isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch(task))) : 1) * (isLong ? overLongTexts.rateShare : 1);
   return {
     batch,
     epochs,

@@ -80,3 +80,4 @@ export { termRows, type TermRow } from '../../src-enclave/protocol/study/term-ro
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
+export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';

@@ -54,7 +54,7 @@ function labellingModel(folder: string, bias: readonly number[]): string {
 
 it('labels every word of a text at its place, however long the text is', async () => {
   const folder = temporaryFolder();
-  const detectors = wordDetectors({ cores: 1, storeRoot: join(folder, 'store') });
+  const detectors = wordDetectors({ cores: 1, dataRoot: folder, storeRoot: join(folder, 'store') });
   const detector = await detectors.open(labellingModel(folder, [0, 1, 0]));
   onTestFinished(async () => await detector.close());
   const text = Array.from({ length: 150 }, (_, index) => `Word${index}, then`).join(' ');
@@ -64,7 +64,11 @@ it('labels every word of a text at its place, however long the text is', async (
 });
 
 it('refuses a model that labels no words', async () => {
-  const detectors = wordDetectors({ cores: 1, storeRoot: join(temporaryFolder(), 'store') });
+  const detectors = wordDetectors({
+    cores: 1,
+    dataRoot: temporaryFolder(),
+    storeRoot: join(temporaryFolder(), 'store'),
+  });
   await expect(detectors.open('minilm-med')).rejects.toMatchObject({ code: 'model-unsupported' });
   expect(await detectors.list()).toEqual([]);
 });

@@ -14,7 +14,9 @@ import { askedText } from '../../runs/predict/asked-text.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
 import type { AnsweringModel } from '../../training/model-session.ts';
 import { frontModel, type Ask } from '../../training/activations/split-answers.ts';
-import { hasPair, writes } from '../../protocol/tasks/index.ts';
+import { markedUp } from '../../protocol/tasks/spans/offsets.ts';
+import { foundSpans } from '../../tasks/spans/index.ts';
+import { hasOffsets, hasPair, writes } from '../../protocol/tasks/index.ts';
 import { softmax } from '../../tasks/single-label/decision.ts';
 import { encodeExamples } from '../../tasks/index.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
@@ -125,6 +127,10 @@ async function* answersOf(
   const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
   if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };
   const { logits } = await front.predict([expectDefined(texts[0], 'text')], 1, parameters, signal);
+  if (hasOffsets(task)) {
+    yield { kind: 'wrote', text: markedUp(question, foundSpans({ checkpoint, labels }, { text: question }, logits)) };
+    return;
+  }
   const shares = softmax(logits);
   yield { kind: 'classified', classes: labels.map((label, index) => ({ label, share: shares[index] ?? 0 })) };
 }

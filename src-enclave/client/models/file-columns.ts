@@ -23,7 +23,7 @@ export async function fileColumns(path: string, reading: TrialReading, model: Mo
   const records = await readFirst(path, readOptionsOf(answer), mostLooked);
   const names = source.columns.map(({ name }) => name);
   const labelled = names.filter((name) => {
-    const votes = new LabelVotes(model.labels);
+    const votes = new LabelVotes(model);
     for (const { fields } of records) votes.add(fields.get(name) ?? '');
     return votes.areKnown;
   });

@@ -6,6 +6,7 @@ import { Failure } from '../../base/failure.ts';
 import { plusWords, wordLogits, wordsOf } from '../../model/heads/word-head.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/results/tried-models.ts';
 import { formatCount } from '../../report/format.ts';
+import { givenSpans } from '../../runs/predict/found-spans.ts';
 import { predictTexts, type Prediction } from '../../runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../runs/predict/predictor.ts';
 import { softmax } from '../../tasks/single-label/decision.ts';
@@ -48,6 +49,7 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     answers:
       base.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
     passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',
+    ...(adapter.kind === 'spans' && { spans: [...givenSpans(adapter)] }),
     tokens: encoded.ids.length,
     isTruncated,
   };

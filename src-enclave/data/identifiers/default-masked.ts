@@ -3,7 +3,7 @@
 
 import type { Masking } from '../../protocol/datasets/masking.ts';
 import { findIdentifiers } from './find-identifiers.ts';
-import { defaultMaskPolicy, maskText } from './mask-text.ts';
+import { defaultMaskPolicy, maskWithEdits, type Masked } from './mask-text.ts';
 
 export function defaultMasked(text: string): string {
   return maskedAs({ style: 'words' }, text);
@@ -11,6 +11,9 @@ export function defaultMasked(text: string): string {
 
 /** @param masking Of an adapter (`sidecar.masking`) or a run (`plan.data.masking`); without one the text stays as it is. */
 export function maskedAs(masking: Masking | null | undefined, text: string): string {
-  if (masking === null || masking === undefined) return text;
-  return maskText(text, findIdentifiers(text), { ...defaultMaskPolicy, ...masking.actions }, masking.style);
+  return masking === null || masking === undefined ? text : editedAs(masking, text).text;
+}
+
+export function editedAs(masking: Masking, text: string): Masked {
+  return maskWithEdits(text, findIdentifiers(text), { ...defaultMaskPolicy, ...masking.actions }, masking.style);
 }

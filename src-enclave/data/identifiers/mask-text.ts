@@ -2,6 +2,7 @@
 // Masking what is masked changes nothing.
 
 import type { MaskAction, MaskStyle } from '../../protocol/datasets/masking.ts';
+import type { Edit } from '../../protocol/tasks/spans/offsets.ts';
 import { identifierClasses, type Finding, type IdentifierClass } from './identifier-class.ts';
 
 type MaskPolicy = Readonly<Record<string, MaskAction>>;
@@ -49,6 +50,18 @@ export function maskedParts(
 
 /** Equals `text` outside the findings. Throws as `maskedParts`. */
 export const maskText = (...given: Parameters<typeof maskedParts>): string => maskedParts(...given).join('');
+
+export type Masked = { readonly text: string; readonly edits: readonly Edit[] };
+
+/** The same, with what was changed: for offsets that count the text's characters. */
+export function maskWithEdits(...given: Parameters<typeof maskedParts>): Masked {
+  const [[text, findings], parts] = [given, maskedParts(...given)];
+  const edits = findings.flatMap(({ start, end }, index) => {
+    const mask = parts[2 * index + 1] ?? '';
+    return mask === text.slice(start, end) ? [] : [{ start, end, length: mask.length }];
+  });
+  return { text: parts.join(''), edits };
+}
 
 const masks: Readonly<Record<MaskStyle, (found: string, name: IdentifierClass, isGeneralised: boolean) => string>> = {
   words(found, name, isGeneralised) {

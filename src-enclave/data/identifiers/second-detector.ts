@@ -9,7 +9,13 @@ import { settleOverlaps } from './settle-overlaps.ts';
 import { isRegion } from './gazetteer/regions.ts';
 
 /** Words of a text with the labels that the model gave, such as B-PER; in order. */
-type WordLabels = readonly { readonly start: number; readonly end: number; readonly label: string }[];
+type WordLabels = readonly {
+  readonly start: number;
+  readonly end: number;
+  readonly label: string;
+  /** By a model that was taught what to mask: all that it marks counts, whatever the lists and the name of its label say. */
+  readonly isTaught?: boolean;
+}[];
 
 export type SecondDetector = {
   readonly label: (text: string, signal?: AbortSignal) => Promise<WordLabels>;
@@ -26,14 +32,38 @@ const classes: readonly (readonly [RegExp, IdentifierClass])[] = [
   [/(?:^|-)(?:ID|IDNUM|MEDICALRECORD)$/u, 'other-code'],
 ];
 
+/** What hospitals call their own labels: in English, German, Spanish (MEDDOCAN) and French. */
+const taughtClasses: typeof classes = [
+  [/MAIL|CORREO|COURRIEL/u, 'email'],
+  [/PHON|TELEF/u, 'phone'],
+  [/(?:^| )(?:ID|IDNUM|IDENTIFIER|MRN|NUMBER|NUMMER|NUMERO|PHI|PII)(?: |$)/u, 'other-code'],
+  [
+    /(?:^| )(?:LOC|LOCATION|GPE|PLACE|HOSPITAL|CITY|STREET|ADDRESS|ZIP|ORT|ADRESSE|CALLE|TERRITORIO|LIEU)(?: |$)/u,
+    'place',
+  ],
+  [
+    /(?:^| )(?:PER|PERSON|PATIENT|STAFF|DOCTOR|ARZT|(?:SUR|FIRST|LAST|VOR|NACH)?NAME|NOMBRE|(?:PRE)?NOM)(?: |$)/u,
+    'name',
+  ],
+  [/(?:^| )(?:DATE|DOB|FECHAS?)(?: |$)|DATUM/u, 'date'],
+];
+
+function classOf(label: string, isTaught: boolean): IdentifierClass | undefined {
+  const name = isTaught ? label.replaceAll(/[_-]/gu, ' ') : label;
+  return (isTaught ? taughtClasses : classes).find(([pattern]) => pattern.test(name.toUpperCase()))?.[1];
+}
+
+/** Of a label that a model was taught. */
+export const namesIdentifiers = (label: string): boolean => classOf(label, true) !== undefined;
+
 export function withLabels(text: string, found: readonly Finding[], labels: WordLabels): readonly Finding[] {
   const more: Finding[] = [];
-  for (const { start, end, label } of labels) {
-    const identifierClass = classes.find(([pattern]) => pattern.test(label.toUpperCase()))?.[1];
+  for (const { start, end, label, isTaught = false } of labels) {
+    const identifierClass = classOf(label, isTaught) ?? (isTaught ? 'other-code' : undefined);
     if (identifierClass === undefined) continue;
     const last = more.at(-1);
     const isNameLike = identifierClass === 'name' || identifierClass === 'place';
-    if (isNameLike && isKnownWord(text.slice(start, end))) continue;
+    if (!isTaught && isNameLike && isKnownWord(text.slice(start, end))) continue;
     const joins =
       last !== undefined && last.class === identifierClass && /^[\s.,'’-]{0,2}$/u.test(text.slice(last.end, start));
     if (joins) more[more.length - 1] = { ...last, end };

@@ -133,7 +133,7 @@ export async function writeContent(options: WriteOptions): Promise<WrittenConten
       index++;
       const part = parts[arrangement.place[index] ?? leftOut];
       if (part === undefined) continue;
-      const row: DatasetRow = { part, ...decisions.masked(staging) };
+      const row: DatasetRow = { part, ...decisions.masked(staging, task) };
       await lines.add(canonicalJson(row));
       for (const label of specOf(task).target.labelsIn(row.outcome)) labels.set(label, (labels.get(label) ?? 0) + 1);
       if (row.group !== null) groups.set(row.group, (groups.get(row.group) ?? 0) + 1);

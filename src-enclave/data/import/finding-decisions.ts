@@ -6,8 +6,9 @@ import type { DatasetRow, SinglyDecided } from '../../protocol/datasets/dataset.
 import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
 import type { FindingsPage, FindingsRequest } from '../../protocol/datasets/import-view.ts';
 import type { MaskAction } from '../../protocol/datasets/masking.ts';
+import { specOf, type Task } from '../../protocol/tasks/index.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
-import { maskedParts, maskText } from '../identifiers/mask-text.ts';
+import { maskedParts, maskText, maskWithEdits } from '../identifiers/mask-text.ts';
 import { LeftWords } from './left-words.ts';
 import { readStaging, textHash, textOf, unpackFindings, type Staged, type StagedRow } from './staging.ts';
 
@@ -72,12 +73,13 @@ export class FindingDecisions {
     return counts;
   }
 
-  masked(row: StagedRow): Omit<DatasetRow, 'part'> {
+  masked(row: StagedRow, task: Task): Omit<DatasetRow, 'part'> {
     const { first, second, outcome, person, stored, year, group } = row;
+    const { text, edits } = maskWithEdits(first, this.#decided(row, 0, first));
     return {
-      first: this.#mask(row, 0, first),
+      first: text,
       second: second === null ? null : this.#mask(row, 1, second),
-      outcome: this.#mask(row, 2, outcome),
+      outcome: specOf(task).target.offsets?.moved(outcome, edits) ?? this.#mask(row, 2, outcome),
       person,
       ...(stored === undefined ? {} : { stored }),
       year,

@@ -20,7 +20,9 @@ import { LabelSpelling, numberSpelling } from '../../protocol/datasets/label-spe
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary } from '../readers/source-types.ts';
 import { Failure } from '../../base/failure.ts';
-import { writes, specOf } from '../../protocol/tasks/index.ts';
+import { hasOffsets, writes, specOf } from '../../protocol/tasks/index.ts';
+import type { DataNote } from '../../protocol/words/note-words.ts';
+import { RowOutcomes } from '../row-outcomes.ts';
 import { DistinctCount } from './distinct-count.ts';
 import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 
@@ -92,21 +94,25 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   };
   const tally = new ReadingTally(columns.person !== null);
   const { target } = specOf(task.task);
+  const outcomes = new RowOutcomes(target);
   const spelling = new LabelSpelling();
   const numbers = new LabelSpelling([], numberSpelling);
   let summary: ReadSummary | null = null;
   const records = readRecords(
     options.path,
-    { ...readOptionsOf(options.source), columns: wanted },
+    { ...readOptionsOf(options.source), columns: wanted, isVerbatim: hasOffsets(task.task) },
     { signal: options.signal, onProgress: options.onProgress, onFinish: (given) => (summary = given) },
   );
-  for await (const { fields, row, stored } of records) {
+  for await (const record of records) {
+    const { fields, row, stored } = record;
     if (minimise.mostRows !== null && row >= minimise.mostRows) break;
     const field = (name: string | null): string | null => (name === null ? null : (fields.get(name) ?? ''));
-    const first = (field(columns.first) ?? '').trim();
+    const text = field(columns.first) ?? '';
+    const first = text.trim();
     const pair = field(columns.second)?.trim() ?? null;
-    const answer = field(columns.outcome) ?? '';
-    const written = target.renamed(target.read(answer).trim(), (label) => numbers.of(label));
+    const read = outcomes.of(field(columns.outcome) ?? '', text, record).trim();
+    const answer = target.offsets?.moved(read, [{ start: 0, end: text.indexOf(first), length: 0 }]) ?? read;
+    const written = target.renamed(answer, (label) => numbers.of(label));
     const outcome = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
     const year = yearOf(field(columns.date));
     const { years, longestText } = minimise;
@@ -137,7 +143,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       await lines.add(JSON.stringify(staged));
     }
   }
-  return tally.facts(summary);
+  return tally.facts(summary, outcomes.notes);
 }
 
 function identifierCheck(patterns: ReadSourceOptions['sitePatterns']): (text: string) => readonly Finding[] {
@@ -232,13 +238,13 @@ class ReadingTally {
     return 0;
   }
 
-  facts(summary: ReadSummary | null): ReadingFacts {
+  facts(summary: ReadSummary | null, notes: readonly DataNote[]): ReadingFacts {
     return {
       readers: readersVersion,
       rows: this.#rows,
       rowErrors: summary?.rowErrors ?? 0,
       firstRowErrors: (summary?.firstRowErrors ?? []).map((error) => ({ ...error })),
-      notes: (summary?.notes ?? []).map((note) => ({ ...note })),
+      notes: [...(summary?.notes ?? []), ...notes].map((note) => ({ ...note })),
       withoutText: this.withoutText,
       withoutLabel: this.withoutLabel,
       outsideWindow: this.outsideWindow,

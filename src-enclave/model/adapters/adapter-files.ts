@@ -38,7 +38,7 @@ const sidecarSchema = z.object({
   schema: z.literal(1),
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
-  pooling: z.enum(['mean', 'pooler', 'last', 'own']).nullable(),
+  pooling: z.enum(['mean', 'pooler', 'last', 'own', 'tokens']).nullable(),
   labels: z.array(z.string().max(10_000)).max(100_000),
   ...readingFields,
   maxTokens: z
@@ -73,6 +73,7 @@ type SaveAdapter = {
 
 function taskType(definition: ModelDefinition): string {
   if (definition.head.kind === 'languageModel') return 'CAUSAL_LM';
+  if (definition.head.pooling === 'tokens') return 'TOKEN_CLS';
   return definition.head.pooling === 'mean' ? 'FEATURE_EXTRACTION' : 'SEQ_CLS';
 }
 
@@ -156,7 +157,8 @@ function readJson(folder: string, file: string): unknown {
   );
 }
 
-function readSidecar(folder: string): AdapterSidecar | null {
+/** Null where there is none. @throws Failure adapter-invalid. */
+export function readSidecar(folder: string): AdapterSidecar | null {
   const json = readJson(folder, 'cloister.json');
   if (json === null) return null;
   const parsed = sidecarSchema.safeParse(json);

@@ -5,6 +5,7 @@ import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { isEncoder, type ModelConfig } from '../config.ts';
 import type { ClassificationHead } from '../heads/classification-head.ts';
 import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
+import { tagCount } from '../objectives/token-tags.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
 import { writes, type Task } from '../../protocol/tasks/index.ts';
 
@@ -38,15 +39,21 @@ export function headOf(
       );
     return { kind: 'languageModel' };
   }
+  if (type === 'TOKEN_CLS' && sidecar === null)
+    throw new Failure(
+      'adapter-invalid',
+      'The adapter classifies tokens, and nothing says what its classes mean. Put the cloister.json of its run beside it.',
+    );
   const isRead = isEncoder(config);
   const pooling = sidecar?.pooling ?? publishedPooling(config);
   const classes = weight.shape[0] ?? 0;
-  if (classes < 1 || (sidecar && sidecar.labels.length !== classes))
+  const named = sidecar?.labels.length ?? classes;
+  if (classes < 1 || classes !== (pooling === 'tokens' ? tagCount(named) : named))
     throw new Failure(
       'adapter-invalid',
       `The adapter's classifier has ${classes} rows and cloister.json names ${sidecar?.labels.length ?? 0} labels. Export the adapter again.`,
     );
-  const isThere = pooling === 'mean' ? isRead : pooling === publishedPooling(config);
+  const isThere = pooling === 'mean' || pooling === 'tokens' ? isRead : pooling === publishedPooling(config);
   if (!isThere)
     throw new Failure(
       'adapter-mismatch',

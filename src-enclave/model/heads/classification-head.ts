@@ -8,8 +8,8 @@ import type { AdapterParameter, Initializer } from '../adapters/adapter.ts';
 import { isEncoder, type ModelConfig, type OwnClassifier } from '../config.ts';
 import { applyDropout, type ForwardInputs } from '../families/forward.ts';
 
-/** `own`: the hidden row, linear, activation and norm of the family's own classifier. */
-type Pooling = 'mean' | 'pooler' | 'last' | 'own';
+/** `own`: the hidden row, linear, activation and norm of the family's own classifier. `tokens`: none, each token is classified. */
+type Pooling = 'mean' | 'pooler' | 'last' | 'own' | 'tokens';
 
 export type ClassificationHead = {
   readonly kind: 'classification';

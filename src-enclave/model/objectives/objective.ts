@@ -10,7 +10,11 @@ export type Completion = {
   readonly learned?: readonly (readonly [start: number, end: number])[];
 };
 
-export type Target = { readonly kind: 'class'; readonly label: number } | Completion;
+export type Target =
+  | { readonly kind: 'class'; readonly label: number }
+  /** A class for each token (./token-tags.ts). */
+  | { readonly kind: 'tokens'; readonly tags: Int16Array }
+  | Completion;
 
 export type Targeted = { readonly target: Target };
 export type TargetedText = Targeted & { readonly ids: ArrayLike<number> };

@@ -245,7 +245,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading.rows === 0) block('nothing-left');
   else if (!writes(task)) {
     if (reading.labels === null) block('too-many-answers', { most: mostLabels });
-    else if (reading.labels.length < 2) block('one-answer');
+    else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
     else {
       const alike = new Set(reading.labels.map(({ label }) => label.normalize('NFKC').toLowerCase()));
       const others = reading.labels.length - alike.size;

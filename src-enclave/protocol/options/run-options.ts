@@ -11,6 +11,7 @@ import { usualBatch, usualNumbers } from './usual-numbers.ts';
 import type { Retraining } from '../datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../results/run-events.ts';
 import { samples } from '../datasets/samples.ts';
+import { specOf } from '../tasks/index.ts';
 import { commandOptions } from './commands.ts';
 import { checkConflicts, meansRounds, ruleOf } from './conflicts.ts';
 import { schemaOf } from './option-schemas.ts';
@@ -123,10 +124,11 @@ export function resolveRunOptions(
   const isShielded = 'method' in choices ? choices.method === 'shielded' : choices.shielded;
   const usual = usualNumbers({ ...choices, ...shared });
   const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
+  // As SPF's paper has it: LoRA on the linear after attention beside trained heads.
+  const usualTargets = choices.spf === null ? specOf(shared.task).defaults.targets : ['o'];
   const resolved = {
     ...shared,
-    // As the paper has it: LoRA on the linear after attention beside trained heads.
-    targets: choices.spf !== null && !surroundings.given.includes('targets') ? ['o'] : choices.targets,
+    targets: surroundings.given.includes('targets') ? choices.targets : (usualTargets ?? choices.targets),
     shielding: isShielded ? choices.masks : null,
     open: trainingNumberSchema.options.filter(
       (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),

@@ -79,6 +79,8 @@ export const metricsSchema = z.object({
   microPrecision: z.number().optional(),
   microRecall: z.number().optional(),
   byLabel: z.array(labelFiguresSchema).optional(),
+  /** Of spans: F1 where one that overlaps the right one counts as found. */
+  overlapF1: z.number().optional(),
   matthews: z.number().optional(),
   auroc: z.number().nullable().optional(),
   expectedCalibrationError: z.number().optional(),

@@ -6,13 +6,14 @@ import { chat } from './chat.ts';
 import { generation } from './generation.ts';
 import { pretraining } from './pretraining.ts';
 import { classification, context, pair } from './single-label.ts';
+import { spans } from './spans/index.ts';
 import type { Feature, TaskSpec } from './spec.ts';
 
 /** Plain data: `--help` lists them, and loads no zod. */
-export const taskNames = ['classification', 'pair', 'context', 'generation', 'chat', 'pretraining'] as const;
+export const taskNames = ['classification', 'pair', 'context', 'generation', 'chat', 'pretraining', 'spans'] as const;
 export type Task = (typeof taskNames)[number];
 
-const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation, chat, pretraining };
+const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation, chat, pretraining, spans };
 
 export const specOf = (task: Task): TaskSpec => specs[task];
 
@@ -23,6 +24,9 @@ export const hasPair = (task: Task): boolean => specs[task].columns.includes('pa
 
 /** Its target is text that a decoder writes; that of all others is made of labels. */
 export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
+
+/** Its target counts characters of the text: readers must leave them as they are. */
+export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !== undefined;
 
 export const supports = (task: Task, feature: Feature): boolean =>
   !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || writes(task));

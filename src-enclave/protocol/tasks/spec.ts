@@ -2,12 +2,13 @@
 // trains and judges for it stands in src-enclave/tasks. docs/changing.md says how to add one.
 
 import type { ResultLanguage } from '../words/result-numbers.ts';
+import type { Edit } from './spans/offsets.ts';
 
 /** By the flag that names it. */
 export type ColumnRole = 'text' | 'pair' | 'label' | 'answer';
 
 /** One of several labels of a text, by its number among the task's labels. */
-export type Annotation = { readonly label: number };
+export type Annotation = { readonly label: number; readonly start?: number; readonly end?: number };
 
 /** What is to be learned of one row. */
 export type RowTarget = {
@@ -20,12 +21,21 @@ export type RowTarget = {
 
 /** How a cell becomes a target. Between the two it is an outcome: one string, as the rows of a dataset store it. */
 export type TargetSpec = {
-  readonly kind: 'class' | 'text';
+  readonly kind: 'class' | 'text' | 'spans';
   /** Blank where the row has none. */
   readonly read: (cell: string) => string;
   readonly labelsIn: (outcome: string) => readonly string[];
   readonly renamed: (outcome: string, rename: (label: string) => string) => string;
   readonly numbered: (outcome: string, numberOf: (label: string) => number) => RowTarget;
+  /** Of a target that points into its text, which is then read as it is written. */
+  readonly offsets?: {
+    /** In the place of `read`. `wrong` is a sentence without a subject; `remarks` are codes of notes. */
+    readonly checked: (
+      cell: string,
+      text: string,
+    ) => { readonly outcome: string; readonly remarks: readonly string[] } | { readonly wrong: string };
+    readonly moved: (outcome: string, edits: readonly Edit[]) => string;
+  };
 };
 
 /** What not every task can do. */
@@ -67,6 +77,8 @@ export type TaskSpec = {
     readonly enoughSteps: number;
     /** That few rows are worth: with more, a model learns them by heart. */
     readonly mostEpochs: number;
+    /** Left out: LoRA acts on the query and the value. */
+    readonly targets?: 'all';
   };
   readonly lacks: readonly Feature[];
   /** For the terminal. */

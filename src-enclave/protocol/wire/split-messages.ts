@@ -20,12 +20,15 @@ export const cutTextSchema = z
     label: z.int().min(-1),
     /** The tokens of the answer, which end the text; none for classification. */
     answer: z.array(z.int().nonnegative()),
+    /** Of spans: the tag of each token, −1 where it has none. */
+    tags: z.array(z.int().min(-1)).optional(),
     /** Of a text in several windows: the tokens of each. */
     windows: z.array(z.int().positive()).min(2).optional(),
     /** Under DP-SGD: texts of one sender with the same number are one person's. */
     person: z.int().nonnegative().optional(),
   })
   .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
+  .refine(({ tokens, tags }) => tags === undefined || tags.length === tokens)
   .refine(({ tokens, answer }) => answer.length <= tokens);
 export type CutText = z.infer<typeof cutTextSchema>;
 

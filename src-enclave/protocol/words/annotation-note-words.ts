@@ -24,12 +24,14 @@ export const annotationNoteWords = {
     ],
     'spans-overlap': [
       'In row {rows}, spans overlap. A word can be in one span only: the longest is kept.',
-      'In {count} rows, spans overlap: {rows}. A word can be in one span only: the longest is kept.',
+      'In {count} rows, spans overlap ({rows}). A word can be in one span only: the longest is kept.',
     ],
     'spans-within-words': [
       'In row {rows}, a span begins or ends within a word. It is widened to the whole word.',
-      'In {count} rows, spans begin or end within a word: {rows}. They are widened to whole words.',
+      'In {count} rows, spans begin or end within a word ({rows}). They are widened to whole words.',
     ],
+    'spans-masked':
+      'Identifiers are masked in {count} of the {all} spans to train on, so the model learns their masks. To teach it to find identifiers, keep them in the texts.',
   },
   de: {
     'not-accepted': [
@@ -54,11 +56,13 @@ export const annotationNoteWords = {
     ],
     'spans-overlap': [
       'In Zeile {rows} überlappen sich Textstellen. Ein Wort kann nur zu einer gehören: Die längste bleibt.',
-      'In {count} Zeilen überlappen sich Textstellen: {rows}. Ein Wort kann nur zu einer gehören: Die längste bleibt.',
+      'In {count} Zeilen überlappen sich Textstellen ({rows}). Ein Wort kann nur zu einer gehören: Die längste bleibt.',
     ],
     'spans-within-words': [
       'In Zeile {rows} beginnt oder endet eine Textstelle mitten im Wort. Sie wird auf das ganze Wort erweitert.',
-      'In {count} Zeilen beginnen oder enden Textstellen mitten im Wort: {rows}. Sie werden auf ganze Wörter erweitert.',
+      'In {count} Zeilen beginnen oder enden Textstellen mitten im Wort ({rows}). Sie werden auf ganze Wörter erweitert.',
     ],
+    'spans-masked':
+      'In {count} der {all} Textstellen zum Trainieren sind identifizierende Angaben maskiert; das Modell lernt also die Masken. Soll es solche Angaben finden, behalten Sie sie in den Texten.',
   },
 } as const;

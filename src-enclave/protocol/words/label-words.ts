@@ -13,6 +13,7 @@ const en = {
   reached: (f1: string, rows: string, recall: string, precision: string) =>
     `Micro F1 ${f1} on ${rows}: it finds ${recall} of what was labelled, and ${precision} of what it gives is right.`,
   expect: (interval: string) => `On other rows like them, expect ${interval} (95% interval).`,
+  overlap: (f1: string) => `Where a span that overlaps the right one counts too, F1 is ${f1}.`,
   few: 'Too few test rows to say how good it is.',
   guessing: (commonest: string) => `That is not clearly better than always giving the commonest labels (${commonest}).`,
   nothing: 'It has not clearly learned anything.',
@@ -29,6 +30,7 @@ const de: typeof en = {
   reached: (f1, rows, recall, precision) =>
     `Mikro-F1 ${f1} auf ${rows}: Es findet ${recall} dessen, was vergeben war, und ${precision} seiner Angaben stimmen.`,
   expect: (interval) => `Auf anderen Zeilen dieser Art sind ${interval} zu erwarten (95-%-Intervall).`,
+  overlap: (f1) => `Zählt auch eine Textstelle, die sich mit der richtigen überlappt, ist F1 ${f1}.`,
   few: 'Zu wenige Testzeilen, um zu sagen, wie gut es ist.',
   guessing: (commonest) => `Das ist nicht klar besser, als immer die häufigsten Antworten zu geben (${commonest}).`,
   nothing: 'Es hat nicht klar etwas gelernt.',
@@ -67,14 +69,15 @@ export function sayLabelled(metrics: Metrics, doubt: 'few' | 'guessing' | null, 
   };
 }
 
-/** A good micro-F1 may hide them. */
+/** What micro-F1 hides: weak labels, and spans that were nearly right. */
 export function sayWeakLabels(metrics: Metrics, language: ResultLanguage): readonly string[] {
-  const { count } = resultNumbers(language);
+  const { count, percent } = resultNumbers(language);
   const words = labelWords[language];
   const all = commonestFirst(metrics);
   const rare = all.filter(({ cases }) => cases < fewestCases);
   const missed = all.filter(({ cases, found }) => cases > 0 && found === 0);
   const said = [
+    ...(metrics.overlapF1 === undefined ? [] : [words.overlap(percent(metrics.overlapF1))]),
     ...(rare.length === 0 ? [] : [words.rare(count(rare.length), count(all.length), named(rare))]),
     ...(missed.length === 0 ? [] : [words.missed(named(missed))]),
   ];

@@ -23,7 +23,7 @@ import { openChosenData, type DataControls } from '../run-data.ts';
 import { scoreWriting, textsToAnswer } from './written-answers.ts';
 import { cutTexts } from '../plan/run-warnings.ts';
 import { writes } from '../../protocol/tasks/index.ts';
-import { classesOf } from '../../model/model-definition.ts';
+import { isTokenHead, classesOf } from '../../model/model-definition.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
@@ -68,7 +68,7 @@ export async function* evaluate(
   );
   const dataset = published === null ? chosen : inPublishedOrder(chosen, published, options.labels !== null);
   const classes = classesOf(definition.head);
-  if (classes !== dataset.labels.length) {
+  if (!isTokenHead(definition.head) && classes !== dataset.labels.length) {
     throw new Failure(
       'adapter-mismatch',
       `The adapter tells ${classes} classes apart, the data has ${dataset.labels.length}. Name the task, columns and --labels it was trained with.`,

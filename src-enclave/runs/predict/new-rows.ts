@@ -11,6 +11,8 @@ import { labelOf, LabelSpelling } from '../../protocol/datasets/label-spelling.t
 import type { DataNote } from '../../protocol/words/note-words.ts';
 import type { PredictionRequest } from '../../protocol/results/predictions.ts';
 import type { HiddenRows } from '../../protocol/datasets/source-kinds.ts';
+import type { ModelFacts } from '../../protocol/results/tried-models.ts';
+import { hasOffsets, specOf, type Task } from '../../protocol/tasks/index.ts';
 import type { Case } from '../../tasks/task-kind.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
@@ -31,6 +33,7 @@ export const charactersOf = ({ text, pair }: Case): number => text.length + (pai
 /** @throws Failure option-invalid for a column that is not there, and those of `readRecords`. */
 export async function* newRows(
   { path, reading, columns }: NewSource,
+  task: Task,
   controls: ReadControls,
 ): AsyncGenerator<NewRow, void, void> {
   const named = Object.values(columns).filter((name) => name !== null);
@@ -41,6 +44,7 @@ export async function* newRows(
     sheet: sheet ?? undefined,
     hiddenRows: hiddenRows ?? undefined,
     named,
+    isVerbatim: hasOffsets(task),
     isToAnswer: true,
   };
   for await (const { fields, row } of readRecords(path, options, controls)) {
@@ -63,16 +67,19 @@ export function labelIn(cell: string, labels: readonly string[]): number | null 
 
 /** Whether a column holds true labels: most of its filled cells name one that the model knows. */
 export class LabelVotes {
-  readonly #labels: readonly string[];
+  readonly #model: ModelFacts;
   #lead = 0;
 
-  constructor(labels: readonly string[]) {
-    this.#labels = labels;
+  constructor(model: ModelFacts) {
+    this.#model = model;
   }
 
   add(cell: string): void {
-    const label = labelIn(cell, this.#labels);
-    if (label !== null) this.#lead += label === -1 ? -1 : 1;
+    const { target } = specOf(this.#model.task);
+    for (const name of target.labelsIn(target.read(cell))) {
+      const label = labelIn(name, this.#model.labels);
+      if (label !== null) this.#lead += label === -1 ? -1 : 1;
+    }
   }
 
   get areKnown(): boolean {
@@ -89,17 +96,13 @@ export type Survey = {
 };
 
 /** @throws Failure data-empty, label-unknown, and those of `newRows`. */
-export async function surveyRows(
-  source: NewSource,
-  labels: readonly string[],
-  controls: ReadControls,
-): Promise<Survey> {
+export async function surveyRows(source: NewSource, model: ModelFacts, controls: ReadControls): Promise<Survey> {
   const hash = createHash('sha256');
-  const votes = new LabelVotes(labels);
+  const votes = new LabelVotes(model);
   const notes: DataNote[] = [];
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   let [rows, characters, hasText] = [0, 0, false];
-  for await (const row of newRows(source, { ...controls, onFinish })) {
+  for await (const row of newRows(source, model.task, { ...controls, onFinish })) {
     hash.update(JSON.stringify(row));
     votes.add(row.truth ?? '');
     rows += 1;
@@ -112,7 +115,7 @@ export async function surveyRows(
   if (label !== null && !votes.areKnown)
     throw new Failure(
       'label-unknown',
-      `The column "${label}" does not hold the labels of this adapter (${labels.slice(0, 10).join(', ') || 'it has none'}). Name another column as the true label, or none.`,
+      `The column "${label}" does not hold the labels of this adapter (${model.labels.slice(0, 10).join(', ') || 'it has none'}). Name another column as the true label, or none.`,
     );
   return { rows, characters, sha256: hash.digest('hex'), notes };
 }

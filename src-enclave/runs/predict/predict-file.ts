@@ -16,12 +16,13 @@ import {
 import { readingOf } from '../../protocol/options/reading.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
-import { writes } from '../../protocol/tasks/index.ts';
+import { hasOffsets, writes } from '../../protocol/tasks/index.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
 import { predictTexts, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
 import { tableWriter } from './table-formats.ts';
-import { tableColumns } from './table-lines.ts';
+import { countSpans } from './span-lines.ts';
+import { predictionTable } from './table-lines.ts';
 import { addText, noTexts, shiftFrom } from './text-profile.ts';
 import { openTable, type Counted, type TablePlace } from './unfinished-table.ts';
 
@@ -31,6 +32,12 @@ const mostCharacters = 64_000;
 
 type PredictionJob = PredictionRequest & NewSource & { readonly model: Predictor; readonly survey: Survey };
 
+function expectRoom(lines: number, { format, language }: PredictionRequest): void {
+  const { mostLines } = tableWriter(format, language);
+  if (lines >= mostLines)
+    throw new Failure('option-invalid', `A workbook holds ${formatCount(mostLines - 1)} rows. Save more as CSV.`);
+}
+
 /** Reads the whole file and writes nothing. @throws Failure for a file or columns that cannot be answered; cancelled. */
 export async function planPrediction(
   model: Predictor,
@@ -38,10 +45,8 @@ export async function planPrediction(
   controls: ReadControls = {},
 ): Promise<PredictionJob> {
   expectTexts(model, request.columns.pair !== null, '--pair');
-  const survey = await surveyRows(request, model.labels, controls);
-  const { mostLines } = tableWriter(request.format, request.language);
-  if (survey.rows >= mostLines)
-    throw new Failure('option-invalid', `A workbook holds ${formatCount(mostLines - 1)} rows. Save more as CSV.`);
+  const survey = await surveyRows(request, model, controls);
+  expectRoom(survey.rows, request);
   return { ...request, model, survey };
 }
 
@@ -110,9 +115,9 @@ type Watching = { readonly signal: AbortSignal; readonly onProgress: (progress: 
 
 async function writeTable(job: PredictionJob, place: TablePlace, { signal, onProgress }: Watching): Promise<Counted> {
   const { model, survey } = job;
-  const columns = tableColumns(model.labels, job.columns, job.language);
+  const { heads, linesOf } = predictionTable(model, job.columns, job.language);
   const writer = tableWriter(job.format, job.language);
-  const start = writer.start + writer.line(columns.map(([head]) => head));
+  const start = writer.start + writer.line(heads);
   const table = await openTable(place, fingerprintOf(job), { ...writer, start });
   try {
     const counted = table.counted ?? nothingCounted(model.labels);
@@ -120,16 +125,23 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
     let [rows, characters] = [0, 0];
     onProgress({ done: counted.tally.rows, of: survey.rows, secondsLeft: null });
     const most = writes(model.task) ? usualBatch(model.task) : mostRows;
-    for await (const piece of piecesOf(newRows(job, { signal }), most)) {
+    for await (const piece of piecesOf(newRows(job, model.task, { signal }), most)) {
       rows += piece.length;
       for (const row of piece) characters += charactersOf(row);
       if (rows <= counted.tally.rows) continue;
       const predictions = await predictTexts(model, piece, signal);
-      const lines = piece.map((row, index) => {
+      const lines = piece.flatMap((row, index) => {
         const prediction = expectDefined(predictions[index], 'prediction');
         count(counted, prediction, labelIn(row.truth ?? '', model.labels));
-        return writer.line(columns.map(([, cell]) => cell(row, prediction)));
+        if (prediction.kind === 'spans') countSpans(counted.tally, row, prediction);
+        return linesOf(row, prediction).map(writer.line);
       });
+      // At most so many lines: a row may have several spans.
+      if (hasOffsets(model.task))
+        expectRoom(
+          counted.tally.labels.reduce((sum, { predicted }) => sum + predicted, rows),
+          job,
+        );
       await table.add(lines.join(''), counted);
       onProgress({ done: rows, of: survey.rows, secondsLeft: secondsLeft(rows + characters) });
       throwIfCancelled(signal);

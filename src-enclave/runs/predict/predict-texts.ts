@@ -3,6 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
+import type { Masked } from '../../data/identifiers/mask-text.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { planEvaluation } from '../../training/batching/batches.ts';
@@ -15,18 +16,18 @@ type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long' };
 
 export type Prediction = Unanswered | (Answer & { readonly read: ReadCase });
 
-function readCase(model: Predictor, given: Case, mask: (text: string) => string): Read | Unanswered {
+function readCase(model: Predictor, given: Case, mask: (text: string) => Masked): Read | Unanswered {
   const { checkpoint } = model;
   if (given.text.trim() === '' || given.pair?.trim() === '') return { kind: 'empty' };
-  const text = mask(given.text);
-  const pair = given.pair === null ? null : mask(given.pair);
+  const { text, edits } = mask(given.text);
+  const pair = given.pair === null ? null : mask(given.pair).text;
   const example = { row: 0, first: text, second: pair, label: null, answer: null };
   try {
     const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
     // From half a question, a model that writes makes an answer up.
     const isInParts = writes(model.task) && texts[0]?.windows !== undefined;
     if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
-    return { kind: 'read', text, pair, encoded: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
+    return { kind: 'read', text, pair, edits, encoded: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
   } catch (error) {
     if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long' };
     throw error;
@@ -42,7 +43,8 @@ export async function predictTexts(
   const { masking } = model;
   // Its lists of names and terms take long to load.
   const masks = masking === null ? null : await import('../../data/identifiers/default-masked.ts');
-  const all = cases.map((given) => readCase(model, given, (text) => masks?.maskedAs(masking, text) ?? text));
+  const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
+  const all = cases.map((given) => readCase(model, given, mask));
   const read = all.filter((one) => one.kind === 'read');
   const answers = new Map<ReadCase, Answer | undefined>();
   const lengths = read.map(({ encoded }) => encoded.ids.length);

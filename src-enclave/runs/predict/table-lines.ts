@@ -1,7 +1,11 @@
-// What stands in the table of predictions: its heads, and a line for each row of the file, also for one that has no answer.
+// What stands in the table of predictions: its heads, and a line for each row of the file, also for one that has no answer, or
+// for each of its spans.
 
 import type { PredictedColumns } from '../../protocol/results/predictions.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
+import type { ModelFacts } from '../../protocol/results/tried-models.ts';
+import { hasOffsets } from '../../protocol/tasks/index.ts';
+import { spanCells } from './span-lines.ts';
 import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
 import type { Cell } from './table-formats.ts';
@@ -15,6 +19,8 @@ const words = {
     passage: 'passage',
     truth: 'true label',
     note: 'note',
+    span: ['start', 'end', 'label', 'text', 'probability'],
+    noSpan: 'nothing found',
     empty: 'not answered: no text',
     'too-long': 'not answered: longer than the model can read',
     truncated: 'only the beginning was read',
@@ -27,6 +33,8 @@ const words = {
     passage: 'Textstelle',
     truth: 'wahre Antwort',
     note: 'Hinweis',
+    span: ['Anfang', 'Ende', 'Label', 'Text', 'Wahrscheinlichkeit'],
+    noSpan: 'nichts gefunden',
     empty: 'nicht beantwortet: kein Text',
     'too-long': 'nicht beantwortet: länger, als das Modell lesen kann',
     truncated: 'nur der Anfang wurde gelesen',
@@ -35,8 +43,39 @@ const words = {
 
 type Column = readonly [head: string, cell: (row: NewRow, prediction: Prediction) => Cell];
 
+type Table = {
+  readonly heads: readonly string[];
+  readonly linesOf: (row: NewRow, prediction: Prediction) => readonly (readonly Cell[])[];
+};
+
+export function predictionTable(
+  { task, labels }: ModelFacts,
+  given: PredictedColumns,
+  language: ResultLanguage,
+): Table {
+  const columns = tableColumns(labels, given, language);
+  const cellsOf = (some: readonly Column[], row: NewRow, said: Prediction) => some.map(([, cell]) => cell(row, said));
+  const headsOf = (some: readonly Column[]) => some.map(([head]) => head);
+  if (!hasOffsets(task)) return { heads: headsOf(columns), linesOf: (row, said) => [cellsOf(columns, row, said)] };
+  const say = words[language];
+  const [first, last] = [columns.slice(0, given.id === null ? 1 : 2), columns.slice(-1)];
+  const own = [...say.span, ...(given.label === null ? [] : [say.truth])];
+  return {
+    heads: [...headsOf(first), ...own, ...headsOf(last)],
+    linesOf: (row, said) => {
+      const [spans, [note]] = [spanCells(row, said), cellsOf(last, row, said)];
+      const line = (cells: readonly Cell[], remark: Cell) => [
+        ...cellsOf(first, row, said),
+        ...own.map((_, at) => cells[at] ?? ''),
+        remark,
+      ];
+      return spans.length === 0 ? [line([], note || say.noSpan)] : spans.map((cells) => line(cells, note ?? ''));
+    },
+  };
+}
+
 /** @param labels None for a model that writes. */
-export function tableColumns(
+function tableColumns(
   labels: readonly string[],
   { id, label }: PredictedColumns,
   language: ResultLanguage,

@@ -14,7 +14,9 @@ import { openAnswerer, type Answerer } from '../open-adapter.ts';
 import { plainReading } from '../../protocol/options/reading.ts';
 import { askedText } from './asked-text.ts';
 import { cutQuestion } from '../plan/run-warnings.ts';
-import { hasPair } from '../../protocol/tasks/index.ts';
+import { markedUp } from '../../protocol/tasks/spans/offsets.ts';
+import { foundSpans } from '../../tasks/spans/index.ts';
+import { hasOffsets, hasPair } from '../../protocol/tasks/index.ts';
 import { encodeExamples } from '../../tasks/index.ts';
 
 /** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
@@ -77,6 +79,10 @@ async function* classesOf(
   if (truncated > 0) warn(cutQuestion(reading.maxTokens));
   const { logits } = await session.predict(texts, 1, parameters, signal);
   const labels = sidecar?.labels ?? published?.labels;
+  if (hasOffsets(task)) {
+    yield markedUp(text, foundSpans({ checkpoint, labels: labels ?? [] }, { text }, logits));
+    return;
+  }
   const { probabilities, label: said } = decide(logits, decision);
   const classes = [...probabilities].map((share, row) => ({
     share,

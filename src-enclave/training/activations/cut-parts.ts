@@ -6,7 +6,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { splitSchema } from '../../protocol/results/run-events.ts';
 import { cutTextSchema, type CutText } from '../../protocol/wire/split-messages.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import type { ModelDefinition } from '../../model/model-definition.ts';
+import { isTokenHead, type ModelDefinition } from '../../model/model-definition.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { ModelSession } from '../model-session.ts';
 import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
@@ -34,6 +34,8 @@ export type CutLimits = {
   /** Ids that the tokens of an answer may have, and classes that there are; 0 where the model has none. */
   readonly vocabulary: number;
   readonly classes: number;
+  /** The classes are those of tokens. */
+  readonly hasTags?: boolean;
 };
 
 export function cutLimits(
@@ -41,7 +43,7 @@ export function cutLimits(
   { maxTokens, window }: Reading,
 ): CutLimits {
   const [vocabulary, classes] = head.kind === 'classification' ? [0, head.classes] : [config.vocabSize, 0];
-  return { width: config.hiddenSize, maxTokens, window, vocabulary, classes };
+  return { width: config.hiddenSize, maxTokens, window, vocabulary, classes, hasTags: isTokenHead(head) };
 }
 
 /** What no part, and nothing else that a hospital says in a split study, is longer than. */
@@ -52,12 +54,16 @@ export function mostPartBytes({ width, maxTokens }: CutLimits): number {
 }
 
 /** Whether a model can compute with these texts: a hospital may say anything of them. */
-export function areWithin(texts: readonly CutText[], { maxTokens, window, vocabulary, classes }: CutLimits): boolean {
+export function areWithin(
+  texts: readonly CutText[],
+  { maxTokens, window, vocabulary, classes, hasTags = false }: CutLimits,
+): boolean {
   return texts.every(
-    ({ tokens, windows, label, answer }) =>
+    ({ tokens, windows, label, answer, tags }) =>
       tokens <= maxTokens &&
       (window === undefined ? windows === undefined : (windows ?? [tokens]).every((length) => length <= window)) &&
-      (classes === 0 ? label < 0 : label >= 0 && label < classes) &&
+      (tags === undefined ? !hasTags : hasTags && tags.every((tag) => tag < classes)) &&
+      (classes === 0 || hasTags ? label < 0 : label >= 0 && label < classes) &&
       answer.every((id) => id < vocabulary),
   );
 }
@@ -133,14 +139,19 @@ export async function computePart(
 export function withoutWords(text: EncodedText): CutText {
   const { ids, target, windows } = text;
   const answer = target.kind === 'completion' ? Array.from(ids).slice(target.start) : [];
-  return { tokens: ids.length, label: classOf(text), answer, ...(windows && { windows: [...windows] }) };
+  const tags = target.kind === 'tokens' && { tags: [...target.tags] };
+  return { tokens: ids.length, label: classOf(text), answer, ...tags, ...(windows && { windows: [...windows] }) };
 }
 
 /** Such texts as a model takes them: where there were words, there are zeros. @param sender Whose numbers their people have. */
 export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly EncodedText[] {
-  return texts.map(({ tokens, label, answer, windows, person }) => {
+  return texts.map(({ tokens, label, answer, tags, windows, person }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);
-    const target: Target = label < 0 ? { kind: 'completion', start: words.length } : classTarget(label);
+    const target: Target = tags
+      ? { kind: 'tokens', tags: Int16Array.from(tags) }
+      : label < 0
+        ? { kind: 'completion', start: words.length }
+        : classTarget(label);
     const whose = person === undefined ? {} : { person: `${sender} ${person}` };
     return { ids: [...words, ...answer], typeIds: [], target, ...(windows && { windows }), ...whose };
   });

@@ -5,7 +5,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
-import { gridLength } from './collate.ts';
+import { gridLength, type BatchInputs } from './collate.ts';
 import type { EncodedText } from './encode.ts';
 import { windowsOf } from './windows.ts';
 
@@ -32,6 +32,25 @@ export async function overWindows(
   for (const batch of windowBatches(texts.flatMap(windowsOf)))
     for (const [row, values] of (await compute(batch)).entries()) known.set(expectDefined(batch[row], 'row'), values);
   return texts.map((text) => joined(windowsOf(text).map((window) => expectDefined(known.get(window), 'window'))));
+}
+
+type Evaluated = { readonly batch: BatchInputs; readonly outputs: ReadonlyMap<string, Float32Array> };
+
+/** Of a token head: logits and a loss for each token that has a tag, in the order of the texts. */
+export async function predictTokens(
+  texts: readonly EncodedText[],
+  classes: number,
+  evaluate: (batch: readonly EncodedText[]) => Promise<Evaluated>,
+) {
+  const windows = texts.flatMap(windowsOf);
+  const [logits, losses]: [Float32Array[], Float32Array[]] = [[], []];
+  while (windows.length > 0) {
+    const { batch, outputs } = await evaluate(windows.splice(0, windowsAtOnce));
+    logits.push(expectDefined(outputs.get('logits'), 'logits').slice(0, batch.labelled * classes));
+    losses.push(expectDefined(outputs.get('rowLosses'), 'rowLosses').slice(0, batch.labelled));
+  }
+  const rowLosses = joined(losses);
+  return { logits: joined(logits), rowLosses, batch: { labelled: rowLosses.length }, windowLogits: [] };
 }
 
 /** The first rows of a matrix, each by itself. */

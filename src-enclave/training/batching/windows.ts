@@ -73,7 +73,7 @@ function pairedPassages(
 }
 
 /** The windows that end within `maxTokens`, and the first in any case. */
-function upTo(maxTokens: number, all: readonly Window[], specials: number) {
+export function upTo<Some extends Pick<Window, 'ids'>>(maxTokens: number, all: readonly Some[], specials: number) {
   let tokens = 0;
   const windows = all.filter(({ ids }, place) => (tokens += ids.length) <= maxTokens || place === 0);
   return { windows, unread: sum(all.slice(windows.length).map(({ ids }) => ids.length - specials)) };
@@ -97,7 +97,8 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
       const within = { text, start: end };
       end += length;
       const [own, types] = [part(ids, within.start, end), part(typeIds, within.start, end)];
-      return { ids: own, typeIds: types, target, within };
+      const tagged = target.kind === 'tokens' && { ...target, tags: target.tags.subarray(within.start, end) };
+      return { ids: own, typeIds: types, target: tagged || target, within };
     });
   known.set(text, windows);
   return windows;

@@ -10,8 +10,9 @@ import type { EncodedText } from '../batching/encode.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { Targeted } from '../../model/objectives/objective.ts';
-import { classesOf } from '../../model/model-definition.ts';
 import type { Matches } from './label-metrics.ts';
+import { labelledCount } from '../batching/collate.ts';
+import { classesOf, type HeadConfig } from '../../model/model-definition.ts';
 
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 
@@ -52,6 +53,16 @@ export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] 
   );
 }
 
+/** Of a batch: a text has a row for each that its loss counts; none where text is written. */
+export function logitsByText(
+  logits: Float32Array,
+  texts: readonly EncodedText[],
+  head: HeadConfig,
+): readonly Float32Array[] {
+  let end = 0;
+  return texts.map((text) => logits.slice(end, (end += labelledCount([text], head) * classesOf(head))));
+}
+
 /** The share of tokens that were cut off; nothing where all were read. */
 export function unreadOf(texts: readonly EncodedText[]): Pick<Metrics, 'unread'> {
   const unread = texts.reduce((sum, text) => sum + (text.unread ?? 0), 0);
@@ -85,8 +96,7 @@ export async function judgeModel(
 ): Promise<Judgement> {
   if (texts.length === 0)
     throw new Failure('data-empty', 'There are no rows to evaluate on. Give a split with test rows.');
-  const all = texts.map(() => new Float32Array(0));
-  const classes = classesOf(session.definition.head);
+  const all: Float32Array[] = texts.map(() => new Float32Array(0));
   let [totalLoss, counted] = [0, 0];
   const { definition } = session;
   // The losses of a language model's windows add up.
@@ -99,8 +109,8 @@ export async function judgeModel(
     for (let row = 0; row < batch.labelled; row++) totalLoss += expectDefined(rowLosses[row], 'loss');
     counted += batch.labelled;
     onBatch();
-    if (classes > 0)
-      for (const [row, index] of indices.entries()) all[index] = logits.slice(row * classes, (row + 1) * classes);
+    const byText = logitsByText(logits, batchTexts, session.definition.head);
+    for (const [row, index] of indices.entries()) all[index] = expectDefined(byText[row], 'logits');
   }
   const loss = totalLoss / Math.max(1, counted);
   return evaluator.judge(all, texts, decision, loss);

@@ -2,7 +2,7 @@
 // zero_division=0; the macro mean is over the labels that were wanted or given, as for classes.
 
 import { intervalOf, type Interval } from '../../protocol/results/certainty.ts';
-import type { LabelFigures, Metrics } from '../../protocol/results/metrics.ts';
+import type { LabelFigures } from '../../protocol/results/metrics.ts';
 
 /** Of one text: how many labels or spans were given, how many were wanted, and how many are both. */
 export type Matches = { readonly right: number; readonly given: number; readonly wanted: number };

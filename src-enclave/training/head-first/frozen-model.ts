@@ -11,7 +11,13 @@ import type { ModelSession } from '../model-session.ts';
 
 /** A new linear layer with a bias, over one vector for each window. */
 export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean {
-  return head.kind === 'classification' && head.module === 'classifier' && head.pooling !== 'own' && !head.isPublished;
+  return (
+    head.kind === 'classification' &&
+    head.module === 'classifier' &&
+    head.pooling !== 'own' &&
+    head.pooling !== 'tokens' &&
+    !head.isPublished
+  );
 }
 
 /** Such a head is all that is trained. */

@@ -9,6 +9,7 @@ import { useAnnounce } from '../../components/use-announce.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { TypedCase } from './case-fields.tsx';
 import { DecidingWords } from './deciding-words.tsx';
+import { SpansInText } from './spans-in-text.tsx';
 import type { TriedChoice } from './tried-choice.ts';
 import { answerRows, type AnswerRow } from './try-rows.ts';
 import { useAnswerWords } from './use-answer-words.ts';
@@ -22,8 +23,49 @@ type TryResultProps = {
 };
 
 export function TryResult(props: TryResultProps): ReactElement {
-  const { answers } = props.answer;
+  const { answers, spans } = props.answer;
+  if (spans !== undefined) return <FoundSpans {...props} spans={spans} />;
   return answers === null ? <Probabilities {...props} /> : <WrittenAnswers {...props} answers={answers} />;
+}
+
+function FoundSpans({
+  typed,
+  answer,
+  spans,
+  isOutdated,
+}: TryResultProps & { readonly spans: NonNullable<TryItResult['spans']> }): ReactElement {
+  const { t } = useTexts();
+  const found = t('models.trying.spansFound', { count: spans.length });
+  useAnnounce(found, { topic: 'try it' });
+  return (
+    <Card title={t('models.trying.result')} help={found}>
+      <div className="stack">
+        <TryNotes answer={answer} isOutdated={isOutdated} />
+        <SpansInText text={typed.text} spans={spans} />
+        {spans.length === 0 ? null : (
+          <SimpleTable
+            label={t('models.trying.result')}
+            rows={spans}
+            rowKey={({ start }) => String(start)}
+            columns={[
+              {
+                id: 'text',
+                header: t('common.text'),
+                isRowHeader: true,
+                cell: ({ start, end }) => typed.text.slice(start, end),
+              },
+              { id: 'label', header: t('common.answer'), cell: ({ label }) => label },
+              {
+                id: 'sure',
+                header: t('models.trying.spanSure'),
+                cell: ({ probability }) => <Share share={probability} />,
+              },
+            ]}
+          />
+        )}
+      </div>
+    </Card>
+  );
 }
 
 function WrittenAnswers({

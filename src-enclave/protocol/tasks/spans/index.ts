@@ -1,0 +1,55 @@
+// Stretches of a text, each with a label: named entity recognition. An outcome is the JSON of its spans, in UTF-16 units.
+
+import type { TaskSpec } from '../spec.ts';
+import { movedSpans, type Span } from './offsets.ts';
+import { checkedSpans, writtenSpans } from './span-cell.ts';
+
+const spansIn = (outcome: string): readonly Span[] => writtenSpans(outcome) ?? [];
+const outcomeOf = (all: readonly Span[]): string =>
+  JSON.stringify(all.map(({ start, end, label }) => ({ start, end, label })));
+
+export const spans: TaskSpec = {
+  input: 'text',
+  target: {
+    kind: 'spans',
+    read: (cell) => {
+      const written = writtenSpans(cell);
+      return written === null ? '' : outcomeOf(written);
+    },
+    labelsIn: (outcome) => [...new Set(spansIn(outcome).map(({ label }) => label))],
+    renamed: (outcome, rename) =>
+      outcome && outcomeOf(spansIn(outcome).map((span) => ({ ...span, label: rename(span.label) }))),
+    numbered: (outcome, numberOf) => ({
+      label: null,
+      answer: null,
+      annotations: spansIn(outcome).map((span) => ({ ...span, label: numberOf(span.label) })),
+    }),
+    offsets: {
+      checked: (cell, text) => {
+        const checked = checkedSpans(cell, text);
+        return 'wrong' in checked ? checked : { outcome: outcomeOf(checked.spans), remarks: checked.remarks };
+      },
+      moved: (outcome, edits) => outcome && outcomeOf(movedSpans(spansIn(outcome), edits)),
+    },
+  },
+  columns: ['text', 'label'],
+  window: 128,
+  // Every word teaches, so a few texts make a batch.
+  defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, mostEpochs: 16, targets: 'all' },
+  lacks: ['head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
+  summary: 'stretches of a text, each with a label (named entities)',
+  words: {
+    en: {
+      name: 'finding spans in texts',
+      choice: 'Which words of a text name something',
+      learned: (labels) => `To read a text and mark the words that name ${labels}.`,
+      use: 'Research on finding terms in texts like those of the data.',
+    },
+    de: {
+      name: 'Finden von Textstellen',
+      choice: 'Welche Wörter eines Textes etwas benennen',
+      learned: (labels) => `Einen Text zu lesen und die Wörter zu markieren, die ${labels} benennen.`,
+      use: 'Forschung zum Finden von Begriffen in Texten wie denen der Daten.',
+    },
+  },
+};

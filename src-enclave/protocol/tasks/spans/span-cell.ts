@@ -1,0 +1,99 @@
+// A cell of spans, checked against its text. It is a JSON list of {start, end, label}, or as a tool writes it: Label Studio's
+// {start, end, labels}, doccano's {start_offset, end_offset, label}, doccano's and spaCy's [start, end, label].
+//
+// Tools count differently: BRAT, Prodigy and Label Studio code points, doccano (its issue 2290) and older Label Studios (its issue 1347) UTF-16
+// units, and whatever read a file in Python's text mode counts CR LF as one. The counting under which all spans fit is taken.
+
+import { labelOf } from '../../datasets/label-spelling.ts';
+import { countedAsOne, moved, toCodePoints, undone, type Edit, type Span } from './offsets.ts';
+import { wordsIn, type Stretch } from './words.ts';
+
+type Written = Span & { readonly text: unknown };
+
+const isOffset = (value: unknown): value is number => Number.isSafeInteger(value);
+
+/** One for each label of an entry; none where it is no span. */
+function entrySpans(entry: unknown): readonly Written[] {
+  const get = (...names: string[]): unknown =>
+    names.map((name) => Reflect.get(Object(entry), name)).find((value) => value !== undefined);
+  const [start, end] = [get('start', 'start_offset', '0'), get('end', 'end_offset', '1')];
+  if (!isOffset(start) || !isOffset(end)) return [];
+  return [get('label', 'labels', '2')]
+    .flat()
+    .map((name) => (typeof name === 'string' || typeof name === 'number' ? labelOf(String(name)) : ''))
+    .flatMap((label) => (label === '' ? [] : [{ start, end, label, text: get('text') }]));
+}
+
+/** Null for a cell that is no list of spans. */
+export function writtenSpans(cell: string): readonly Written[] | null {
+  try {
+    const list: unknown = JSON.parse(cell);
+    const entries = Array.isArray(list) ? list.map(entrySpans) : [[]];
+    return entries.every(({ length }) => length > 0) ? entries.flat() : null;
+  } catch {
+    // The cause would quote the cell.
+    return null;
+  }
+}
+
+export type Remark = 'spans-overlap' | 'spans-within-words';
+
+/** `wrong` is a sentence without a subject, and quotes nothing. */
+type Checked = { readonly spans: readonly Span[]; readonly remarks: readonly Remark[] } | { readonly wrong: string };
+
+/** Label Studio writes a line break of a quote as \n, BRAT as a space. */
+const bare = (words: string): string => words.replaceAll(/\\n|\s/g, '').normalize('NFC');
+
+const countings = (text: string): readonly (readonly Edit[])[] => [
+  undone(toCodePoints(text)),
+  [],
+  undone(countedAsOne(text, /\r\n|[\u{10000}-\u{10FFFF}]/gu)),
+  undone(countedAsOne(text, /\r\n/g)),
+  // A byte order mark that was counted.
+  undone([{ start: 0, end: 0, length: 1 }, ...toCodePoints(text)]),
+];
+
+/** The spans in UTF-16 units, in order, each of whole words and none within another. */
+export function checkedSpans(cell: string, text: string): Checked {
+  const written = writtenSpans(cell);
+  if (written === null)
+    return {
+      wrong: 'its spans are no JSON list such as [{"start": 0, "end": 6, "label": "Disease"}], or [] for none.',
+    };
+  const words = wordsIn(text);
+  const [starts, ends] = [new Set(words.map(({ start }) => start)), new Set(words.map(({ end }) => end))];
+  const isQuoted = (span: Written): boolean =>
+    typeof span.text !== 'string' || bare(span.text) === bare(text.slice(span.start, span.end));
+  const fits = (span: Written): boolean => isQuoted(span) && starts.has(span.start) && ends.has(span.end);
+  const hasQuotes = written.every((span) => typeof span.text === 'string');
+  const counted = countings(text)
+    .slice(0, hasQuotes ? undefined : -1)
+    .map((edits) => written.map((span) => ({ ...span, ...moved(span, edits) })));
+  const spans =
+    counted.find((all) => all.every(fits)) ?? counted.find((all) => all.every(isQuoted)) ?? counted[0] ?? [];
+  const remarks = new Set<Remark>();
+  const whole: Span[] = [];
+  for (const [index, span] of spans.entries()) {
+    const named = `its span from ${written[index]?.start} to ${written[index]?.end}`;
+    if (span.start < 0 || span.end > text.length)
+      return { wrong: `${named} lies outside the text, which has ${Array.from(text).length} characters.` };
+    if (span.end <= span.start) return { wrong: `${named} does not end behind its start.` };
+    if (!isQuoted(span))
+      return { wrong: `${named} quotes other words than stand there. Was the text changed after it was annotated?` };
+    const own = fits(span) ? [span] : words.filter((word) => overlap(word, span));
+    const [start, end] = [own[0]?.start, own.at(-1)?.end];
+    if (start === undefined || end === undefined) return { wrong: `${named} holds no word.` };
+    if (start < span.start || end > span.end) remarks.add('spans-within-words');
+    whole.push({ start, end, label: span.label });
+  }
+  const kept: Span[] = [];
+  for (const span of whole.toSorted((a, b) => b.end - b.start - (a.end - a.start))) {
+    const other = kept.find((longer) => overlap(longer, span));
+    if (other === undefined) kept.push(span);
+    else if (other.start !== span.start || other.end !== span.end || other.label !== span.label)
+      remarks.add('spans-overlap');
+  }
+  return { spans: kept.toSorted((a, b) => a.start - b.start), remarks: [...remarks] };
+}
+
+export const overlap = (one: Stretch, other: Stretch): boolean => one.start < other.end && other.start < one.end;

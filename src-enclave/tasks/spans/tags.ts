@@ -1,0 +1,64 @@
+// Spans as one tag for each word, in the IOB2 scheme (Tjong Kim Sang and Veenstra 1999), and back. Tag 0 is O; label n has
+// 2n + 1 for the word that begins a span (B) and 2n + 2 for those inside it (I).
+
+import { softmax } from '../single-label/decision.ts';
+import type { Stretch } from '../../protocol/tasks/spans/words.ts';
+
+/** `start` and `end` count whatever the words count: characters, or words. `label` is a number among the labels. */
+export type NumberedSpan = Stretch & { readonly label: number };
+
+const isInside = (tag: number): boolean => tag > 0 && tag % 2 === 0;
+const labelOf = (tag: number): number => (tag - 1) >> 1;
+
+/** A word belongs to the first span that touches it. @param spans In order, without overlaps. */
+export function tagsOf(words: readonly Stretch[], spans: readonly NumberedSpan[]): readonly number[] {
+  let [next, begun] = [0, -1];
+  return words.map(({ start, end }) => {
+    while ((spans[next]?.end ?? Infinity) <= start) next++;
+    const span = spans[next];
+    if (span === undefined || span.start >= end) return 0;
+    const tag = 2 * span.label + (begun === next ? 2 : 1);
+    begun = next;
+    return tag;
+  });
+}
+
+/** Counted in words. An I that follows nothing of its label begins a span, as in conlleval and seqeval. */
+export function spansOf(tags: readonly number[]): readonly NumberedSpan[] {
+  const spans: { start: number; end: number; label: number }[] = [];
+  for (const [word, tag] of tags.entries()) {
+    if (tag === 0) continue;
+    const last = spans.at(-1);
+    if (isInside(tag) && last?.end === word && last.label === labelOf(tag)) last.end++;
+    else spans.push({ start: word, end: word + 1, label: labelOf(tag) });
+  }
+  return spans;
+}
+
+/**
+ * The likeliest tags among those in which every I continues a span of its label (Viterbi), and the probability of each.
+ * @param logits [words, classes]
+ */
+export function decodeTags(
+  logits: Float32Array,
+  classes: number,
+): { readonly tags: readonly number[]; readonly probabilities: readonly number[] } {
+  const words = logits.length / classes;
+  const before = new Int32Array(logits.length);
+  let scores = Float64Array.from({ length: classes }, (_, tag) => (tag === 0 ? 0 : -Infinity));
+  const best = (): number => scores.indexOf(Math.max(...scores));
+  for (let word = 0; word < words; word++) {
+    const [last, any] = [scores, best()];
+    scores = last.map((score, tag) => {
+      const from = !isInside(tag) ? any : score > (last[tag - 1] ?? 0) ? tag : tag - 1;
+      before[word * classes + tag] = from;
+      return (last[from] ?? 0) + (logits[word * classes + tag] ?? 0);
+    });
+  }
+  const tags = Array.from({ length: words }, () => 0);
+  for (let word = words - 1, tag = best(); word >= 0; tag = before[word-- * classes + tag] ?? 0) tags[word] = tag;
+  const probabilities = tags.map(
+    (tag, word) => softmax(logits.subarray(word * classes, (word + 1) * classes))[tag] ?? 0,
+  );
+  return { tags, probabilities };
+}

@@ -1,0 +1,22 @@
+// A text with its spans marked, each with its label behind it.
+
+import { Fragment, type ReactElement } from 'react';
+import { spanParts, type Span } from '../../../src-main/contract/index.ts';
+
+type SpansInTextProps = { readonly text: string; readonly spans: readonly Span[] };
+
+export function SpansInText({ text, spans }: SpansInTextProps): ReactElement {
+  return (
+    <p className="written-answer marked-text">
+      {spanParts(text, spans).map(({ text: part, span }, place) =>
+        span === null ? (
+          <Fragment key={place}>{part}</Fragment>
+        ) : (
+          <mark key={place} className="found-span">
+            {part} <span>{span.label}</span>
+          </mark>
+        ),
+      )}
+    </p>
+  );
+}
