@@ -7,7 +7,6 @@ import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { createRandom } from '../base/random.ts';
 import type { Masking } from '../protocol/datasets/masking.ts';
-import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
 import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
@@ -27,6 +26,7 @@ import {
   type RowTexts,
   type Watching,
 } from './task-rows.ts';
+import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
 
 export type Example = RowTarget & {
   /** Zero-based data row in the file. */
@@ -175,16 +175,14 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
 async function ofOneAnswer(labels: readonly string[]): Promise<DataNote> {
   // It loads what finds names, which takes as long as all else that reads rows.
   const answer = (await import('./readers/tellable.ts')).tellable(labels);
-  const message = `All rows to train on have the label ${answer}. Other hospitals have the others, so this one can take part.`;
-  return { code: 'one-answer', message, args: { answer } };
+  return noteOf('one-answer', { answer });
 }
 
 /** Where most texts are their own answers, no text is read to know it. */
 function givenAway(raws: readonly Raw[]): readonly DataNote[] {
   const same = raws.filter(({ first, outcome }) => first !== '' && first.trim() === outcome.trim()).length;
   if (2 * same <= raws.length) return [];
-  const message = `In ${same} of ${raws.length} rows the text is the answer itself, so the result says nothing about other texts. Name another column with --text.`;
-  return [{ code: 'text-is-answer', message, args: { same, rows: raws.length } }];
+  return [noteOf('text-is-answer', { same, rows: raws.length }, 'Name another column with --text.')];
 }
 
 /** Labels as the study calls them, where this file calls them otherwise. */
@@ -237,8 +235,8 @@ function spellAlike(
   const others = labels - distinctLabels(spelt, target).length;
   if (others === 0 && known === null) return { raws, notes };
   if (known !== null || ignoresCase) return { raws: spelt, notes };
-  const message = `${others} of the ${labels} labels differ from another one in case only, and are learned as labels of their own. With --ignore-case they are one.`;
-  return { raws, notes: [...notes, { code: 'answers-alike', message, args: { others, answers: labels } }] };
+  const alike = noteOf('answers-alike', { others, answers: labels }, 'With --ignore-case they are one.');
+  return { raws, notes: [...notes, alike] };
 }
 
 // In the order of the split file: it may mean something (the first rows of train are a smaller set).

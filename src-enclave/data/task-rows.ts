@@ -17,6 +17,7 @@ import type { ReadControls, ReadOptions } from './readers/source-types.ts';
 import { RowDraw } from './row-draw.ts';
 import { RowOutcomes } from './row-outcomes.ts';
 import type { FixedSplit } from './split.ts';
+import { noteOf } from '../protocol/words/note-words.ts';
 
 const { count } = formatIn('en');
 
@@ -116,18 +117,16 @@ export async function readRows(
     );
   }
   if (withoutText + withoutLabel > 0)
-    notes.push({
-      code: 'rows-incomplete',
-      message: `${count(withoutText + withoutLabel)} of ${count(last + 1)} rows are left out: ${count(withoutText)} without text, ${count(withoutLabel)} without ${hasAnswers ? 'answer' : 'label'}.`,
-      args: { left: withoutText + withoutLabel, rows: last + 1, withoutText, withoutAnswer: withoutLabel },
-    });
+    notes.push(
+      noteOf('rows-incomplete', {
+        left: withoutText + withoutLabel,
+        rows: last + 1,
+        withoutText,
+        withoutAnswer: withoutLabel,
+      }),
+    );
   const drawn = draw.rows;
-  if (drawn.length < draw.seen)
-    notes.push({
-      code: 'rows-drawn',
-      message: `${count(drawn.length)} of ${count(draw.seen)} rows were drawn at random.`,
-      args: { drawn: drawn.length, rows: draw.seen },
-    });
+  if (drawn.length < draw.seen) notes.push(noteOf('rows-drawn', { drawn: drawn.length, rows: draw.seen }));
   const readAgain = async function* again(watching: Watching = {}): AsyncGenerator<Raw, void, void> {
     for await (const raw of rawsOf(options, columns, watching, [])) yield masked(raw);
   };

@@ -2,12 +2,12 @@
 // changed, and the source is not kept: only a new import mends it.
 
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
-import type { misreadingWords } from '../protocol/words/misreading-words.ts';
-import { noteInWords, type DataNote } from '../protocol/words/note-words.ts';
+import type { Catalogue } from '../protocol/words/en/index.ts';
+import { type DataNote, noteOf } from '../protocol/words/note-words.ts';
 import type { SourceKind } from '../protocol/datasets/source-kinds.ts';
 
 type Fault = {
-  readonly code: keyof typeof misreadingWords.en;
+  readonly code: keyof Catalogue['notes'];
   /** The first `readersVersion` without it. */
   readonly mendedIn: number;
   readonly kinds: readonly SourceKind[];
@@ -24,12 +24,6 @@ const faults: readonly Fault[] = [
   { code: 'misread-markup', mendedIn: 2, kinds: [...tables, 'text-folder', 'fhir-ndjson'] },
   { code: 'misread-exports', mendedIn: 2, kinds: tables },
 ];
-
-const noteOf = (code: Fault['code'], args: DataNote['args'] = {}): DataNote => ({
-  code,
-  args,
-  message: noteInWords({ code, args }, 'en') ?? code,
-});
 
 /** Empty where no fault is known. */
 export function misreadingsOf({ source }: Pick<DatasetCard, 'source'>): DataNote[] {

@@ -78,6 +78,6 @@ export type { ServerProof } from '../../src-enclave/protocol/study/hospital-even
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
 export { termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
-export { inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';
+export { catalogues, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';

@@ -175,6 +175,6 @@ describe('cloister doctor behind a proxy that opens TLS', () => {
     const { exitCode, line } = await doctorProcess({}, '--server', `wss://localhost:${port}`);
     expect(exitCode).toBe(2);
     expect(line('tls')?.fix).toContain('set NODE_EXTRA_CA_CERTS');
-    expect(line('clock')).toMatchObject({ state: 'failed', found: expect.stringContaining('10 minutes ahead of') });
+    expect(line('clock')).toMatchObject({ state: 'failed', found: expect.stringMatching(/10\smin ahead of/) });
   });
 });

@@ -44,14 +44,14 @@ it('lets a hospital with one kind of case take part, with a caution', async () =
   const data = await joined(['true']);
   expect(trainedOn(data)).toEqual(new Set([1]));
   expect(data.notes.map(({ message }) => message).join(' ')).toMatch(
-    /have the label true\. Other hospitals have the others/,
+    /have the answer true\. Other hospitals have the others/,
   );
 });
 
 it('counts the rows that it leaves out', async () => {
   const { notes, rowsDropped } = await joined(['true', 'false', '', 'true']);
   expect(rowsDropped).toMatchObject({ withoutLabel: 10 });
-  expect(notes.map(({ message }) => message).join(' ')).toMatch(/10 of 40 rows are left out: .*10 without label/);
+  expect(notes.map(({ message }) => message).join(' ')).toMatch(/10 of 40 rows are left out: .*10 without an answer/);
 });
 
 it('matches the labels of a registered dataset alike', async () => {

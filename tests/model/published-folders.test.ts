@@ -104,7 +104,7 @@ it('a training goes on from the published classifier where its labels are those 
   expect(known.dataset.examples.train.map(({ label }) => label)).toEqual([1, 0]);
   const other = startingClassifier(checkpoint, rows(['ward a', 'ward b']), false);
   expect(other.published).toBe(null);
-  expect(other.note?.message).toMatch(/classifier for other labels \(ROUTINE, URGENT\).*a new one begins/);
+  expect(other.note?.message).toMatch(/classifier for other answers \(ROUTINE, URGENT\).*a new one begins/);
   expect(startingClassifier(checkpoint, rows(['urgent', 'routine']), true)).toMatchObject({
     published: null,
     note: null,

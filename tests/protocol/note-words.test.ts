@@ -2,21 +2,12 @@
 
 import { describe, expect, it } from 'vitest';
 import { sourceNoteCodes } from '../../src-enclave/data/readers/source-types.ts';
-import { noteInWords, noteWords } from '../../src-enclave/protocol/words/note-words.ts';
+import { noteInWords } from '../../src-enclave/protocol/words/note-words.ts';
 import { resultLanguages } from '../../src-enclave/protocol/words/result-numbers.ts';
 
 describe.each(resultLanguages)('in %s', (language) => {
   it.each(sourceNoteCodes)('has words for %s', (code) => {
     expect(noteInWords({ code, args: { count: 2 } }, language)).toMatch(/[a-zß]{3}.*[.?…]$/u);
-  });
-
-  it('has the same codes and places for values as the other', () => {
-    const placesOf = (words: string | readonly [string, string]): readonly string[] =>
-      (typeof words === 'string' ? words : words[1]).match(/\{\w+\}/g)?.toSorted() ?? [];
-    const shapes = resultLanguages.map((each) =>
-      Object.entries(noteWords[each]).map(([code, words]) => [code, placesOf(words)]),
-    );
-    expect(Object.fromEntries(shapes[0] ?? [])).toEqual(Object.fromEntries(shapes[1] ?? []));
   });
 });
 

@@ -6,7 +6,6 @@ import { conversationText, holdsRoleLine, type Message, type Role } from '../con
 import { isObject, listOf, member, parseJson, textAt } from './json-value.ts';
 import { maximumMessages } from './limits.ts';
 import type { ReadContext } from './read-context.ts';
-import { formatCount } from './source-failure.ts';
 
 const roles: ReadonlyMap<string, Role> = new Map([
   ['system', 'system'],
@@ -52,12 +51,7 @@ export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options
   const chat = read(row, options.isToAnswer ?? false);
   if (typeof chat === 'string')
     return typeof member(row, 'messages') === 'object' || asked.some((name) => madeColumns.has(name)) ? chat : null;
-  if (chat?.isFlattened && asked.includes('prompt'))
-    log.note(
-      'conversations-flattened',
-      (count) =>
-        `${formatCount(count)} conversations have a system prompt or several turns, and the column "prompt" makes one question of each. --task chat keeps them as they are.`,
-    );
+  if (chat?.isFlattened && asked.includes('prompt')) log.note('conversations-flattened', 1, 'It is --task chat.');
   return chat;
 }
 

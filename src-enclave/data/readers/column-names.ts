@@ -1,9 +1,8 @@
 // The names of a table's columns: as they stand there, with names of their own for those that have none or share one; and how a
 // name that a person typed is found among them.
 
-import { countedNote } from './counted-note.ts';
-import { formatCount } from './source-failure.ts';
 import type { SourceNote } from './source-types.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 /** Alike for tables that have the same columns: a program may write them in another order. */
 export const columnsKey = (columns: readonly string[]): string => JSON.stringify(columns.toSorted());
@@ -35,11 +34,10 @@ export function nameColumns(cells: readonly string[]): NamedColumns {
 }
 
 export const renamedNote = (renamed: number): SourceNote =>
-  countedNote(
+  noteOf(
     'columns-renamed',
-    renamed,
-    (count) =>
-      `${formatCount(count)} columns have no name, or that of another. They are called column 1, column 2 …, or have a number behind the name.`,
+    { count: renamed },
+    'They are called column 1, column 2 …, or have a number behind the name.',
   );
 
 /**

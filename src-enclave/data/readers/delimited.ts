@@ -87,13 +87,9 @@ async function* guardQuotes(
 }
 
 function noteCut(log: RowLog, name: string): void {
-  log.note('cut-short', () => `${name} ends in the middle of a row. Was it exported and copied as a whole?`);
+  log.note('cut-short', 1, `It is ${name}.`);
 }
 
 function noteLines(log: RowLog, line: number): void {
-  log.note('quotes-over-lines', (count) =>
-    count === 1
-      ? `A text in quotes goes over lines that could be rows, from line ${formatCount(line)}. Look whether a quote is missing there.`
-      : `${formatCount(count)} texts in quotes go over lines that could be rows, the first from line ${formatCount(line)}. Look whether a quote is missing there.`,
-  );
+  log.note('quotes-over-lines', 1, `The first begins in line ${formatCount(line)}.`);
 }

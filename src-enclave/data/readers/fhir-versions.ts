@@ -5,7 +5,6 @@ import { personOf, typeOf } from './fhir-resource.ts';
 import { listOf, member, textAt } from './json-value.ts';
 import { maximumKnownIds } from './limits.ts';
 import type { RowLog } from './row-log.ts';
-import { formatCount } from './source-failure.ts';
 
 export type ReasonToLeaveOut = 'entered-in-error' | 'older-versions' | 'deleted';
 
@@ -79,12 +78,7 @@ export class ResourceVersions {
     const known = this.#newest?.get(reference);
     if (known !== undefined) this.#repeated.set(reference, Math.max(known, isNew, this.#repeated.get(reference) ?? 0));
     else if ((this.#newest?.size ?? 0) < maximumKnownIds) this.#newest?.set(reference, isNew);
-    else
-      this.#log.note(
-        'ids-unchecked',
-        (count) =>
-          `The last ${formatCount(count)} resources were not checked for older versions of the same: there are too many.`,
-      );
+    else this.#log.note('ids-unchecked');
   }
 }
 

@@ -6,12 +6,10 @@ import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from './document-reader.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';
 import type { Shown } from './documents/page.ts';
-import { noteRemarks } from './documents/remark-notes.ts';
 import { plainness, textOfAttachment } from './fhir-attachments.ts';
 import type { AttachmentPlaces } from './fhir-attachments.ts';
 import { conceptOf, dateOf, encounterOf, personOf, shownType, textOfResource, typeOf } from './fhir-resource.ts';
 import { ResourceVersions, deletedBy, isEnteredInError } from './fhir-versions.ts';
-import type { ReasonToLeaveOut } from './fhir-versions.ts';
 import { JoinIndex } from './join-index.ts';
 import { readJsonObjects, type JsonForm } from './json-objects.ts';
 import { isObject, member, textAt } from './json-value.ts';
@@ -88,7 +86,7 @@ async function* readWords(
       if (type === 'Patient' || type === 'Binary') continue;
       const leftOut = index.versions.reasonToLeaveOut(value);
       if (leftOut !== null) {
-        log.note(leftOut, (count) => leavingOut[leftOut](formatCount(count)));
+        log.note(leftOut);
         continue;
       }
       const text = await wordsOf(value, places, file.name, line, log);
@@ -97,7 +95,7 @@ async function* readWords(
         noteWithoutText(log, type);
         continue;
       }
-      if (textAt(value, 'status') === 'superseded') log.note('superseded', (count) => leavingIn(formatCount(count)));
+      if (textAt(value, 'status') === 'superseded') log.note('superseded', 1, 'Some servers mark every older note so.');
       found++;
       yield { file: file.name, line, fields: fieldsOf(value, text, index, log) };
     }
@@ -107,14 +105,6 @@ async function* readWords(
   log.finish();
   throw withoutWords(counts);
 }
-
-const leavingOut: Readonly<Record<ReasonToLeaveOut, (count: string) => string>> = {
-  'entered-in-error': (count) => `${count} resources were entered in error and are left out.`,
-  'older-versions': (count) => `${count} older versions of resources are left out: the newest is read.`,
-  deleted: (count) => `${count} resources were deleted on the server, or their patient was, and are left out.`,
-};
-const leavingIn = (count: string): string =>
-  `${count} documents are marked as superseded and are read: some servers mark every older note so.`;
 
 // Without a log of its own every bad line would be counted in both passes.
 async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadContext): Promise<FhirIndex> {
@@ -183,21 +173,11 @@ async function wordsOf(
     log.reject(file, line, 'attachment', wrong);
     return null;
   }
-  if (form === '' && others > 0)
-    log.note(
-      'attachments-left-out',
-      (count) => `${formatCount(count)} attachments hold no text (images, scans) or nothing, and are left out.`,
-      others,
-    );
+  if (form === '' && others > 0) log.note('attachments-left-out', others);
   if (form === '' && outside > 0)
-    log.note(
-      'outside-references',
-      (count) =>
-        `${formatCount(count)} attachments are kept elsewhere and were not fetched. Export them into the folder to use them.`,
-      outside,
-    );
+    log.note('outside-references', outside, 'Files in the folder of the export are read too.');
   const own = texts.map((text) => (typeof text === 'string' ? (shownOfMarkup(text) ?? { text, remarks: [] }) : text));
-  noteRemarks(log, new Set([...own, ...forms].flatMap(({ remarks }) => [...remarks])));
+  for (const remark of new Set([...own, ...forms].flatMap(({ remarks }) => [...remarks]))) log.note(remark);
   // A report's conclusion stands in its printed form too.
   const words = [...own.map(({ text }) => text).filter((text) => !form.includes(text.trim())), form];
   return words.filter((text) => text.trim() !== '').join('\n\n');
@@ -206,8 +186,7 @@ async function wordsOf(
 function fieldsOf(resource: object, text: string, index: FhirIndex, log: RowLog): ReadonlyMap<string, string> {
   const person = personOf(resource);
   const [gender = '', birthDate = ''] = (index.patients.of(person)[0] ?? '').split('\n');
-  if (!index.patients.has(person))
-    log.note('without-person', (count) => `${formatCount(count)} resources belong to no Patient of the export.`);
+  if (!index.patients.has(person)) log.note('without-person');
   return new Map([
     ['resource', typeOf(resource)],
     ['id', textAt(resource, 'id')],
@@ -226,7 +205,7 @@ function fieldsOf(resource: object, text: string, index: FhirIndex, log: RowLog)
 
 function noteWithoutText(log: RowLog, type: string): void {
   if (type !== 'DocumentReference' && type !== 'DiagnosticReport') return;
-  log.note('without-text', (count) => `${formatCount(count)} documents or reports hold no text and are left out.`);
+  log.note('without-text');
 }
 
 function withoutWords(counts: ReadonlyMap<string, number>): Failure {

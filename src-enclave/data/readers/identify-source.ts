@@ -27,6 +27,7 @@ import { isTable, openParts, readParts } from './table-folder.ts';
 import { mails } from './foreign-formats.ts';
 import { isLetter, onlyOtherXml, otherFilesNote, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
 import { FileTable } from './file-table.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 type IdentifiedSource = {
   readonly kind: SourceKind;
@@ -74,12 +75,6 @@ async function identifyFile(path: string, options: ReadOptions): Promise<Identif
   };
 }
 
-const kindWords: Readonly<Partial<Record<SourceKind, string>>> = {
-  'fhir-ndjson': 'a FHIR export',
-  'table-folder': 'tables',
-  'text-folder': 'letters',
-};
-
 async function identifyFolder(root: string, options: ReadOptions): Promise<IdentifiedSource> {
   const listed = await listFolder(root);
   const listing = { ...listed, files: await withoutOtherXml(root, listed.files) };
@@ -87,20 +82,8 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
   const kind = options.kind ?? kinds[0];
   const notes: SourceNote[] = [];
   if (kinds.length > 1 && options.kind === undefined)
-    notes.push({
-      code: 'several-kinds',
-      message: `The folder also holds ${kinds
-        .slice(1)
-        .map((other) => kindWords[other] ?? other)
-        .join(' and ')}, which are left out.`,
-      args: { kinds: kinds.slice(1).join(', ') },
-    });
-  if (listing.linksLeftOut > 0)
-    notes.push({
-      code: 'links-left-out',
-      message: `${formatCount(listing.linksLeftOut)} links in the folder are not followed.`,
-      args: { count: listing.linksLeftOut },
-    });
+    notes.push(noteOf('several-kinds', { kinds: kinds.slice(1).join(', ') }));
+  if (listing.linksLeftOut > 0) notes.push(noteOf('links-left-out', { count: listing.linksLeftOut }));
   const name = basename(root);
   const common = { name, notes, confidence: notes.length === 0 ? ('high' as const) : ('medium' as const) };
   switch (kind) {
@@ -226,8 +209,8 @@ async function openLetters({ root, files }: FolderListing, options: ReadOptions,
     const context = { options: {}, log: new RowLog('skip'), progress, sampleBytes: Number.POSITIVE_INFINITY };
     table = await FileTable.read(readProbed(probed, context), letters, probed.file.name);
     if (table === null) continue;
-    const message = `${probed.file.name} names ${formatCount(table.matches)} of the ${formatCount(letters.length)} letters. Its other columns belong to them.`;
-    notes.push({ code: 'file-table', message, args: { file: probed.file.name, count: table.matches } });
+    const named = `It names ${formatCount(table.matches)} of the ${formatCount(letters.length)}.`;
+    notes.push(noteOf('file-table', { file: probed.file.name, count: table.matches }, named));
     break;
   }
   const folder = { root, letters, table, standoffs: new Set(files.filter(isStandoff)) };

@@ -2,7 +2,6 @@
 
 import { maximumKnownIds } from './limits.ts';
 import type { RowLog } from './row-log.ts';
-import { formatCount } from './source-failure.ts';
 
 export class KnownIds {
   readonly #seen = new Set<string>();
@@ -17,12 +16,7 @@ export class KnownIds {
     if (id === '') return false;
     if (this.#seen.has(id)) return true;
     if (this.#seen.size < maximumKnownIds) this.#seen.add(id);
-    else
-      this.#log.note(
-        'ids-unchecked',
-        (count) =>
-          `The last ${formatCount(count)} rows were not checked for identifiers that come twice: there are too many.`,
-      );
+    else this.#log.note('ids-unchecked');
     return false;
   }
 }

@@ -5,12 +5,11 @@
 import { basename, extname, join } from 'node:path';
 
 import type { Failure } from '../../base/failure.ts';
-import { noteInWords } from '../../protocol/words/note-words.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 import { spansOfStandoff, standoffOf } from './annotations/brat.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
 import { isCda } from './documents/cda-text.ts';
 import { textOfDocument } from './documents/document-text.ts';
-import { noteRemarks } from './documents/remark-notes.ts';
 import type { FileTable } from './file-table.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import { formatBytes, formatCount, invalid } from './source-failure.ts';
@@ -50,11 +49,7 @@ export function otherFilesNote(files: readonly string[], withoutXml: readonly st
   if (others.length === 0) return [];
   const usual = /\.(?:do[ct]m?|dotx|xml|wp[ds]|pages|eml|msg|hl7|dcm|jpe?g|png|tiff?|gif|bmp|zip|gz|md|mht|xls|pptx?)$/;
   const endings = new Set(others.map((path) => usual.exec(path.toLowerCase())?.[0] ?? '…'));
-  const note = {
-    code: 'other-files',
-    args: { count: others.length, endings: [...endings].sort().join(', ') },
-  } as const;
-  return [{ ...note, message: noteInWords(note, 'en') ?? '' }];
+  return [noteOf('other-files', { count: others.length, endings: [...endings].sort().join(', ') })];
 }
 
 type LetterFolder = {
@@ -90,7 +85,7 @@ export async function* readLetterFolder(
       context.progress.advance(file.sizeBytes);
       context.progress.sample(file.sizeBytes);
       sampled += file.sizeBytes;
-      if ('remarks' in letter) noteRemarks(context.log, letter.remarks);
+      if ('remarks' in letter) for (const remark of letter.remarks) context.log.note(remark);
       if ('wrong' in letter) context.log.reject(name, 1, letter.kind, letter.wrong);
       else if (typeof spans === 'number')
         context.log.reject(
@@ -148,11 +143,6 @@ async function readLetter(
 }
 
 function noteEmpty({ log }: ReadContext, { path }: SourceFile): void {
-  if (/\.pdf$/i.test(path))
-    log.note(
-      'scans',
-      (count) =>
-        `${formatCount(count)} PDFs are scans without text and are left out. Have their text recognised first.`,
-    );
-  else log.note('without-text', (count) => `${formatCount(count)} files hold no text and are left out.`);
+  if (/\.pdf$/i.test(path)) log.note('scans');
+  else log.note('without-text');
 }

@@ -7,9 +7,9 @@ import { groupBy } from '../../base/group-by.ts';
 import { findColumn, isLineColumn } from './column-names.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
-import { formatCount } from './source-failure.ts';
 import type { SourceRecord } from './source-types.ts';
 import { TextStore } from './text-store.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 type Lines = {
   readonly line: string;
@@ -55,11 +55,13 @@ export async function linesIn(
     const found = judge(line, columns, await sample());
     if (found === null) continue;
     if (typeof found === 'string') {
-      log.tell({
-        code: 'lines-apart',
-        message: `The rows look like pieces of texts, numbered in ${line}, but differ in ${found}. They are not joined; to have them joined, export them without ${found}.`,
-        args: { column: found },
-      });
+      log.tell(
+        noteOf(
+          'lines-apart',
+          { column: found },
+          `They are numbered in ${line}; to have them joined, export them without ${found}.`,
+        ),
+      );
       return null;
     }
     if ([...(options.named ?? []), ...(options.columns ?? [])].some((name) => findColumn(columns, name) === line))
@@ -212,16 +214,10 @@ function joined(
       lines.text,
       texts.map((text, at) => (at === 0 ? text : seam(texts[at - 1] ?? '', text, lines) + text)).join(''),
     );
-    log.note(
-      'lines-joined',
-      (count) => `${formatCount(count)} texts stand in several rows, numbered in ${lines.line}. Each is joined to one.`,
-    );
+    log.note('lines-joined', 1, `Their numbers stand in ${lines.line}.`);
   }
   if (byNumber.some(([number], at) => number !== lines.firstLine + at) && !Number.isFinite(sampleBytes))
-    log.note(
-      'lines-missing',
-      (count) => `${formatCount(count)} joined texts lack some of their numbered rows. Was the export complete?`,
-    );
+    log.note('lines-missing');
   return [{ ...first, fields }];
 }
 

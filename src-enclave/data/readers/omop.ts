@@ -7,7 +7,7 @@ import { KnownIds, repeatedId } from './known-ids.ts';
 import { readProbed } from './read-probed.ts';
 import type { ProbedFile } from './probe-file.ts';
 import type { ReadContext, Records } from './read-context.ts';
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 
 const joined = ['person', 'visit_occurrence', 'condition_occurrence'] as const;
 type Joined = (typeof joined)[number];
@@ -72,11 +72,10 @@ export async function* readOmop(source: OmopSource, context: ReadContext): Recor
         continue;
       }
       if ((fields.get('note_text') ?? '').trim() === '') {
-        context.log.note('without-text', (count) => `${formatCount(count)} notes have no text and are left out.`);
+        context.log.note('without-text');
         continue;
       }
-      if (source.tables.has('person') && !people.has(person))
-        context.log.note('without-person', (count) => `${formatCount(count)} notes belong to nobody in PERSON.`);
+      if (source.tables.has('person') && !people.has(person)) context.log.note('without-person');
       addFacts(fields, 'person', people.of(person)[0]);
       addFacts(fields, 'visit_occurrence', visits.of(fields.get('visit_occurrence_id') ?? '')[0]);
       fields.set('conditions', conditions.of(person).join('; '));

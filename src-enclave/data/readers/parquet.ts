@@ -169,16 +169,13 @@ async function* byPages(
   };
   try {
     for await (const rows of readByPages(file, metadata, group, flat, { compressors, check })) {
-      if (nested > 0) context.log.note('nested-left-out', listsLeftOut, nested * rows.length);
+      if (nested > 0) context.log.note('nested-left-out', nested * rows.length);
       yield rows;
     }
   } catch (error) {
     throw asDamaged(error, file);
   }
 }
-
-const listsLeftOut = (count: number): string =>
-  `${formatCount(count)} lists within rows are left out. To learn from what they hold, export a row for each entry.`;
 
 const bufferOf = (file: SourceFile): AsyncBuffer => ({
   byteLength: file.sizeBytes,

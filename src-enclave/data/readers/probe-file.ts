@@ -23,6 +23,7 @@ import type { WorkbookForm } from './workbook.ts';
 import { damagedDocument } from './xml.ts';
 import type { SourceFile } from './source-file.ts';
 import type { Encoding, ReadOptions, SourceNote } from './source-types.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 type FileForm =
   | ({ readonly kind: 'csv' } & DelimitedForm)
@@ -69,11 +70,7 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
   if (text.trim() === '' && head.length < headBytes) throw empty(file);
   const notes: SourceNote[] = [];
   if (options.encoding === undefined && !guess.isSure)
-    notes.push({
-      code: 'encoding-guessed',
-      message: `The file is not UTF-8 and does not say what it is. It looks like ${encodingNames[encoding]}.`,
-      args: { encoding: encodingNames[encoding] },
-    });
+    notes.push(noteOf('encoding-guessed', { encoding: encodingNames[encoding] }));
   if (options.kind === undefined ? conllNames.test(extension) || isConll(text) : options.kind === 'conll')
     return { file, form: { kind: 'conll', encoding }, notes, confidence: lower('high', notes) };
   const json = options.kind === undefined || options.kind === 'csv' ? null : options.kind;
@@ -92,12 +89,7 @@ export async function probeFile(path: string, options: ReadOptions): Promise<Pro
     }
     const isList = under !== null || isJsonList(text);
     if ((isList || within !== null) && under === null && head.length < headBytes) refuseOneObject(file, text);
-    if (isOfBundle && /"relation"\s*:\s*"next"/.test(text))
-      notes.push({
-        code: 'more-pages',
-        message: `${file.name} is one page of what the server found. Save the next ones into the same folder, and choose that.`,
-        args: { file: file.name },
-      });
+    if (isOfBundle && /"relation"\s*:\s*"next"/.test(text)) notes.push(noteOf('more-pages', { file: file.name }));
     const compared = compareName(file, 'json-lines', jsonNames.test(extension));
     return {
       file,
@@ -203,16 +195,13 @@ function isAligned(text: string): boolean {
 const empty = (file: SourceFile): Failure =>
   new Failure('data-empty', `${file.name} is empty. Was the export finished? Export it again and choose it then.`);
 
-const held = { csv: 'a table', 'json-lines': 'JSON', parquet: 'Parquet', workbook: 'a workbook' } as const;
-
 function compareName(
   { name }: SourceFile,
-  kind: keyof typeof held,
+  kind: 'csv' | 'json-lines' | 'parquet' | 'workbook',
   isAsNamed: boolean,
 ): Pick<ProbedFile, 'notes' | 'confidence'> {
   if (isAsNamed) return { notes: [], confidence: 'high' };
-  const message = `The name ${name} does not say so, but it holds ${held[kind]}.`;
-  return { notes: [{ code: 'extension', message, args: { file: name, kind } }], confidence: 'medium' };
+  return { notes: [noteOf('extension', { file: name, kind })], confidence: 'medium' };
 }
 
 const lower = (confidence: 'high' | 'medium' | 'low', notes: readonly SourceNote[]): 'high' | 'medium' | 'low' =>

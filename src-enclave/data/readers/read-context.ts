@@ -43,14 +43,7 @@ export async function* readText(
 }
 
 function noteWrongLetters(log: RowLog, count: number, line: number): void {
-  log.note(
-    'wrong-letters',
-    (all) =>
-      all === 1
-        ? `A letter in line ${formatCount(line)} is not in the encoding of the file. It stands as \uFFFD in the text.`
-        : `${formatCount(all)} letters are not in the encoding of the file, the first in line ${formatCount(line)}. They stand as \uFFFD in the text.`,
-    count,
-  );
+  log.note('wrong-letters', count, `The first is in line ${formatCount(line)}.`);
 }
 
 export const nulRow = 'it holds a NUL byte, which no text has. Export the table again as text.';

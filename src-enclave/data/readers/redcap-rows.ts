@@ -4,7 +4,6 @@
 
 import { findColumn } from './column-names.ts';
 import type { ReadContext, Records } from './read-context.ts';
-import { formatCount } from './source-failure.ts';
 import type { SourceRecord } from './source-types.ts';
 
 const names = {
@@ -100,11 +99,7 @@ class Forms {
       fields.set(name, value);
       isChanged = true;
     }
-    if (isChanged)
-      this.#log.note(
-        'repeating-forms',
-        (count) => `${formatCount(count)} rows of REDCap forms or events got what was asked once of their record.`,
-      );
+    if (isChanged) this.#log.note('repeating-forms');
     return { ...row, fields };
   }
 

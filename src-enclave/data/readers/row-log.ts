@@ -1,10 +1,10 @@
 // Counts the rows of one reading, good and bad. Every bad row is counted, the first ones are kept with their line;
 // over 1 % stop the import: what is left out may be what differs.
 
-import { countedNote } from './counted-note.ts';
 import { keptRowErrors, maximumBadShare } from './limits.ts';
 import { formatCount, invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 // So many bad rows are waited for before the share is judged in the middle of a file.
 const earlyVerdict = 1000;
@@ -14,7 +14,7 @@ export class RowLog {
   #passed = 0;
   readonly #onRowError: 'stop' | 'skip';
   readonly #kept: RowError[] = [];
-  readonly #counts = new Map<SourceNoteCode, { count: number; describe: (count: number) => string }>();
+  readonly #counts = new Map<SourceNoteCode, { count: number; more: string }>();
   readonly #told: SourceNote[] = [];
   #bad = 0;
   #joined = 0;
@@ -56,9 +56,10 @@ export class RowLog {
     this.#joined++;
   }
 
-  note(code: SourceNoteCode, describe: (count: number) => string, count = 1): void {
+  /** @param more As for `noteOf`; that of the first counts. */
+  note(code: SourceNoteCode, count = 1, more = ''): void {
     const known = this.#counts.get(code);
-    if (known === undefined) this.#counts.set(code, { count, describe });
+    if (known === undefined) this.#counts.set(code, { count, more });
     else known.count += count;
   }
 
@@ -73,21 +74,10 @@ export class RowLog {
   }
 
   summary(isComplete: boolean, sourceNotes: readonly SourceNote[] = []): ReadSummary {
-    const notes = [...this.#counts].map(([code, { count, describe }]) => countedNote(code, count, describe));
+    const notes = [...this.#counts].map(([code, { count, more }]) => noteOf(code, { count }, more));
     notes.push(...this.#told);
-    if (this.#formulaCells > 0)
-      notes.push(
-        countedNote(
-          'formula-cells',
-          this.#formulaCells,
-          (count) => `${formatCount(count)} cells begin with = or @. They are treated as text and never run.`,
-        ),
-      );
-    if (this.#bad > 0) {
-      const these = this.#bad === 1 ? 'row cannot be read and is' : 'rows cannot be read and are';
-      const message = `${formatCount(this.#bad)} ${these} set aside: ${this.#places()}.`;
-      notes.push({ code: 'row-errors', message, args: { count: this.#bad } });
-    }
+    if (this.#formulaCells > 0) notes.push(noteOf('formula-cells', { count: this.#formulaCells }));
+    if (this.#bad > 0) notes.push(noteOf('row-errors', { count: this.#bad }, `Where: ${this.#places()}.`));
     return {
       rows: this.rows,
       rowErrors: this.#bad,

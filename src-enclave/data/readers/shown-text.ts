@@ -7,10 +7,8 @@ import { encode } from 'iconv-lite';
 
 import { conversationText, isConversation, messagesIn } from '../conversation.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';
-import { noteRemarks } from './documents/remark-notes.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { RowLog } from './row-log.ts';
-import { formatCount } from './source-failure.ts';
 
 /** "None" and "null" may be words: "null" is zero in German. */
 const nothing =
@@ -20,13 +18,6 @@ const twice = /[ÂÃÄÅâ][\u0080-\u00BF€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘�
 /** Signs of Symbol or Wingdings that were pasted from Word: without their font, µ and a circle are the same. */
 const fontlessSigns = /[\uF020-\uF0FF]/;
 const accentMarks = /[\u0300-\u036F]/;
-
-const notes = {
-  'no-value': (count: number) =>
-    `${formatCount(count)} cells hold NULL, NaN or an error of Excel. They are taken as empty.`,
-  'saved-twice': (count: number) =>
-    `${formatCount(count)} texts were saved twice as UTF-8, so that ä became Ã¤. They are read as they were.`,
-} as const;
 
 /**
  * The records with the texts that their cells show.
@@ -66,18 +57,18 @@ function shownCell(value: string, log: RowLog, isRead: boolean): string {
 
 function shownText(value: string, log: RowLog, isRead: boolean): string {
   if (value.length <= 8 && nothing.test(value)) {
-    log.note('no-value', notes['no-value']);
+    log.note('no-value');
     return '';
   }
   let text = savedOnce(value);
-  if (text !== value) log.note('saved-twice', notes['saved-twice']);
+  if (text !== value) log.note('saved-twice');
   const shown = isRead ? null : shownOfMarkup(text);
   if (shown !== null) {
-    noteRemarks(log, shown.remarks);
+    for (const remark of shown.remarks) log.note(remark);
     text = shown.text;
   }
   if (fontlessSigns.test(text)) {
-    noteRemarks(log, new Set(['unknown-signs']));
+    log.note('unknown-signs');
     text = text.split(fontlessSigns).join('\uFFFD');
   }
   // Macs store an accent as a letter of its own: the same word would be another.

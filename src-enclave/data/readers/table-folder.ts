@@ -6,15 +6,15 @@ import { basename, join } from 'node:path';
 
 import { Failure } from '../../base/failure.ts';
 import { columnsKey } from './column-names.ts';
-import { countedNote } from './counted-note.ts';
 import { openParquet } from './parquet.ts';
 import { probeFile } from './probe-file.ts';
 import type { ProbedFile } from './probe-file.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import { readProbed } from './read-probed.ts';
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 import type { FolderListing } from './source-folder.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 type Part = ProbedFile & { readonly divided: readonly (readonly [string, string])[] };
 
@@ -57,15 +57,9 @@ export async function openParts(
   }
   if (parts.length === 0)
     throw new Failure('data-empty', `All tables of the folder ${basename(root)} are empty. Was the export finished?`);
-  const counted = [
-    countedNote('empty-parts', empty, (count) => `${formatCount(count)} files of the folder are empty.`),
-    countedNote(
-      'parts-without-names',
-      unnamed,
-      (count) =>
-        `${formatCount(count)} files of the folder have no names above their columns and get those of the first.`,
-    ),
-  ].filter(({ args }) => args['count'] !== 0);
+  const counted = [noteOf('empty-parts', { count: empty }), noteOf('parts-without-names', { count: unnamed })].filter(
+    ({ args }) => args['count'] !== 0,
+  );
   const ofSheets = parts
     .flatMap(({ notes }) => notes)
     .filter(({ code }) => code === 'sheet' || code === 'hidden-sheets');

@@ -4,8 +4,9 @@
 import { nameColumns, numberedColumn, renamedNote } from './column-names.ts';
 import { extent, findHeader } from './header.ts';
 import { isPageLine } from './page-lines.ts';
-import { checkColumnCount, formatCount } from './source-failure.ts';
+import { checkColumnCount } from './source-failure.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 /** `line` counts from 1 and is where the record ends; in a workbook, the number of the row. */
 export type TableRecord = {
@@ -41,18 +42,8 @@ export function layOutTable(
   checkColumnCount(name, startLine, header?.length ?? rows[0]?.length ?? 0);
   const { names, renamed } = columnsOf(header, rows);
   const notes: SourceNote[] = [];
-  if (index > 0)
-    notes.push({
-      code: 'title-rows',
-      message: `${hasHeader ? 'The names of the columns stand' : 'The first row stands'} in line ${formatCount(startLine)}; what is above is left out.`,
-      args: { line: startLine },
-    });
-  if (!hasHeader && given === undefined)
-    notes.push({
-      code: 'no-header',
-      message: 'The first row looks like data, not names. Use column 1, 2, 3… as names?',
-      args: {},
-    });
+  if (index > 0) notes.push(noteOf('title-rows', { line: startLine }));
+  if (!hasHeader && given === undefined) notes.push(noteOf('no-header'));
   if (renamed > 0) notes.push(renamedNote(renamed));
   return { hasHeader, startLine, columns: names, ...keysOf(rows, header), notes };
 }

@@ -6,7 +6,6 @@ import { nameColumns } from './column-names.ts';
 import { extent } from './header.ts';
 import { isPageLine } from './page-lines.ts';
 import type { RowLog } from './row-log.ts';
-import { formatCount } from './source-failure.ts';
 import type { RowErrorKind, SourceRecord } from './source-types.ts';
 import type { TableLayout, TableRecord } from './table-layout.ts';
 
@@ -29,14 +28,7 @@ type BadRow = { readonly line: number; readonly kind: RowErrorKind; readonly wro
 type BetweenRows = { readonly line: number; readonly kind: 'header-again' | 'page-rows' | 'hidden-rows' };
 type Item = SourceRecord | BadRow | BetweenRows;
 
-const betweenRows = {
-  'header-again': (count: number) =>
-    `The names of the columns come again in ${formatCount(count)} rows, which are left out.`,
-  'page-rows': (count: number) =>
-    `${formatCount(count)} lines between the rows, such as totals, titles and numbers of pages, are left out.`,
-  'hidden-rows': (count: number) =>
-    `${formatCount(count)} rows are hidden in the sheet, by a filter or by hand, and are left out. To read them: --hidden-rows read, or "hiddenRows": "read" under source.`,
-} as const;
+const toReadHidden = 'To read them: --hidden-rows read, or "hiddenRows": "read" under source.';
 
 export class TableRows {
   readonly #file: string;
@@ -82,12 +74,7 @@ export class TableRows {
       this.#last = null;
       below++;
     }
-    if (below > 0)
-      this.#log.note(
-        'footer-rows',
-        (count) => `${formatCount(count)} lines below the table are no rows and are left out.`,
-        below,
-      );
+    if (below > 0) this.#log.note('footer-rows', below);
     yield* this.#pass(this.#settle());
   }
 
@@ -97,7 +84,7 @@ export class TableRows {
       else if ('wrong' in item) this.#log.reject(this.#file, item.line, item.kind, item.wrong);
       else {
         this.#log.passOver();
-        this.#log.note(item.kind, betweenRows[item.kind]);
+        this.#log.note(item.kind, 1, item.kind === 'hidden-rows' ? toReadHidden : '');
       }
   }
 
@@ -126,10 +113,7 @@ export class TableRows {
     // Workbooks do not write empty cells.
     if (isShort && !this.#areWhole) {
       this.#shortRows++;
-      this.#log.note(
-        'short-rows',
-        (count) => `${formatCount(count)} rows end early. Their last cells are taken as empty.`,
-      );
+      this.#log.note('short-rows');
     }
     this.#last = this.#rowOf(record);
     this.#lastLength = cells.length;

@@ -8,7 +8,7 @@ import { extent, headerNaming } from './header.ts';
 import { openOds } from './ods.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { Sheet } from './sheet-rows.ts';
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 import { checkUnchanged } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
@@ -18,6 +18,7 @@ import { TableRows } from './table-rows.ts';
 import { TextStore } from './text-store.ts';
 import { openXlsx } from './xlsx.ts';
 import { ZipPackage } from './zip-package.ts';
+import { noteOf } from '../../protocol/words/note-words.ts';
 
 type SheetForm = TableLayout & {
   readonly sheet: number;
@@ -80,11 +81,13 @@ export async function findWorkbookForm(
     const told = isTold ? [sheetNote(sheets, read, canBeAll && !areAll ? alike : [])] : [];
     const hidden = sheets.filter((sheet) => sheet.isHidden && sheet !== chosen).map(({ name }) => name);
     if (hidden.length > 0 && isTold)
-      told.push({
-        code: 'hidden-sheets',
-        message: `Hidden in the workbook, and not read: ${listed(hidden)}. To read one, choose the sheet by its name.`,
-        args: { sheets: listed(hidden), count: hidden.length },
-      });
+      told.push(
+        noteOf(
+          'hidden-sheets',
+          { sheets: listed(hidden), count: hidden.length },
+          'To read one, choose the sheet by its name.',
+        ),
+      );
     return {
       form: { ...form, sheets: names, hasAlike: canBeAll && alike.length > 0, more },
       notes: [...told, ...notes],
@@ -100,15 +103,8 @@ function sheetNote(sheets: readonly Sheet[], read: readonly Sheet[], alike: read
     alike.length === 0
       ? ''
       : ` The same columns as in "${names(read)}" are in: ${names(alike)}. To read them all, choose the sheet "${allSheets}".`;
-  return {
-    code: 'sheet',
-    message: `The workbook has ${formatCount(sheets.length)} sheets. Read is "${names(read)}"; the others are: ${names(others)}.${hint}`,
-    args: { sheet: names(read), count: sheets.length },
-  };
+  return noteOf('sheet', { sheet: names(read), count: sheets.length }, `The others are: ${names(others)}.${hint}`);
 }
-
-const hiddenRowsRead = (count: number): string =>
-  `${formatCount(count)} rows are hidden in the sheet, by a filter or by hand, and are read as you chose.`;
 
 export async function* readWorkbook(file: SourceFile, form: WorkbookForm, context: ReadContext): Records {
   const isSample = Number.isFinite(context.sampleBytes);
@@ -139,7 +135,7 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
       for await (const batch of sheet.read((length) => (characters += length))) {
         for (const record of batch) {
           const isTaken = record.isHidden === true && context.options.hiddenRows === 'read';
-          if (isTaken) context.log.note('hidden-rows-read', hiddenRowsRead);
+          if (isTaken) context.log.note('hidden-rows-read');
           if (isTaken || record.isHidden !== true) shownRows++;
           yield* rows.take(shifted(isTaken ? { ...record, isHidden: false } : record));
         }

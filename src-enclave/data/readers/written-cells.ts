@@ -8,20 +8,15 @@ import { gunzipSync } from 'node:zlib';
 import { isConversation } from '../conversation.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { RowLog } from './row-log.ts';
-import { formatCount } from './source-failure.ts';
 import type { SourceRecord } from './source-types.ts';
 import { typedText } from './typed-text.ts';
 
 /** `isSure`: it shows by itself that it is written so. */
-type Reading = { readonly text: string; readonly isSure: boolean; readonly code: keyof typeof notes };
-
-const notes = {
-  escapes: (count: number) =>
-    `${formatCount(count)} texts have line breaks or tabs written out, as \\n. They are read as such.`,
-  decoded: (count: number) => `${formatCount(count)} texts are written in base64 or hexadecimal, and are decoded.`,
-  'blobs-left-out': (count: number) =>
-    `${formatCount(count)} cells hold files in base64 or hexadecimal that are no text (PDF, Word, images). They are taken as empty: save them into a folder, and import that.`,
-} as const;
+type Reading = {
+  readonly text: string;
+  readonly isSure: boolean;
+  readonly code: 'escapes' | 'decoded' | 'blobs-left-out';
+};
 
 const mayBeEscaped = (value: string): boolean => value.includes('\\') || value.includes('_x000D_');
 const mayBeEncoded = (value: string): boolean =>
@@ -70,7 +65,11 @@ export class WrittenCells {
       );
     }
     if (reading === null || known.get(column) !== true) return null;
-    this.#log.note(reading.code, notes[reading.code]);
+    this.#log.note(
+      reading.code,
+      1,
+      reading.code === 'blobs-left-out' ? 'Save such files into a folder, and import that.' : '',
+    );
     return reading.text;
   }
 }

@@ -2,6 +2,8 @@
 // never carries credentials: whoever makes a sentence from an address or a variable leaves them out.
 
 import type { CheckCause, CheckLine } from '../../protocol/contracts/app-records.ts';
+import type { Catalogue } from '../../protocol/words/en/index.ts';
+import { wordsFor } from '../../protocol/words/sentence.ts';
 
 export type CheckState = 'ok' | 'caution' | 'failed' | 'not-checked';
 
@@ -46,21 +48,10 @@ export type Check<Id extends CheckId = CheckId> = {
 export type CheckTexts<Id extends CheckId = CheckId> = Pick<Check<Id>, 'id' | 'title' | 'why'>;
 export type Finding = Pick<Check, 'state' | 'found' | 'fix' | 'reason'>;
 
-type Reason = CheckReason | null;
-export const fine = (found: string, reason: Reason = null): Finding => ({ state: 'ok', found, fix: null, reason });
-export const caution = (found: string, fix: string, reason: Reason = null): Finding => ({
-  state: 'caution',
-  found,
-  fix,
-  reason,
-});
-export const failed = (found: string, fix: string, reason: Reason = null): Finding => ({
-  state: 'failed',
-  found,
-  fix,
-  reason,
-});
-export const notChecked = (found: string, reason: Reason = null): Finding => ({
+export const fine = (found: string): Finding => ({ state: 'ok', found, fix: null, reason: null });
+export const caution = (found: string, fix: string): Finding => ({ state: 'caution', found, fix, reason: null });
+export const failed = (found: string, fix: string): Finding => ({ state: 'failed', found, fix, reason: null });
+export const notChecked = (found: string, reason: CheckReason | null = null): Finding => ({
   state: 'not-checked',
   found,
   fix: null,
@@ -69,6 +60,26 @@ export const notChecked = (found: string, reason: Reason = null): Finding => ({
 
 /** As the app's contract calls it. */
 export const verdictOf = (state: CheckState): CheckLine['verdict'] => (state === 'ok' ? 'proved' : state);
+
+type More = { readonly found?: string | false; readonly fix?: string | false };
+const joined = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
+
+/** A check of the way to a server, in the words that the app has too. `more` is what a terminal says beside them. */
+export function worded<const Id extends keyof Catalogue['networkChecks']>(id: Id, moreWhy = '') {
+  const words = (key: string, args = {}): string => wordsFor(`networkChecks.${id}.${key}`, args) ?? '';
+  return {
+    texts: { id, title: words('title'), why: joined(words('why'), moreWhy) },
+    finding: (state: CheckState, cause: CheckCause, args: CheckLine['args'], more: More = {}): Finding => ({
+      state,
+      found: joined(words(`${verdictOf(state)}.${cause}`, args), more.found),
+      fix: state === 'caution' || state === 'failed' ? joined(words(`fix.${cause}`, args), more.fix) : null,
+      reason: { cause, args },
+    }),
+  };
+}
+
+export const noServerNamed = (before = 'No server was named'): Finding =>
+  notChecked(`${before}: give --server with the address in the invitation.`, { cause: 'no-server', args: {} });
 
 /**
  * A check that breaks has proved nothing, and must not keep the others from being made. What was thrown is named by its

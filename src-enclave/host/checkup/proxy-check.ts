@@ -5,13 +5,12 @@
 
 import { getProxyForUrl } from 'proxy-from-env';
 import { readProxyAddress } from '../proxy-address.ts';
-import { type Check, caution, failed, fine, makeCheck, notChecked } from './check.ts';
+import { type Check, makeCheck, type Finding, noServerNamed, worded } from './check.ts';
 
-const texts = {
-  id: 'proxy',
-  title: 'Proxy',
-  why: 'Many hospitals let connections out through a proxy only. Cloister goes by HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY in its environment; it does not read the settings of the system or a PAC file.',
-} as const;
+const { texts, finding } = worded(
+  'proxy',
+  'The command line goes by HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY in its environment; it does not read the settings of the system or a PAC file.',
+);
 
 type Variable = { readonly name: string; readonly value: string };
 
@@ -68,10 +67,7 @@ const allNames = ['https_proxy', 'http_proxy', 'all_proxy', 'no_proxy'];
 function withoutServer() {
   const names = allNames.flatMap((name) => variableOf(name)?.name ?? []);
   const found = names.length === 0 ? 'No proxy variable is set' : `Set: ${names.join(', ')}`;
-  return notChecked(
-    `${found}. Which of them applies depends on the server: give --server with the address in the invitation.`,
-    { cause: 'no-server', args: {} },
-  );
+  return noServerNamed(`${found}. Which of them applies depends on the server`);
 }
 
 /** @param ofSystem What the system says, where it is asked instead of the environment. */
@@ -82,76 +78,46 @@ export async function checkProxy(server: URL | null, ofSystem: Proxy | null = nu
   });
 }
 
-function lookAtSystem(host: string, proxy: Proxy) {
-  switch (proxy.kind) {
-    case 'none':
-    case 'excluded':
-      return fine(`The system names no HTTP proxy for ${host}: Cloister connects directly.`, {
-        cause: 'system-none',
-        args: { host },
-      });
-    case 'unusable':
-      return failed(
-        `The system names a proxy for ${host} that is no HTTP proxy, or whose address cannot be used.`,
-        `Please name an HTTP proxy for ${host} in the settings of the system, or none if it can be reached directly.`,
-        { cause: 'system-unusable', args: { host } },
-      );
-    case 'used':
-      return fine(`By the settings of the system Cloister goes to ${host} through ${proxy.shown}.`, {
-        cause: 'system-used',
-        args: { host, proxy: proxy.shown },
-      });
-  }
+function lookAtSystem(host: string, proxy: Proxy): Finding {
+  if (proxy.kind === 'used') return finding('ok', 'system-used', { host, proxy: proxy.shown });
+  return proxy.kind === 'unusable'
+    ? finding('failed', 'system-unusable', { host })
+    : finding('ok', 'system-none', { host });
 }
 
-function look(server: URL) {
+function look(server: URL): Finding {
   const proxy = proxyFor(server);
   const host = server.hostname;
-  const exceptions = variableOf('no_proxy')?.name ?? 'NO_PROXY';
-  const differing = allNames.map(contradiction).find((name) => name !== null);
   switch (proxy.kind) {
     case 'none':
-      return fine(`No proxy is set for ${host}: Cloister connects directly.`, { cause: 'none', args: { host } });
+      return finding('ok', 'none', { host });
     case 'excluded':
-      return fine(`${proxy.variable} is set, and ${exceptions} excludes ${host}: Cloister connects directly.`, {
-        cause: 'excluded',
-        args: { host, variable: proxy.variable, exceptions },
+      return finding('ok', 'excluded', {
+        host,
+        variable: proxy.variable,
+        exceptions: variableOf('no_proxy')?.name ?? 'NO_PROXY',
       });
     case 'unusable':
-      return failed(
-        proxy.reason === 'address'
-          ? `${proxy.variable} is set, and is not an address that can be used.`
-          : `${proxy.variable} names a proxy that is no HTTP proxy (SOCKS, for example); Cloister can only use HTTP proxies.`,
-        `Please set ${proxy.variable} for the user who runs Cloister to the hospital's HTTP proxy, such as http://proxy.hospital.example:3128. In a name or password in it, write % as %25, @ as %40 and : as %3A.`,
-        { cause: proxy.reason === 'address' ? 'no-address' : 'no-http', args: { host, variable: proxy.variable } },
-      );
+      return finding('failed', proxy.reason === 'address' ? 'no-address' : 'no-http', {
+        host,
+        variable: proxy.variable,
+      });
     case 'used':
-      return lookAtUsed(server, proxy, differing);
+      return lookAtUsed(host, proxy);
   }
 }
 
-function lookAtUsed(server: URL, proxy: Extract<Proxy, { kind: 'used' }>, differing: string | undefined) {
-  const args = { host: server.hostname, proxy: proxy.shown, variable: proxy.variable };
-  const credentials = proxy.url.username === '' ? '' : ', with a name and a password that are not shown';
-  const found = `${proxy.variable} applies: Cloister goes to ${server.hostname} through ${proxy.shown}${credentials}`;
-  if (proxy.isSchemeGuessed && proxy.url.protocol === 'https:')
-    return caution(
-      `${found}. The variable has no http:// in front, so TLS is spoken to the proxy itself, which few proxies understand.`,
-      `Please write the scheme in ${proxy.variable}: http://${proxy.url.host} for an ordinary proxy.`,
-      { cause: 'no-scheme', args: { ...args, address: `http://${proxy.url.host}` } },
-    );
-  if (differing !== undefined)
-    return caution(
-      `${found}. ${differing} and ${differing.toUpperCase()} are both set and differ; Cloister takes ${differing}.`,
-      `Please set ${differing} and ${differing.toUpperCase()} to the same, or remove one.`,
-      { cause: 'two-spellings', args: { ...args, lower: differing, upper: differing.toUpperCase() } },
-    );
+function lookAtUsed(
+  host: string,
+  { shown, variable, url, isSchemeGuessed }: Extract<Proxy, { kind: 'used' }>,
+): Finding {
+  const args = { host, proxy: shown, variable };
+  if (isSchemeGuessed && url.protocol === 'https:')
+    return finding('caution', 'no-scheme', { ...args, address: `http://${url.host}` });
+  const lower = allNames.map(contradiction).find((name) => name !== null);
+  if (lower !== undefined) return finding('caution', 'two-spellings', { ...args, lower, upper: lower.toUpperCase() });
   const exceptions = variableOf('no_proxy');
   if (exceptions !== null && /\/\d+(?:[,\s]|$)/.test(exceptions.value))
-    return caution(
-      `${found}. ${exceptions.name} names ranges such as 10.0.0.0/8, which Cloister does not understand.`,
-      `If ${server.hostname} is inside the hospital and needs no proxy, please add ${server.hostname} itself to ${exceptions.name}.`,
-      { cause: 'ranges', args: { ...args, exceptions: exceptions.name } },
-    );
-  return fine(`${found}.`, { cause: 'used', args });
+    return finding('caution', 'ranges', { ...args, exceptions: exceptions.name });
+  return finding('ok', 'used', args, { found: url.username !== '' && 'Its name and password are not shown.' });
 }

@@ -27,24 +27,35 @@ export const clauses = (...parts: readonly Argument[]): Sentence => sentence('va
 export const sentences = (...parts: readonly Argument[]): Sentence => sentence('values.sentences', { parts });
 
 type Tree = { readonly [key: string]: string | Tree };
-const catalogues: Readonly<Record<ResultLanguage, Tree>> = { en, de };
+export const catalogues = { en, de };
 
 const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
   bytes: (value, { bytes }) => bytes(value),
   epsilon: (value, { epsilon }) => epsilon(value),
   setting: (value, { significant }) => significant(value),
   share: (value, { percent }) => percent(value, Number.isInteger(Math.round(1000 * value) / 10) ? 0 : 1),
+  ms: (value, { duration }) => duration(value),
   seconds: (value, { duration }) => duration(1000 * value),
 };
 const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: '. ' };
 
-function wordsOf(code: string, language: ResultLanguage): string | null {
+function at(code: string, language: ResultLanguage): string | null {
   let found: string | Tree | undefined = catalogues[language];
   for (const key of code.split('.')) found = typeof found === 'object' ? found[key] : undefined;
   return typeof found === 'string' ? found : null;
 }
 
-/** Arguments are never read as syntax: a person's text stays text. @throws RangeError for a code or an argument that is missing. */
+/** For a code that is made of data, as those of notes and checks are; null where the catalogue has none, as for a newer version's. */
+export function wordsFor(code: string, args: Sentence['args'] = {}, language: ResultLanguage = 'en'): string | null {
+  const words = at(code, language) ?? at(`${code}_${args['count'] === 1 ? 'one' : 'other'}`, language);
+  return (
+    words?.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) =>
+      inWords(args[name], language, style),
+    ) ?? null
+  );
+}
+
+/** Arguments are never read as syntax: a person's text stays text. */
 export function inWords(said: Argument, language: ResultLanguage = 'en', style = ''): string {
   const format = formatIn(language);
   if (typeof said === 'string') return said;
@@ -57,11 +68,5 @@ export function inWords(said: Argument, language: ResultLanguage = 'en', style =
     const items = said.map((item) => inWords(item, language)).filter((item) => item !== '');
     return style === 'list' ? format.list(items) : items.join(separators[style] ?? ', ');
   }
-  const { code, args = {} } = said;
-  const words = wordsOf(code, language) ?? wordsOf(`${code}_${args['count'] === 1 ? 'one' : 'other'}`, language);
-  if (words === null) throw new RangeError(`The catalogue has no ${code}`);
-  return words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, asked?: string) => {
-    if (!(name in args)) throw new RangeError(`${code} needs ${name}`);
-    return inWords(args[name], language, asked);
-  });
+  return wordsFor(said.code, said.args, language) ?? said.code;
 }

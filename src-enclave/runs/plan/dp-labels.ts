@@ -4,7 +4,7 @@ import { Failure } from '../../base/failure.ts';
 import { readSplit } from '../../data/split.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
-import type { DataNote } from '../../protocol/words/note-words.ts';
+import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 
 /** A label of fewer people points at them. */
 const fewestPeople = 5;
@@ -30,7 +30,5 @@ export async function labelsOutsideNoise(options: Chosen, { labels, examples }: 
       'option-invalid',
       `Fewer than ${fewestPeople} people have ${rare === 1 ? 'one' : rare} of the labels, and the model would give that away: its list of labels has no noise. Name all labels that could occur with --labels, or leave those rows out.`,
     );
-  const message =
-    'The list of labels was read from the rows and has no noise: the model tells that each of them occurs. Name the labels that could occur with --labels.';
-  return { code: 'labels-outside-noise', message, args: {} };
+  return noteOf('labels-outside-noise', {}, 'Name the labels that could occur with --labels.');
 }

@@ -2,7 +2,7 @@
 
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
 import { findingOf, type Finding } from '../../protocol/results/run-finding.ts';
-import { noteInWords, type ToldNote } from '../../protocol/words/note-words.ts';
+import { type ToldNote, noteOf } from '../../protocol/words/note-words.ts';
 import { fewCases } from '../../protocol/results/case-figures.ts';
 import { sayCases } from '../../protocol/words/case-words.ts';
 import { findingLabel, rareBelow } from '../../protocol/results/decision.ts';
@@ -68,7 +68,7 @@ export function fewCasesWarnings({
   if (args === null) return [];
   const note = { code: 'cases-few', args };
   const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
-  return [{ code: note.code, message: `${noteInWords(note, 'en') ?? ''} ${how}`, note }];
+  return [{ code: note.code, message: noteOf(note.code, args, how).message, note }];
 }
 
 export async function longRunWarnings(

@@ -2,12 +2,12 @@
 // new one.
 
 import type { TaskDataset } from '../../data/task-data.ts';
-import type { DataNote } from '../../protocol/words/note-words.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ClassificationHead } from '../../model/heads/classification-head.ts';
 import { hasPublishedHead, inOrderOfClassifier, publishedClassifier } from '../../model/heads/published-classifier.ts';
 import { withLabels } from '../run-data.ts';
 import { supports } from '../../protocol/tasks/index.ts';
+import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 
 type StartingClassifier = {
   /** Its labels in the classifier's order. */
@@ -21,19 +21,11 @@ type StartingClassifier = {
 export function startingClassifier(checkpoint: Checkpoint, dataset: TaskDataset, isNew: boolean): StartingClassifier {
   if (isNew || !supports(dataset.task, 'published-classifier')) return { dataset, published: null, note: null };
   const own = publishedClassifier(checkpoint);
-  if (own === null) {
-    const message =
-      'The model came with a last layer that does not sort texts into classes. It is left out, and a new one begins.';
-    const note = { code: 'last-layer-left-out', message, args: {} };
-    return { dataset, published: null, note: hasPublishedHead(checkpoint) ? note : null };
-  }
+  if (own === null)
+    return { dataset, published: null, note: hasPublishedHead(checkpoint) ? noteOf('last-layer-left-out') : null };
   const labels = inOrderOfClassifier(dataset.labels, own);
   if (labels !== null) return { dataset: withLabels(dataset, labels), published: own.head, note: null };
   const shown = own.labels.slice(0, 8).join(', ') + (own.labels.length > 8 ? ', …' : '');
-  const note = {
-    code: 'classifier-left-out',
-    message: `The model came with a classifier for other labels (${shown}). It is left out, and a new one begins.`,
-    args: { answers: shown },
-  };
+  const note = noteOf('classifier-left-out', { answers: shown });
   return { dataset, published: null, note };
 }

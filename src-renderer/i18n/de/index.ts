@@ -9,7 +9,6 @@ import { menu } from './menu.ts';
 import { app } from './app.ts';
 import { governance } from './governance.ts';
 import { help } from './help.ts';
-import { importProblems } from './import-problems.ts';
 import { importing } from './importing.ts';
 import { home } from './home.ts';
 import { method } from './method.ts';
@@ -25,6 +24,7 @@ import { settings } from './settings.ts';
 import { trial } from './trial.ts';
 import { trust } from './trust.ts';
 import { withdrawal } from './withdrawal.ts';
+import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const de = {
   activity,
@@ -35,7 +35,7 @@ export const de = {
   app,
   governance,
   help,
-  importProblems,
+  importProblems: catalogues.de.importProblems,
   importing,
   home,
   joining,

@@ -3,7 +3,7 @@
 import type { trust as english } from '../en/trust.ts';
 import type { Texts } from '../texts.ts';
 import { server } from './trust-server.ts';
-import { networkChecks } from './network-checks.ts';
+import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const trust: Texts<typeof english> = {
   title: 'Vertrauen',
@@ -234,7 +234,7 @@ export const trust: Texts<typeof english> = {
     },
     avx2: { yes: 'ja', no: 'nein', unknown: 'nicht bekannt' },
     lines: {
-      ...networkChecks,
+      ...catalogues.de.networkChecks,
       engine: {
         title: 'Rechenwerk',
         why: 'Training ist Rechnen. Ein falsches Ergebnis hier machte jede Zahl falsch.',

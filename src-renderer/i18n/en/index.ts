@@ -8,7 +8,6 @@ import { components } from './components.ts';
 import { errors } from './errors.ts';
 import { governance } from './governance.ts';
 import { help } from './help.ts';
-import { importProblems } from './import-problems.ts';
 import { importing } from './importing.ts';
 import { home } from './home.ts';
 import { joining } from './joining.ts';
@@ -26,6 +25,7 @@ import { settings } from './settings.ts';
 import { trial } from './trial.ts';
 import { trust } from './trust.ts';
 import { withdrawal } from './withdrawal.ts';
+import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const en = {
   activity,
@@ -35,7 +35,7 @@ export const en = {
   errors,
   governance,
   help,
-  importProblems,
+  importProblems: catalogues.en.importProblems,
   importing,
   home,
   joining,

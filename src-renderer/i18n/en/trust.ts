@@ -2,7 +2,7 @@
 
 import { defineTexts } from '../texts.ts';
 import { server } from './trust-server.ts';
-import { networkChecks } from './network-checks.ts';
+import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const trust = defineTexts({
   title: 'Trust',
@@ -220,7 +220,7 @@ export const trust = defineTexts({
     },
     avx2: { yes: 'yes', no: 'no', unknown: 'not known' },
     lines: {
-      ...networkChecks,
+      ...catalogues.en.networkChecks,
       engine: {
         title: 'Arithmetic engine',
         why: 'Training is arithmetic. A wrong result here would make every number wrong.',

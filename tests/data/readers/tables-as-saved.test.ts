@@ -297,7 +297,7 @@ describe('labels that differ in case only', () => {
     const { dataset } = await read('letters.csv', content);
     expect(dataset.labels).toHaveLength(4);
     expect(dataset.notes.map(({ message }) => message)).toEqual([
-      expect.stringMatching(/^2 of the 4 labels differ from another one in case only/),
+      expect.stringMatching(/^2 of 4 answers differ from another one in case only/),
     ]);
     const path = write(temporaryFolder(), 'letters.csv', content);
     const columns = { task: 'classification', text: 'text', label: 'ward' } as const;

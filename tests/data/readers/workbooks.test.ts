@@ -87,7 +87,7 @@ describe('a workbook', () => {
     const all = await inspectSource(path, { sheet: 'all' });
     expect(all.rowsEstimate).toBe(2);
     expect(all.notes[0]?.message).toBe(
-      'The workbook has 4 sheets. Read is "Year 2023, Year 2024"; the others are: Read me, Wards.',
+      'The workbook has several sheets. “Year 2023, Year 2024” is read. The others are: Read me, Wards.',
     );
   });
 

@@ -21,7 +21,7 @@ describe('the proxy', () => {
     const check = await lookUp(server);
     expect(check.state).toBe('ok');
     expect(check.found).toBe(
-      'HTTPS_PROXY applies: Cloister goes to study.example.org through http://proxy.ash.example:3128, with a name and a password that are not shown.',
+      'HTTPS_PROXY applies: Cloister goes to study.example.org through http://proxy.ash.example:3128. Its name and password are not shown.',
     );
     expect(JSON.stringify(check)).not.toMatch(/anna|s3cret/);
   });
@@ -72,7 +72,7 @@ describe('the proxy', () => {
     setProxies({ https_proxy: 'http://one.example:1', HTTPS_PROXY: 'http://two.example:2' });
     const { state, found } = await lookUp(server);
     expect(state).toBe('caution');
-    expect(found).toMatch(/through http:\/\/one\.example:1\..*https_proxy and HTTPS_PROXY are both set and differ/);
+    expect(found).toMatch(/https_proxy and HTTPS_PROXY are both set and differ.*http:\/\/one\.example:1\./);
   });
 
   it('is not checked without a server, and the variables that are set are named', async () => {

@@ -58,7 +58,7 @@ describe('a server', () => {
     setProxies({});
     const { server, tls, clock } = await visit(`ws://127.0.0.1:${await startHttp(healthy())}`);
     expect(server).toMatchObject({ state: 'ok', fix: null });
-    expect(server.found).toMatch(/^127\.0\.0\.1:\d+ can be reached: Cloister 0\.9\.0, it is serving\.$/);
+    expect(server.found).toMatch(/^127\.0\.0\.1:\d+ can be reached\. It runs Cloister 0\.9\.0 and is serving\.$/);
     expect(tls).toMatchObject({ state: 'not-checked', found: expect.stringContaining('without TLS') });
     expect(clock).toMatchObject({ state: 'ok', fix: null });
   });
@@ -68,7 +68,7 @@ describe('a server', () => {
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(healthy(), false)}`);
     expect(server).toMatchObject({
       state: 'failed',
-      found: expect.stringContaining('does not pass a WebSocket on (HTTP 404 instead of 101)'),
+      found: expect.stringContaining('does not pass a WebSocket on (404 instead of 101)'),
       fix: expect.stringContaining('the headers Upgrade and Connection'),
     });
   });
@@ -86,7 +86,7 @@ describe('a server', () => {
     const { server, clock } = await visit(`ws://127.0.0.1:${port}`);
     expect(server.state).toBe('failed');
     expect(server.found).toBe(
-      `127.0.0.1:${port} cannot be reached: nothing listens there, or a firewall refuses (ECONNREFUSED).`,
+      `127.0.0.1:${port} refuses: nothing listens there, or a firewall is in between. (ECONNREFUSED)`,
     );
     expect(server.fix).toContain(`allow outgoing TCP connections from this computer to 127.0.0.1:${port}`);
     expect(clock.state).toBe('not-checked');
@@ -95,7 +95,7 @@ describe('a server', () => {
   it('that says nothing is given up', async () => {
     setProxies({});
     const { server } = await visit(`ws://127.0.0.1:${await startSilent()}`, 50);
-    expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('no answer in time') });
+    expect(server).toMatchObject({ state: 'failed', found: expect.stringContaining('gives no answer (TIMEOUT)') });
     const overTls = await visit(`wss://127.0.0.1:${await startSilent()}`, 50);
     expect(overTls.server).toMatchObject({ state: 'failed', found: expect.stringContaining('does not speak TLS') });
     expect(overTls.tls.state).toBe('not-checked');
@@ -111,8 +111,8 @@ describe('a server', () => {
 
   it.each([
     ['that it is down', 502, '', 'failed', 'the server is not'],
-    ['that there is nothing', 404, '', 'caution', 'answers HTTP 404 at /health'],
-    ['with a redirection', 302, '', 'caution', 'answers HTTP 302 at /health'],
+    ['that there is nothing', 404, '', 'caution', 'answers 404 where'],
+    ['with a redirection', 302, '', 'caution', 'answers 302 where'],
     ['with a page', 200, '<html>Welcome to the guest network', 'caution', 'sign-in page'],
     ['at length', 200, 'x'.repeat(200_000), 'caution', 'no Cloister server'],
     [
@@ -127,21 +127,17 @@ describe('a server', () => {
     const { server } = await visit(`ws://127.0.0.1:${await startHttp(answer(status, body))}`);
     expect(server.state).toBe(state);
     expect(server.found).toContain(words);
-    expect(server.fix).toContain('study office');
+    expect(server.fix).toMatch(/study office|sign-in page/);
   });
 });
 
 describe('the clock', () => {
   it.each([
-    [
-      -10 * minute,
-      'failed',
-      /^This computer's clock is 10 minutes ahead of that of 127\.0\.0\.1:\d+ \(limit 60 seconds\)/,
-    ],
-    [10 * minute, 'failed', /^This computer's clock is 10 minutes behind that of/],
-    [400 * 24 * 60 * minute, 'failed', /is 400 days behind/],
-    [30_000, 'ok', /clock is (29|30|31) seconds behind/],
-    [0, 'ok', /agrees .* to the second/],
+    [-10 * minute, 'failed', /^10\smin ahead of 127\.0\.0\.1:\d+; limit 60\ss/],
+    [10 * minute, 'failed', /^10\smin behind/],
+    [400 * 24 * 60 * minute, 'failed', /400\sd behind/],
+    [30_000, 'ok', /(29|30|31)\ss behind/],
+    [0, 'ok', /Agrees .* to the second/],
   ])('of a server that is %i ms off is %s', async (offsetMs, state, words) => {
     setProxies({});
     const { clock } = await visit(`ws://127.0.0.1:${await startHttp(healthy(offsetMs))}`);
@@ -172,9 +168,9 @@ describe('TLS', () => {
     const { server, tls, clock } = await visit(`wss://localhost:${await startTls('server.pem', healthy())}`);
     expect(server.state).toBe('ok');
     expect(tls.state).toBe('failed');
-    expect(tls.found).toContain('signed by Ash Hospital Border, which this computer does not know');
-    expect(tls.found).toContain('NODE_EXTRA_CA_CERTS is not set.');
-    expect(tls.fix).toContain('root certificate of Ash Hospital Border into this computer');
+    expect(tls.found).toContain('signed by Ash Hospital Border, which Cloister does not know');
+    expect(tls.fix).toContain('set NODE_EXTRA_CA_CERTS');
+    expect(tls.fix).toContain('root certificate of Ash Hospital Border into the certificate store');
     expect(tls.why).toContain('does not depend on TLS');
     expect(clock.state).toBe('ok');
   });
@@ -198,7 +194,7 @@ describe('TLS', () => {
   });
 
   it.each([
-    ['CERT_HAS_EXPIRED', 'ended Jan  1 00:00:00 2021 GMT', "check this computer's clock first"],
+    ['CERT_HAS_EXPIRED', 'ended Jan  1 00:00:00 2021 GMT', 'check this computer’s clock first'],
     ['CERT_NOT_YET_VALID', 'probably behind', 'time server'],
     ['ERR_TLS_CERT_ALTNAME_INVALID', 'for another name', 'address in the invitation'],
   ])('refused with %s is told apart', async (code, words, fix) => {
@@ -218,9 +214,7 @@ describe('a proxy on the way', () => {
     setProxies({ HTTPS_PROXY: address, HTTP_PROXY: address });
     const port = await startHttp(healthy());
     const plain = await visit(`ws://study.example.org:${port}`);
-    expect(plain.server.found).toContain(
-      `study.example.org:${port} can be reached through http://127.0.0.1:${proxy.port}: Cloister`,
-    );
+    expect(plain.server.found).toContain(`is serving. The way leads through http://127.0.0.1:${proxy.port}.`);
     const tlsPort = await startTls('server.pem', healthy());
     const secured = await visit(`wss://localhost:${tlsPort}`);
     expect(secured.server.state).toBe('ok');
@@ -234,15 +228,15 @@ describe('a proxy on the way', () => {
   it.each([
     [
       '407 Authentication Required\r\nProxy-Authenticate: NTLM\r\nProxy-Authenticate: Negotiate',
-      /wants a name and a password \(NTLM, Negotiate\).*407/,
+      /wants a name and a password.*407.*NTLM, Negotiate/,
       /cannot sign in by NTLM or Kerberos/,
     ],
     [
       '403 Forbidden',
-      /refuses to connect to study\.example\.org:7443 \(HTTP 403\)/,
+      /refuses to connect to study\.example\.org:7443 \(403\)/,
       /allow this computer to CONNECT to study\.example\.org:7443/,
     ],
-    ['503 Service Unavailable', /tried to connect .* could not \(HTTP 503\)/, /can look up and reach/],
+    ['503 Service Unavailable', /tried to connect .* could not \(503\)/, /can look up and reach/],
   ])('that answers %j is told apart', async (refusal, found, fix) => {
     const proxy = await startProxy(refusal);
     setProxies({ HTTPS_PROXY: `http://anna:s3cret@127.0.0.1:${proxy.port}` });

@@ -1,9 +1,8 @@
 // What the readers of annotations count.
 
-import { noteInWords } from '../../../protocol/words/note-words.ts';
 import type { RowLog } from '../row-log.ts';
 import type { SourceNoteCode } from '../source-types.ts';
 
 export function noteAnnotations(log: RowLog, code: SourceNoteCode, count = 1): void {
-  if (count > 0) log.note(code, (all) => noteInWords({ code, args: { count: all } }, 'en') ?? '', count);
+  if (count > 0) log.note(code, count);
 }

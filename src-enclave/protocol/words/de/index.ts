@@ -3,11 +3,17 @@
 import type { Catalogue } from '../en/index.ts';
 import { aggregation } from './aggregation.ts';
 import { adapters, options, values } from './options.ts';
+import { importProblems } from './import-problems.ts';
+import { networkChecks } from './network-checks.ts';
+import { notes } from './notes.ts';
 import { terms } from './terms.ts';
 
 export const de: Catalogue = {
   adapters,
   aggregation,
+  importProblems,
+  networkChecks,
+  notes,
   options,
   terms,
   values,

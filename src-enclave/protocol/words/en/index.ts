@@ -2,11 +2,17 @@
 
 import { aggregation } from './aggregation.ts';
 import { adapters, options, values } from './options.ts';
+import { importProblems } from './import-problems.ts';
+import { networkChecks } from './network-checks.ts';
+import { notes } from './notes.ts';
 import { terms } from './terms.ts';
 
 export const en = {
   adapters,
   aggregation,
+  importProblems,
+  networkChecks,
+  notes,
   options,
   terms,
   values,

@@ -1,8 +1,6 @@
 // What can be wrong with an import, and with a row of it.
 
-import { defineTexts } from '../texts.ts';
-
-export const importProblems = defineTexts({
+export const importProblems = {
   /** Why a row could not be read. */
   rows: {
     ragged:
@@ -69,4 +67,4 @@ export const importProblems = defineTexts({
     'second-signature': 'Identifiers are kept, so a second steward has to sign.',
     'second-signature-same': 'The second signature must be by another person.',
   },
-});
+};

@@ -1,9 +1,6 @@
 // Was an einem Import nicht stimmen kann, und an einer Zeile darin.
 
-import type { importProblems as english } from '../en/import-problems.ts';
-import type { Texts } from '../texts.ts';
-
-export const importProblems: Texts<typeof english> = {
+export const importProblems = {
   rows: {
     ragged:
       'die Zahl der Felder ist eine andere als in der Kopfzeile. Suchen Sie ein Trennzeichen oder einen Zeilenumbruch in einem Text ohne Anführungszeichen.',

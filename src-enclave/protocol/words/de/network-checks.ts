@@ -1,9 +1,6 @@
 // Zeilen der Prüfung zum Weg zu den Servern der Studien: Proxy, Server, TLS, Uhr. Unter jedem Urteil stehen seine Ursachen
 // mit den Namen aus `checkCauses`; was zu tun ist, steht mit denselben Namen unter `fix`.
 
-import type { networkChecks as english } from '../en/network-checks.ts';
-import type { Texts } from '../texts.ts';
-
 const unasked = {
   'no-server': 'Dieses Krankenhaus nimmt an keiner Studie teil; deshalb wird kein Server angesprochen.',
   'studies-unread': 'Die Studien dieses Krankenhauses ließen sich nicht lesen; deshalb wurde kein Server angesprochen.',
@@ -20,7 +17,7 @@ const comparePlease = 'Bitte die Adresse {{host}} mit der in der Einladung vergl
 const connectPlease =
   'Bitte ausgehende TCP-Verbindungen von diesem Computer zu {{host}} erlauben. Es ist ein WebSocket, der offen bleibt.';
 
-export const networkChecks: Texts<typeof english> = {
+export const networkChecks = {
   proxy: {
     title: 'Proxy',
     why: 'Viele Krankenhäuser lassen Verbindungen nur durch einen Proxy hinaus. Cloister muss durch den richtigen gehen.',
@@ -185,13 +182,13 @@ export const networkChecks: Texts<typeof english> = {
     title: 'Uhr',
     why: 'Belege des Servers, Einladungen und Zertifikate haben ein Datum. Eine falsche Uhr lehnt gute ab oder nimmt alte an.',
     proved: {
-      agrees: 'Stimmt mit {{host}} auf die Sekunde überein; Grenze {{limitMs}}.',
-      behind: 'Geht gegenüber {{host}} {{offMs}} nach; Grenze {{limitMs}}.',
-      ahead: 'Geht gegenüber {{host}} {{offMs}} vor; Grenze {{limitMs}}.',
+      agrees: 'Stimmt mit {{host}} auf die Sekunde überein; Grenze {{limitMs, ms}}.',
+      behind: 'Geht gegenüber {{host}} {{offMs, ms}} nach; Grenze {{limitMs, ms}}.',
+      ahead: 'Geht gegenüber {{host}} {{offMs, ms}} vor; Grenze {{limitMs, ms}}.',
     },
     failed: {
-      behind: 'Geht gegenüber {{host}} {{offMs}} nach; Grenze {{limitMs}}.',
-      ahead: 'Geht gegenüber {{host}} {{offMs}} vor; Grenze {{limitMs}}.',
+      behind: 'Geht gegenüber {{host}} {{offMs, ms}} nach; Grenze {{limitMs, ms}}.',
+      ahead: 'Geht gegenüber {{host}} {{offMs, ms}} vor; Grenze {{limitMs, ms}}.',
     },
     'not-checked': {
       ...unasked,
@@ -200,8 +197,8 @@ export const networkChecks: Texts<typeof english> = {
       'no-time': '{{host}} sagt nicht, wie spät es dort ist.',
     },
     fix: {
-      behind: `Die Uhr dieses Computers geht gegenüber der von {{host}} {{offMs}} nach. ${clockFix}`,
-      ahead: `Die Uhr dieses Computers geht gegenüber der von {{host}} {{offMs}} vor. ${clockFix}`,
+      behind: `Die Uhr dieses Computers geht gegenüber der von {{host}} {{offMs, ms}} nach. ${clockFix}`,
+      ahead: `Die Uhr dieses Computers geht gegenüber der von {{host}} {{offMs, ms}} vor. ${clockFix}`,
     },
   },
 };

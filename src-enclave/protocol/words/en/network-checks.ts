@@ -2,14 +2,12 @@
 // by the names of `checkCauses`; what is to be done stands under `fix` by the same names. {{host}} is the server, {{code}}
 // what the system or TLS calls the fault, {{status}} a number of HTTP.
 
-import { defineTexts } from '../texts.ts';
-
 const unasked = {
   'no-server': 'This hospital has joined no study, so no server is contacted.',
   'studies-unread': 'The studies of this hospital could not be read, so no server was contacted.',
   'server-address': 'The address of a study’s server cannot be used, so that server was not contacted.',
   broken: 'This could not be looked at ({{code}}).',
-} as const;
+};
 
 const clockFix =
   'Please set this computer’s clock by the hospital’s time server (NTP), and check its time zone. If this clock is right, please tell the study office that the clock of {{host}} is not.';
@@ -19,7 +17,7 @@ const comparePlease = 'Please compare the address {{host}} with the one in the i
 const connectPlease =
   'Please allow outgoing TCP connections from this computer to {{host}}. It is one WebSocket that stays open.';
 
-export const networkChecks = defineTexts({
+export const networkChecks = {
   proxy: {
     title: 'Proxy',
     why: 'Many hospitals let connections out through a proxy only. Cloister has to go through the right one.',
@@ -170,13 +168,13 @@ export const networkChecks = defineTexts({
     title: 'Clock',
     why: 'Evidence of the server, invitations and certificates have dates. A wrong clock refuses good ones, or takes old ones.',
     proved: {
-      agrees: 'Agrees with {{host}} to the second; limit {{limitMs}}.',
-      behind: '{{offMs}} behind {{host}}; limit {{limitMs}}.',
-      ahead: '{{offMs}} ahead of {{host}}; limit {{limitMs}}.',
+      agrees: 'Agrees with {{host}} to the second; limit {{limitMs, ms}}.',
+      behind: '{{offMs, ms}} behind {{host}}; limit {{limitMs, ms}}.',
+      ahead: '{{offMs, ms}} ahead of {{host}}; limit {{limitMs, ms}}.',
     },
     failed: {
-      behind: '{{offMs}} behind {{host}}; limit {{limitMs}}.',
-      ahead: '{{offMs}} ahead of {{host}}; limit {{limitMs}}.',
+      behind: '{{offMs, ms}} behind {{host}}; limit {{limitMs, ms}}.',
+      ahead: '{{offMs, ms}} ahead of {{host}}; limit {{limitMs, ms}}.',
     },
     'not-checked': {
       ...unasked,
@@ -185,8 +183,8 @@ export const networkChecks = defineTexts({
       'no-time': '{{host}} does not say what time it has.',
     },
     fix: {
-      behind: `This computer’s clock is {{offMs}} behind that of {{host}}. ${clockFix}`,
-      ahead: `This computer’s clock is {{offMs}} ahead of that of {{host}}. ${clockFix}`,
+      behind: `This computer’s clock is {{offMs, ms}} behind that of {{host}}. ${clockFix}`,
+      ahead: `This computer’s clock is {{offMs, ms}} ahead of that of {{host}}. ${clockFix}`,
     },
   },
-});
+};
