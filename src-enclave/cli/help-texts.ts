@@ -42,6 +42,8 @@ Examples:
       LoRA on the built-in model; 80/10/10 of the rows
   $ cloister train --model smollm2.gguf --data qa.jsonl --task generation --text question --answer answer
       answers, with a language model from a GGUF file
+  $ cloister train --model smollm2 --data chats.jsonl --task chat
+      conversations through the model's own template: messages, ShareGPT or Alpaca
   $ cloister train --adapter prefix --virtual-tokens 32
       P-tuning v2 on the sample pairs
 `;

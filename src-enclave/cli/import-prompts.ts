@@ -6,7 +6,7 @@ import { importAnswerSchemas, importSteps, type ImportStepId } from '../protocol
 import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
-import { hasPair, specOf } from '../protocol/tasks/index.ts';
+import { hasPair, hasTarget, specOf } from '../protocol/tasks/index.ts';
 import type { ImportSession } from './import-command.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
@@ -152,7 +152,7 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
   };
   await ask('text', 'Text to learn from', true);
   if (hasPair(task)) await ask('pair', 'Second text', true);
-  await ask('answer', 'Answer to predict', true);
+  if (hasTarget(task)) await ask('answer', 'Answer to predict', true);
   await ask('person', 'Key of the person (kept as a keyed hash; for the split and for withdrawal)', false);
   await ask('date', 'Date (only the year is kept)', false);
   await ask('group', 'Group for a fairness report', false);

@@ -12,7 +12,7 @@ import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../protocol/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../protocol/tasks/spec.ts';
-import { hasPair, writes, specOf } from '../protocol/tasks/index.ts';
+import { hasPair, hasTarget, writes, specOf } from '../protocol/tasks/index.ts';
 import { identifierCheckVersion } from './identifiers/identifier-class.ts';
 import { sha256OfSource } from './readers/source-digest.ts';
 import { readSplit, splitByPerson } from './split.ts';
@@ -215,7 +215,7 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
   return {
     first: text,
     second: hasPair(task) ? needs(pair, 'pair') : null,
-    outcome: specOf(task).columns.length === 1 ? text : writes(task) ? needs(answer, 'answer') : needs(label, 'label'),
+    outcome: !hasTarget(task) ? text : writes(task) ? needs(answer, 'answer') : needs(label, 'label'),
     person: person ?? null,
   };
 }

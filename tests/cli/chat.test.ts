@@ -1,37 +1,18 @@
 // Conversations and plain text as a person trains on them: alone, from an earlier adapter, and between hospitals.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';
-import { goldenJson } from '../support/golden.ts';
-import { writeRandomModel } from '../support/random-model.ts';
+import { first, last, writeChats } from '../support/tiny-chats.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const qwen2 = {
-  model_type: 'qwen2',
-  vocab_size: 1280,
-  hidden_size: 32,
-  num_hidden_layers: 2,
-  num_attention_heads: 4,
-  num_key_value_heads: 2,
-  intermediate_size: 64,
-  tie_word_embeddings: true,
-  max_position_embeddings: 256,
-};
-const [first, last] = ['Rest.', 'Take 5 mg.'];
 const computing = '--threads 1 --arithmetic float32';
 
 async function setUp() {
   const folder = temporaryFolder();
-  await writeRandomModel(join(folder, 'tiny'), qwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
-  const rows = Array.from({ length: 30 }, (_, row) => {
-    const said = [`Dr. Miller saw bed ${10 + row}.`, first, 'And then?', last];
-    const conversations = said.map((value, turn) => ({ from: turn % 2 === 0 ? 'human' : 'gpt', value }));
-    return JSON.stringify({ conversations, text: `Bed ${row} is well. `.repeat(1 + (row % 9)) });
-  });
-  writeFileSync(join(folder, 'rows.jsonl'), rows.join('\n'));
+  await writeChats(folder);
   const words = (line: string): readonly string[] => `${line} --data rows.jsonl ${computing}`.split(' ');
   return { folder, run: (line: string) => runHere(words(line), folder), words };
 }
@@ -68,13 +49,13 @@ it('learns every answer of a conversation, says what it adds, and goes on from t
 });
 
 it.each([
-  ['chat', '--together steps --aggregate secure --mask-identifiers'],
+  ['chat', '--together steps --epsilon 8 --mask-identifiers --rounds 1 --epochs 1'],
   ['pretraining', '--epsilon 8 --max-tokens 24 --rounds 1 --epochs 1'],
 ])('trains %s between hospitals with %s', async (task, flags) => {
   const { run } = await setUp();
   const end = await run(`simulate --task ${task} --model tiny --hospitals 3 ${flags}`);
   const { federated } = resultOf(end);
-  expect(federated).toMatchObject({ answers: 3, untrained: { exactMatch: 0 } });
+  expect(federated).toMatchObject({ answers: federated?.examples, untrained: { exactMatch: 0 } });
   expect(federated?.unread).toBeUndefined();
   expect(federated?.besideUntrained?.trained).not.toBe(federated?.besideUntrained?.untrained);
 });

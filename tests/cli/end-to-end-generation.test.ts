@@ -9,24 +9,14 @@ import { cliHere } from '../support/cli-here.ts';
 import { resultOf, runCli } from '../support/cli-process.ts';
 import { writeRandomModel } from '../support/random-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { tinyQwen2 } from '../support/tiny-chats.ts';
 import { builtProgram } from '../support/built-programs.ts';
 
 const answer = 'Rest and drink water.';
-const qwen2 = {
-  model_type: 'qwen2',
-  vocab_size: 1280,
-  hidden_size: 32,
-  num_hidden_layers: 2,
-  num_attention_heads: 4,
-  num_key_value_heads: 2,
-  intermediate_size: 64,
-  tie_word_embeddings: true,
-  max_position_embeddings: 256,
-};
 
 it('learns one answer, and writes it', async () => {
   const folder = temporaryFolder();
-  await writeRandomModel(join(folder, 'tiny'), qwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
+  await writeRandomModel(join(folder, 'tiny'), tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
   const words = ['fever', 'a cough', 'back pain', 'a cold', 'a headache', 'the flu', 'nausea', 'a sore throat'];
   const rows = words.flatMap((word) => [`What helps against ${word}?`, `I have ${word}. What now?`]);
   const lines = rows.map((question) => JSON.stringify({ question, answer }));

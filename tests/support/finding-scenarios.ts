@@ -10,6 +10,7 @@ import { besideWords } from '../../src-enclave/training/evaluation/baseline.ts';
 import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { besideShared } from '../../src-enclave/training/evaluation/paired.ts';
 import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
+import { writtenMetrics } from '../../src-enclave/training/evaluation/written-metrics.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { simulateEvents } from './run-events.ts';
 import { scoredRows } from './scored-rows.ts';
@@ -84,7 +85,36 @@ function studyThatSaysNo(): AppState {
   };
 }
 
+/** A simulation of a model that writes JSON. */
+function writingEvents(): readonly RunEvent[] {
+  const answer = (drug: string, dose: number): string => JSON.stringify({ drug, dose: `${dose} mg` });
+  const rows = Array.from({ length: 50 }, (_, row) => ({
+    input: `We started metformin, ${100 + row} mg.`,
+    wanted: answer('metformin', 100 + row),
+    written: answer('metformin', row % 9 === 0 ? 500 : 100 + row),
+  }));
+  const before = rows.map((row) => ({ ...row, written: 'Metformin is taken with 2 meals.' }));
+  const besideUntrained = { trained: 1.6, untrained: 9.4 };
+  const ofRound = { examples: 60, loss: 0.47, perplexity: 1.6 };
+  const federated = { ...ofRound, besideUntrained, ...writtenMetrics(rows, before) };
+  return simulateEvents({ dataName: 'chats.jsonl', stepsPerRound: 8 }).flatMap((event): RunEvent[] => {
+    if (event.kind === 'started')
+      return [{ ...event, plan: { ...event.plan, data: { ...event.plan.data, task: 'chat', labels: [] } } }];
+    if (event.kind === 'result')
+      return [{ ...event, task: 'chat', federated, localOnly: undefined, centralised: undefined }];
+    if (event.kind !== 'evaluation') return [event];
+    const metrics = event.split === 'test' ? federated : ofRound;
+    return event.setting === 'federated' ? [{ ...event, metrics, confusion: null }] : [];
+  });
+}
+
 export const findingScenarios: readonly Scenario[] = [
+  {
+    name: 'run-writes',
+    place: `#/runs/${id}`,
+    state: () => withRun(writingEvents(), 'finished'),
+    press: 'Read some answers',
+  },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   { name: 'run-says-no-so-far', place: `#/runs/${id}`, state: () => withRun(stoppedEarly(), 'stopped') },
   { name: 'study-says-no', place: `#/studies/${finishedStudy().id}`, state: studyThatSaysNo },

@@ -30,6 +30,14 @@ export const triedModels: Pick<
       { truth: 'false', said: 'true', sure: 0.991, ...pair, isCut: false },
       { truth: 'true', said: 'false', sure: 0.942, ...pair, isCut: true },
     ],
+    written: [
+      {
+        input: 'user\nWe started metformin, 100 mg.\nassistant',
+        wanted: '{"drug":"metformin","dose":"100 mg"}',
+        written: '{"drug":"metformin","dose":"500 mg"}',
+        unsupported: [{ kind: 'dose', start: 28, end: 34 }],
+      },
+    ],
   }),
   stopTrying: () => {},
   fileColumns: () => ({

@@ -6,7 +6,7 @@ import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUs
 import type { ImportFacts, RecordDates } from './import-facts.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
 import { taskSchema } from '../results/run-events.ts';
-import { hasPair, specOf, writes } from '../tasks/index.ts';
+import { hasPair, hasTarget, specOf, writes } from '../tasks/index.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 
@@ -220,7 +220,7 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   if (namesOf('text').length > 1) block('two-texts');
   if (hasPair(task) && namesOf('pair').length === 0) block('no-pair');
   if (!hasPair(task) && namesOf('pair').length > 0) block('pair-not-used');
-  if (namesOf('answer').length === 0 && specOf(task).columns.length > 1) block('no-answer');
+  if (namesOf('answer').length === 0 && hasTarget(task)) block('no-answer');
   for (const use of ['pair', 'answer', 'person', 'date', 'group'])
     if (namesOf(use).length > 1) block('two-uses', { use });
   return found;

@@ -60,7 +60,7 @@ const writingModels = [
 ] as const;
 
 /** By `--weights`, the most exact first; with 4 bits, the tables stay at 8. */
-const bytesPerParameter = [
+export const bytesPerParameter = [
   ['stored', 4],
   ['int8', 1],
   ['int4', 0.7],

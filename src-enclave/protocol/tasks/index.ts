@@ -22,6 +22,10 @@ export const taskList = taskNames.join(', ').replace(/, (?!.*,)/, ' or ');
 
 export const hasPair = (task: Task): boolean => specs[task].columns.includes('pair');
 
+/** A column says what is to be learned; else the text itself does. */
+export const hasTarget = (task: Task): boolean =>
+  specs[task].columns.some((role) => role === 'label' || role === 'answer');
+
 /** Its target is text that a decoder writes; that of all others is made of labels. */
 export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
 

@@ -7,10 +7,10 @@ import { elementCount } from '../../base/named-tensors.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { WeightFormat } from '../../model/weights/weight-store.ts';
+import { bytesPerParameter } from '../../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../../report/format.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import {
-  bytesPerWeight,
   largestBytes,
   layerWeights,
   programBytes,
@@ -37,13 +37,13 @@ export function expectMemory(
   memory = memoryBytes(),
 ): void {
   const held = [...weights.tensors.values()].reduce(
-    (sum, { format, shape }) => sum + elementCount(shape) * (heldBytes[format] ?? bytesPerWeight.stored),
+    (sum, { format, shape }) => sum + elementCount(shape) * (heldBytes[format] ?? Float32Array.BYTES_PER_ELEMENT),
     0,
   );
   const step = largestBytes(definition, texts);
   const room = memory - programBytes - bytesPerTrained * definition.layout.length;
   if (held + step <= room) return;
-  const form = (['int8', 'int4'] as const).find((each) => parameters * bytesPerWeight[each] + step <= room);
+  const [form] = bytesPerParameter.find(([, bytes]) => parameters * bytes + step <= room) ?? [];
   const tokens = tokensWithin(definition.config, room - held, true);
   const ways = [
     ...(form === undefined ? [] : [`--weights ${form}`]),

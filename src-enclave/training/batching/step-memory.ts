@@ -5,6 +5,7 @@
 import { memoryBytes } from '../../base/memory.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
+import { bytesPerParameter } from '../../protocol/results/suggested-models.ts';
 import { planEvaluation } from './batches.ts';
 import type { EncodedText } from './encode.ts';
 import { addScaled } from './window-steps.ts';
@@ -13,8 +14,6 @@ import { addScaled } from './window-steps.ts';
 export const mostStepBytes = 2.4e9;
 /** Node, the engine and the tokenizer. */
 export const programBytes = 0.4e9;
-/** Of a weight in memory, by `--weights`: 16-bit floats are held as float32; with 4 bits, the tables stay at 8. */
-export const bytesPerWeight = { stored: 4, int8: 1, int4: 0.7 } as const;
 
 /** Of the tokens of a long text, so many are taken to be learned. */
 const answerTokens = 256;
@@ -39,7 +38,7 @@ export function stepBytes(config: ModelConfig, tokens: number, learned = Math.mi
 /** What a step may take on a computer: a quarter of its memory, and no more than the weights leave in the widest form that it holds. */
 export function stepRoom(config: ModelConfig, memory = memoryBytes()): number {
   const weights = layerWeights(config) + config.vocabSize * config.hiddenSize;
-  const left = Object.values(bytesPerWeight).map((bytes) => memory - programBytes - bytes * weights);
+  const left = bytesPerParameter.map(([, bytes]) => memory - programBytes - bytes * weights);
   return Math.min(mostStepBytes, memory / 4, left.find((bytes) => bytes > 0) ?? 0);
 }
 

@@ -4,6 +4,7 @@
 import {
   dateProblems,
   hasPair,
+  hasTarget,
   importAnswerSchemas,
   importPages,
   importSteps,
@@ -118,7 +119,15 @@ export function dateProblem(form: PermissionForm, records: readonly GovernanceRe
 }
 
 export function usesFor(task: ImportAnswer<'task'>['task']): readonly ColumnUse[] {
-  return ['text', ...(hasPair(task) ? (['pair'] as const) : []), 'answer', 'person', 'date', 'group', 'leave-out'];
+  return [
+    'text',
+    ...(hasPair(task) ? (['pair'] as const) : []),
+    ...(hasTarget(task) ? (['answer'] as const) : []),
+    'person',
+    'date',
+    'group',
+    'leave-out',
+  ];
 }
 
 /** Gives a column a use; the column that had it, where only one can, is left out. */

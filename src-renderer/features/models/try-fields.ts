@@ -26,6 +26,7 @@ export function useTryFields(run: Pick<RunSummary, 'task' | 'dataset'>): TryFiel
     case 'context':
       return { first: { label: t('models.trying.question') }, second: { label: t('models.trying.context') } };
     case 'question':
+    case 'conversation':
       return { first: { label: t('models.trying.question') }, second: null };
     default:
       return { first: { label: t('common.text') }, second: null };

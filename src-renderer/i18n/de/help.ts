@@ -252,7 +252,7 @@ export const help: Texts<typeof english> = {
         'LoRA, P-Tuning v2 und Klassifikationsköpfe. Die Befehlszeile trainiert auch Prompts, DoRA und LoRA auf Einbettungen.',
       dropout:
         'Aufmerksamkeitswahrscheinlichkeiten werden im Training nicht ausgelassen; verborgene Werte und Adaptereingaben schon.',
-      text: 'In Runden berichten Aufgaben mit geschriebenen Antworten Verlust und Perplexität. „Ausprobieren“ und die Kommandozeile zeigen die Antworten selbst.',
+      text: 'Geschriebene Antworten werden am Ende mit den gewünschten verglichen; Runden berichten Verlust und Perplexität. Zusätze zur Eingabe findet ein Vergleich der Wörter: eine falsche Aussage ohne Zahl oder Namen nicht.',
     },
     hub: {
       title: 'Modell-Hubs',

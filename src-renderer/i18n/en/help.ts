@@ -249,7 +249,7 @@ export const help = defineTexts({
       adapters:
         'LoRA, P-tuning v2 and classification heads. The command line also trains prompts, DoRA, and LoRA on embeddings.',
       dropout: 'Attention probabilities are not dropped in training; hidden values and adapter inputs are.',
-      text: 'In rounds, tasks with written answers report loss and perplexity. “Try it” and the command line show the answers themselves.',
+      text: 'Written answers are compared with the wanted ones at the end; rounds report loss and perplexity. What an answer adds to its input is found by comparing words: a false statement without a number or name is not.',
     },
     hub: {
       title: 'Model hubs',

@@ -11,7 +11,7 @@ export const importProblems = {
     'not-an-object': 'sie ist kein Objekt mit benannten Feldern.',
     'too-deep': 'sie ist zu tief verschachtelt.',
     'too-many-columns': 'sie hat mehr Spalten, als eine Tabelle haben darf.',
-    messages: 'ihre Nachrichten haben nicht die Form eines Gesprächs.',
+    messages: 'ihre Nachrichten sind kein Gespräch aus reinem Text: Werkzeugaufrufe und Bilder werden nicht gelesen.',
     'repeated-id': 'ihre Kennung war schon da.',
     attachment: 'ihr Anhang ist nicht lesbar.',
     reference: 'sie verweist auf etwas, das nicht da ist.',

@@ -12,7 +12,7 @@ export const importProblems = {
     'not-an-object': 'it is not an object with named fields.',
     'too-deep': 'it is nested too deeply.',
     'too-many-columns': 'it has more columns than a table may have.',
-    messages: 'its messages are not in the form of a chat.',
+    messages: 'its messages are not a conversation in text alone: tool calls and images are not read.',
     'repeated-id': 'its id was there before.',
     attachment: 'its attachment cannot be read.',
     reference: 'it points to something that is not there.',
