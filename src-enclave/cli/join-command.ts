@@ -12,6 +12,7 @@ import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
+import { passesIn, rowsUsed } from '../protocol/study/rows-used.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
@@ -133,6 +134,9 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
       return `${allRoundsAreComplete(event.rounds)}. ${event.folder === null ? 'The server keeps the model: cloister ask puts questions to it.' : `The adapter is in ${event.folder}.`}`;
   }
 }
+
+const describePasses = (passes: number): string =>
+  `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'pass' : 'passes'} over its rows`;
 
 /** Where a hospital keeps its part in a study. Another one of the same title has a folder of its own. */
 function stateFolder(
@@ -262,14 +266,19 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
   let [up, down] = [0, 0];
   let last: Extract<HospitalEvent, { kind: 'finished' }> | null = null;
-  const counted = new Set<number>();
+  const heard: HospitalEvent[] = [];
   const startedMs = context.nowMs();
+  const describe = (event: HospitalEvent): string | null => {
+    if (event.kind !== 'contributed' || terms.steps === undefined)
+      return describeHospitalEvent(event, split !== undefined);
+    const passes = passesIn(heard, event.round);
+    return `Round ${event.round}: sent gradients${passes === null ? '' : `, in ${describePasses(passes)}`}.`;
+  };
   const show = (event: HospitalEvent, atMs: number): void => {
-    if (event.kind === 'contributed') counted.add(event.round);
-    if (event.kind === 'warning' && event.code === 'late' && event.round !== undefined) counted.delete(event.round);
+    heard.push(event);
     if (event.kind === 'finished') last = event;
     const isPast = atMs < startedMs && ofTheMoment.has(event.kind);
-    tell(event, isPast ? null : describeHospitalEvent(event, split !== undefined));
+    tell(event, isPast ? null : describe(event));
   };
   if (isComparing) {
     const compared = await compareAlone({ job, permit, study: terms.id, show }, context);
@@ -292,8 +301,12 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   );
   const finished = last as Extract<HospitalEvent, { kind: 'finished' }> | null;
   if (finished === null) throw new TypeError('the enclave process ended without a result');
+  const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || options.epsilon !== null);
+  const passes = used.passes === null ? '' : `, in ${describePasses(used.passes)}`;
   const took =
-    split === undefined ? `This hospital's rows took part in ${counted.size} of ${finished.rounds} rounds. ` : '';
+    split === undefined
+      ? `This hospital's rows took part in ${used.rounds.length} of ${finished.rounds} rounds${passes}. `
+      : '';
   const sealed =
     terms.flower === undefined
       ? 'all sealed'
@@ -308,7 +321,8 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
       termsHash,
       adapterHash: finished.adapterHash,
       adapter: finished.folder,
-      countedRounds: [...counted],
+      countedRounds: used.rounds,
+      passes: used.passes,
       bytesUp: up,
       bytesDown: down,
     },

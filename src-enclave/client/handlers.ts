@@ -4,6 +4,7 @@ import type { DescribeError, Dispatch, Handlers } from '../protocol/contracts/co
 import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
 import { expectUsable } from '../model/expect-usable.ts';
 import { expectCut } from '../runs/run-model.ts';
+import { eventsOfFolder } from '../storage/study-events.ts';
 import { runOfStudy } from '../runs/study-permit.ts';
 import { studyFolder } from './studies/study-folder.ts';
 import { checkComputer } from './checkup.ts';
@@ -80,7 +81,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
     studies: {
       ...studies.handlers,
       page: async ({ id, ...asked }) => {
-        const [study, events] = [await studies.record(id), await studies.handlers.events({ id })];
+        const [study, events] = [await studies.record(id), await eventsOfFolder(studyFolder(dataRoot, id))];
         const { audit } = hospital.handlers;
         const { run } = await runOfStudy({ ...study, folder: studyFolder(dataRoot, id) });
         const source = {

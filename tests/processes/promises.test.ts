@@ -49,8 +49,8 @@ const covering: Readonly<Record<string, Outcome>> = {
   'simulate split people': 'kept',
   'study split people': 'kept',
   'study split restart erased': 'kept',
-  'study rounds noise people-on': 'kept',
-  'study steps approval': 'kept',
+  'study rounds approval': 'kept',
+  'study steps noise masks people-on': 'kept',
   'study flower people': 'kept',
 };
 
@@ -189,7 +189,8 @@ async function expectUnconfirmed(here: HospitalAtWork, first: Certificate | null
 }
 
 async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
-  const others = when(has('masks'), 'birch cedar');
+  // Noise in steps is shared under masks.
+  const others = when(has('masks') || (has('steps') && has('noise')), 'birch cedar');
   writeFileSync(join(here.folder, 'app.fab'), 'PK');
   const making = here.start(
     [

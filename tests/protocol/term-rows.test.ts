@@ -20,6 +20,8 @@ it.each([
   [termsWith({}), /Leaves {4}each round: the adapter .* and the mean loss$/m],
   [termsWith({}, { privacy }), /with noise that hides each person[^]*ε 8, δ 0\.00001/],
   [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*a step waits 10\smin/],
+  // 16 passes, of which two restarts repeat a third each and a longer last round adds one.
+  [termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }), /planned: 3\nPasses {4}Up to 32 where/],
   [termsWith({ steps, aggregation: masks }), /all of it masked[^]*secure aggregation/],
   [termsWith({}, { split }), /up to layer 2[^]*as int8, with noise of 0\.5/],
   [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*none against whoever runs the server/],

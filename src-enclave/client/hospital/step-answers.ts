@@ -59,7 +59,8 @@ export function stepAnswers(
       const { answer, told } = await source.answer(session(), asked, signal);
       const learningRate = rate * recipe.learningRate;
       const seconds = (performance.now() - since) / 1000;
-      yield { kind: 'step', round, step, steps, before, ahead, ...told, learningRate, seconds };
+      const drawn = noise === null && { passes: answer.examples / train.length };
+      yield { kind: 'step', round, step, steps, before, ahead, ...drawn, ...told, learningRate, seconds };
       return answer;
     },
   };

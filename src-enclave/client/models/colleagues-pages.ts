@@ -9,7 +9,10 @@ import { usualGuesses } from '../../protocol/dp/gaussian-noise.ts';
 import { hospitalName } from '../../protocol/words/hospital-names.ts';
 import { usualDelta } from '../../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
-import type { SignedCertificate } from '../../protocol/datasets/records.ts';
+import { rowsUsed } from '../../protocol/study/rows-used.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
+import { unconfirmedOf, type SignedCertificate } from '../../protocol/datasets/records.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import { compareWithAlone, mainMetrics, verdictOn } from '../../protocol/results/run-finding.ts';
 import type { RunRecord } from '../../protocol/results/run-record.ts';
@@ -29,7 +32,16 @@ function takenOutOf(certificates: Certificates, run: string): readonly TakenOut[
       const used = notUndone.find((one) => one.run === run);
       if (used === undefined) return [];
       const { firstRound: first, lastRound: last } = used;
-      return [{ certificate: id, atMs, rows, rounds: first === null || last === null ? null : { first, last } }];
+      const isUnconfirmed = Object.values(unconfirmedOf(certificate)).flat().includes(run);
+      return [
+        {
+          certificate: id,
+          atMs,
+          rows,
+          isUnconfirmed,
+          rounds: first === null || last === null ? null : { first, last },
+        },
+      ];
     }) ?? null
   );
 }
@@ -79,7 +91,8 @@ export function pageOfRun(
     localOnly: summary.localOnly,
     worseOff: worseOffOf(record),
     confusion: confusion && { ...confusion, labels: named(confusion.labels) },
-    left: { bytes: 0, hasStates: false },
+    used: null,
+    left: null,
     // Nobody can be withdrawn from public rows.
     takenOut: kind === 'own' ? takenOutOf(certificates, summary.id) : [],
     server: null,
@@ -107,12 +120,28 @@ function historyOf(events: readonly TimedEvent[]): StudyHistory {
     if (event.kind === 'evaluation' && event.isShared && event.split === 'test')
       history = { ...history, metrics: withConfusion(event.metrics, event.confusion), confusion: event.confusion };
     if (event.kind === 'published')
-      history = { ...history, hospitals: event.hospitals, rounds: Math.max(history.rounds, event.round) };
+      history = {
+        ...history,
+        hospitals: Math.max(history.hospitals ?? 0, event.hospitals),
+        rounds: Math.max(history.rounds, event.round),
+      };
     if (event.kind === 'verified') history = { ...history, server: { class: event.proof.class, atMs } };
     if (event.kind === 'finished') history = { ...history, finishedAtMs: atMs };
     if (event.kind === 'compared') history = { ...history, localOnly: event.alone };
   }
   return history;
+}
+
+function leftOf(
+  { recipe, steps, aggregation, flower }: StudyTerms,
+  bytes: number,
+  hasNoise: boolean,
+): PageFacts['left'] {
+  if (bytes === 0) return null;
+  const isMasked = isSecure(aggregation);
+  const what = recipe.split !== undefined ? 'states' : steps === undefined ? 'adapters' : 'gradients';
+  const leastRows = steps === undefined || isMasked ? null : steps.leastRows;
+  return { bytes, what, leastRows, isMasked, hasNoise, isFlower: flower !== undefined };
 }
 
 type StudySource = {
@@ -157,7 +186,12 @@ export function pageOfStudy(
       sha256: null,
     },
     worseOff: [],
-    left: { bytes: sent?.relayTotal ?? 0, hasStates: (sent?.sent.activations ?? 0) > 0 },
+    used: rowsUsed(
+      terms,
+      events.map(({ event }) => event),
+      wanted !== null,
+    ),
+    left: leftOf(terms, sent?.relayTotal ?? 0, wanted !== null),
     takenOut: isRegistered ? takenOutOf(certificates, run) : [],
     model: { name: model.name, sha256: model.sha256 },
     adapter: {
@@ -169,7 +203,14 @@ export function pageOfStudy(
     trainedNumbers: null,
     maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
     seed: recipe.seed,
-    hiding: wanted === null ? null : { ...wanted, rightGuesses: usualGuesses(wanted.epsilon, wanted.delta) },
+    hiding:
+      wanted === null
+        ? null
+        : {
+            ...wanted,
+            rightGuesses: usualGuesses(wanted.epsilon, wanted.delta),
+            ...(!isRegistered && { isByPerson: false }),
+          },
     version: productVersion(),
   });
 }

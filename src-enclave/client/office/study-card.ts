@@ -5,6 +5,7 @@ import { formatIn } from '../../protocol/words/number-format.ts';
 import type { OfficeRound, OfficeView } from '../../protocol/study/office.ts';
 import { toldLoss } from '../../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
+import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { adapterName } from '../../report/adapter-name.ts';
 import { termsHash } from '../../channel/invitation.ts';
 
@@ -12,6 +13,37 @@ const { epsilon } = formatIn('en');
 
 /** Names and reasons are others' words: they stay text in a table of Markdown. */
 const cell = (text: string): string => text.replaceAll(/[\\|`<>*_[\]]/g, (mark) => `\\${mark}`).replaceAll(/\s+/g, ' ');
+
+/** Everybody whose rows are in this adapter: it builds on all rounds before it. */
+function whoTookPart(last: OfficeRound, view: OfficeView): readonly string[] {
+  const rounds = [...view.completed.filter(({ round }) => round < last.round), last];
+  const parts = rounds.flatMap(({ round, contributions }) => contributions.map((one) => ({ ...one, round })));
+  if (parts.length === 0)
+    return [
+      `${last.hospitals} hospitals${last.examples === 0 ? '' : ` with ${last.examples} examples in all`}. The server does not know what each of them had.`,
+      `The rows of these can be in it, from this round or an earlier one: ${view.hospitals.map(({ hospital }) => cell(hospital)).join(', ')}.`,
+    ];
+  const names = [...new Set(parts.map(({ hospital }) => hospital))].toSorted();
+  return [
+    '| hospital | examples | mean training loss | rounds |',
+    '| --- | ---: | ---: | --- |',
+    ...names.map((name) => {
+      const own = parts.filter(({ hospital }) => hospital === name);
+      const examples = Math.max(...own.map((one) => one.examples));
+      const loss = toldLoss(own.at(-1)?.loss ?? 0)?.toPrecision(4) ?? '–';
+      const when = own.length === rounds.length ? 'all' : own.map(({ round }) => round).join(', ');
+      return `| ${cell(name)} | ${examples} | ${loss} | ${when} |`;
+    }),
+    '',
+    'Examples are the most of one round, each counted once however often it was read; the loss is of its last round.',
+  ];
+}
+
+function whatLeft({ recipe, steps, aggregation }: StudyTerms): string {
+  if (recipe.split !== undefined) return 'Hospitals sent hidden states of their texts, on which the server trained';
+  const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
+  return `Hospitals sent ${sent}${isSecure(aggregation) ? ', masked: the server could read their sum alone' : ', which the server could read'}`;
+}
 
 export function studyCard(terms: StudyTerms, round: OfficeRound, view: OfficeView): string {
   const { model, recipe, isSimulated, title, office, purpose } = terms;
@@ -35,18 +67,9 @@ export function studyCard(terms: StudyTerms, round: OfficeRound, view: OfficeVie
     '',
     '## Who took part',
     '',
-    ...(round.contributions.length === 0
-      ? [
-          `${round.hospitals} hospitals${round.examples === 0 ? '' : ` with ${round.examples} examples in all`}. The server does not know what each of them had.`,
-        ]
-      : [
-          '| hospital | examples | mean training loss |',
-          '| --- | ---: | ---: |',
-          ...round.contributions.map(
-            ({ hospital, examples, loss }) =>
-              `| ${cell(hospital)} | ${examples} | ${toldLoss(loss)?.toPrecision(4) ?? '–'} |`,
-          ),
-        ]),
+    ...whoTookPart(round, view),
+    '',
+    `${whatLeft(terms)}.`,
     '',
     ...(refused.length === 0
       ? []

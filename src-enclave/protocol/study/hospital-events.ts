@@ -44,6 +44,8 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     /** In earlier and later rounds, where these may have other numbers of steps. */
     before: z.int().nonnegative().optional(),
     ahead: z.int().nonnegative().optional(),
+    /** In steps of all hospitals, without noise: the share of this hospital's rows that its gradient is of. */
+    passes: z.number().nonnegative().optional(),
     ...stepNumbers,
   }),
   /** In a split study: how many parts of this hospital's hidden states are computed, or have arrived at the server. */

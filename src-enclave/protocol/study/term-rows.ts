@@ -4,11 +4,12 @@ import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
 import { isReadWhole } from '../options/reading.ts';
 import { adapterSentence, optionRows } from '../options/recorded.ts';
+import { specOf } from '../tasks/index.ts';
 import { aggregationClauses } from '../wire/aggregation-clauses.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
-import { mostHeadRows, trainsWords, type StudyTerms } from './study.ts';
+import { mostHeadRows, trainsWords, type Recipe, type StudyTerms } from './study.ts';
 
 /** `terms.topics.<topic>` is its heading. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -78,10 +79,24 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
   return [
     ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
+    ['passes', steps && !dpSgd && morePasses(recipe, steps, rounds)],
     ['first', steps?.head && sentence('terms.headSteps', { steps: steps.head.steps, rows: mostHeadRows })],
     ['adapter', settings('adapter')],
     ['training', settings('training')],
   ];
+}
+
+/** What the server may make of the passes that are planned: training/recipe.ts, federation/step-course.ts and shares.ts. */
+function morePasses(
+  { task }: Recipe,
+  { passes, fitted, restarts = 0 }: NonNullable<StudyTerms['steps']>,
+  rounds: number,
+): Sentence {
+  const isOpen = fitted.includes('epochs');
+  const planned = isOpen ? Math.max(passes, specOf(task).defaults.mostEpochs) : passes;
+  // A restart repeats the first round at most; an open last round is twice as long at most.
+  const most = Math.ceil((planned * (rounds + restarts + (isOpen && rounds > 1 ? 1 : 0))) / rounds);
+  return sentences(most > passes && sentence('terms.mostPasses', { most }), sentence('terms.ownPasses'));
 }
 
 function leaves({ recipe: { split }, steps, adapterBytes, aggregation }: StudyTerms, hasNoise: boolean): Sentence {

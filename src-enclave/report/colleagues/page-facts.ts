@@ -3,6 +3,7 @@
 
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/results/run-events.ts';
+import type { RowsUsed } from '../../protocol/study/rows-used.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 
 /** People or datasets that were taken out and had been used: counts, never who. */
@@ -11,6 +12,8 @@ export type TakenOut = {
   readonly atMs: number;
   readonly rows: number;
   readonly rounds: { readonly first: number; readonly last: number } | null;
+  /** That the run has stopped, or its server has deleted hidden states, has not been seen yet. */
+  readonly isUnconfirmed: boolean;
 };
 
 export type PageFacts = {
@@ -23,7 +26,7 @@ export type PageFacts = {
   readonly isSimulated: boolean;
   readonly task: Task;
   readonly labels: readonly string[];
-  /** In the last round; 0 where it was trained in one place; null where that is not known. */
+  /** Of a study: in the round that had most; 0 where it was trained in one place; null where that is not known. */
   readonly hospitals: number | null;
   readonly rounds: { readonly done: number; readonly planned: number };
   readonly data: {
@@ -38,8 +41,19 @@ export type PageFacts = {
   /** Names of those that the shared model serves clearly worse than their own would. */
   readonly worseOff: readonly string[];
   readonly confusion: Confusion | null;
-  /** Sealed bytes that left this computer for it. `hasStates`: text can be recovered from them by whoever opens them. */
-  readonly left: { readonly bytes: number; readonly hasStates: boolean };
+  /** Of a study: what it did with this hospital's rows. */
+  readonly used: RowsUsed | null;
+  /** What left this computer for it; null: nothing. */
+  readonly left: {
+    readonly bytes: number;
+    readonly what: 'adapters' | 'gradients' | 'states';
+    /** The fewest behind a gradient; null where the terms promise none. */
+    readonly leastRows: number | null;
+    readonly isMasked: boolean;
+    readonly hasNoise: boolean;
+    /** Its server proves nothing, and its operator reads what arrives. */
+    readonly isFlower: boolean;
+  } | null;
   /** Null: the stored data is locked, and nobody can say. */
   readonly takenOut: readonly TakenOut[] | null;
   /** How the server proved itself; null: there was none. */

@@ -40,21 +40,22 @@ export type PageWords = {
 function toolsFor(language: ResultLanguage) {
   const { count, epsilon, bytes, longDateOf: day, list } = formatIn(language);
   const either = new Intl.ListFormat(language, { type: 'disjunction' });
-  return { count, epsilon, bytes, day, list, or: (items: readonly string[]): string => either.format(items) };
+  const tenths = (value: number): string => value.toLocaleString(language, { maximumFractionDigits: 1 });
+  return { count, tenths, epsilon, bytes, day, list, or: (items: readonly string[]): string => either.format(items) };
 }
 
 const en = ((): PageWords => {
-  const { count, day, list, or, bytes, epsilon } = toolsFor('en');
+  const { count, tenths, day, list, or, bytes, epsilon } = toolsFor('en');
   const rows = (number: number): string => `${count(number)} ${number === 1 ? 'row' : 'rows'}`;
   const answers = ({ labels }: PageFacts): string => or(labels.slice(0, 12).map((label) => `“${label}”`));
-  const out = ({ certificate, atMs, rows: taken, rounds }: TakenOut): string => {
+  const out = ({ certificate, atMs, rows: taken, rounds, isUnconfirmed }: TakenOut): string => {
     const used =
       rounds === null
         ? 'No round had used them.'
         : rounds.first === rounds.last
           ? `Round ${rounds.first} had used them; what it learned stays learned.`
           : `Rounds ${rounds.first} to ${rounds.last} had used them; what they learned stays learned.`;
-    return `${rows(taken)} on ${day(atMs)} (certificate ${certificate}). ${used}`;
+    return `${rows(taken)} on ${day(atMs)} (certificate ${certificate}). ${used}${isUnconfirmed ? ' That learning from them has ended is not confirmed yet.' : ''}`;
   };
   return {
     kicker: 'For colleagues and the ethics board',
@@ -84,6 +85,11 @@ const en = ((): PageWords => {
       facts.hospitals === 0
         ? 'It was trained on one computer.'
         : `${facts.hospitals === null ? 'Hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} trained together in ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds.`,
+      ...(facts.used === null
+        ? []
+        : [
+            `Rounds that learned from this hospital’s rows: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; passes over them: ${tenths(facts.used.passes)}`}.`,
+          ]),
     ],
     data: ({ kind, data, hospitals }) => [
       `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
@@ -101,28 +107,35 @@ const en = ((): PageWords => {
     groupColumns: ['Group', 'Right', '95% interval'],
     noGroups: 'The data has no column for groups of people, so nobody knows whether it is as good for each.',
     noMistakes: 'It got no test row wrong.',
-    left: ({ left, kind }) =>
-      left.bytes === 0
-        ? ['Nothing left this computer.']
-        : [
-            `${bytes(left.bytes)} left this computer, all sealed for the study’s server. 0 bytes of them were rows.`,
-            left.hasStates
-              ? 'Among them are hidden states of the model, from which whoever opens them can recover text.'
-              : kind === 'study'
-                ? 'They were adapters, counts and what a connection needs.'
-                : '',
-          ].filter((sentence) => sentence !== ''),
+    left: ({ left }) => {
+      if (left === null) return ['Nothing left this computer.'];
+      const { what, leastRows, isMasked, hasNoise, isFlower } = left;
+      const sent = {
+        adapters: 'They were adapters, counts and what a connection needs.',
+        gradients: `They were gradients${leastRows === null ? '' : ` of ${count(leastRows)} or more rows each`}, counts and what a connection needs.${hasNoise ? '' : ' Text can be worked out from gradients of few rows.'}`,
+        states: 'Among them are hidden states of the model, from which whoever opens them can recover text.',
+      };
+      return [
+        `${bytes(left.bytes)} left this computer, ${isFlower ? 'for a Flower server' : 'all sealed for the study’s server'}. 0 bytes of them were rows.`,
+        sent[what],
+        ...(isMasked
+          ? ['They were masked: the server could read the sum of all hospitals alone.']
+          : isFlower
+            ? ['Whoever runs that server could read them.']
+            : []),
+      ];
+    },
     takenOut: ({ takenOut }) =>
       takenOut === null
         ? ['The stored data was locked when this page was made, so this is not known here.']
         : takenOut.length === 0
           ? ['Nobody whose rows were used.']
           : takenOut.map(out),
-    notProved: ({ isSimulated, server, kind, hiding }) => [
+    notProved: ({ isSimulated, server, kind, hiding, left }) => [
       'That it is right for patients of other places or times: it was tested on rows like those it learned from.',
       hiding === null
         ? 'That nothing about a person can be guessed from it. Sealing protects what is sent, not what was learned.'
-        : `That nothing about a person can be guessed from it. Noise bounds it: whoever has the model can tell whether a given person was in the data about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === true ? '' : ' Where the data does not say whose a row is, that holds for a row.'}`,
+        : `That nothing about a person can be guessed from it. Noise bounds it: whoever has the model can tell whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Where the data does not say whose a row is, that holds for a row.' : hiding.isByPerson ? '' : ' A person with several rows is hidden less.'}`,
       ...(isSimulated
         ? [
             kind === 'study'
@@ -132,6 +145,7 @@ const en = ((): PageWords => {
         : server !== null && server.class !== 'hardware'
           ? ['That the server ran in a genuine enclave: no chip itself said so.']
           : []),
+      ...(left?.isFlower === true ? ['Anything about the Flower server: it shows no evidence of what it runs.'] : []),
       ...(kind === 'study' ? ['What the other hospitals’ rows are like.'] : []),
     ],
     terms: {
@@ -154,17 +168,17 @@ const en = ((): PageWords => {
 })();
 
 const de = ((): PageWords => {
-  const { count, day, list, or, bytes, epsilon } = toolsFor('de');
+  const { count, tenths, day, list, or, bytes, epsilon } = toolsFor('de');
   const rows = (number: number): string => `${count(number)} ${number === 1 ? 'Zeile' : 'Zeilen'}`;
   const answers = ({ labels }: PageFacts): string => or(labels.slice(0, 12).map((label) => `„${label}“`));
-  const out = ({ certificate, atMs, rows: taken, rounds }: TakenOut): string => {
+  const out = ({ certificate, atMs, rows: taken, rounds, isUnconfirmed }: TakenOut): string => {
     const used =
       rounds === null
         ? 'Keine Runde hatte sie benutzt.'
         : rounds.first === rounds.last
           ? `Runde ${rounds.first} hatte sie benutzt; was sie gelernt hat, bleibt gelernt.`
           : `Die Runden ${rounds.first} bis ${rounds.last} hatten sie benutzt; was sie gelernt haben, bleibt gelernt.`;
-    return `${rows(taken)} am ${day(atMs)} (Bescheinigung ${certificate}). ${used}`;
+    return `${rows(taken)} am ${day(atMs)} (Bescheinigung ${certificate}). ${used}${isUnconfirmed ? ' Dass nicht mehr aus ihnen gelernt wird, ist noch nicht bestätigt.' : ''}`;
   };
   return {
     kicker: 'Für Kolleginnen und Kollegen und die Ethikkommission',
@@ -194,6 +208,11 @@ const de = ((): PageWords => {
       facts.hospitals === 0
         ? 'Es wurde auf einem Computer trainiert.'
         : `${facts.hospitals === null ? 'Krankenhäuser' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtuelle '}Krankenhäuser`} trainierten gemeinsam in ${count(facts.rounds.done)} von ${count(facts.rounds.planned)} Runden.`,
+      ...(facts.used === null
+        ? []
+        : [
+            `Runden, die aus den Zeilen dieses Krankenhauses lernten: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; Durchgänge durch sie: ${tenths(facts.used.passes)}`}.`,
+          ]),
     ],
     data: ({ kind, data, hospitals }) => [
       `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
@@ -213,28 +232,36 @@ const de = ((): PageWords => {
     noGroups:
       'Die Daten haben keine Spalte für Gruppen von Menschen; niemand weiß also, ob es für jede gleich gut ist.',
     noMistakes: 'Es lag bei keiner Testzeile falsch.',
-    left: ({ left, kind }) =>
-      left.bytes === 0
-        ? ['Nichts hat diesen Computer verlassen.']
-        : [
-            `${bytes(left.bytes)} haben diesen Computer verlassen, alle für den Server der Studie versiegelt. 0 Byte davon waren Zeilen.`,
-            left.hasStates
-              ? 'Darunter sind verborgene Zustände des Modells, aus denen sich Text wiederherstellen lässt, wenn man sie öffnet.'
-              : kind === 'study'
-                ? 'Es waren Adapter, Anzahlen und das, was eine Verbindung braucht.'
-                : '',
-          ].filter((sentence) => sentence !== ''),
+    left: ({ left }) => {
+      if (left === null) return ['Nichts hat diesen Computer verlassen.'];
+      const { what, leastRows, isMasked, hasNoise, isFlower } = left;
+      const sent = {
+        adapters: 'Es waren Adapter, Anzahlen und das, was eine Verbindung braucht.',
+        gradients: `Es waren Gradienten${leastRows === null ? '' : ` aus jeweils mindestens ${count(leastRows)} Zeilen`}, Anzahlen und das, was eine Verbindung braucht.${hasNoise ? '' : ' Aus Gradienten weniger Zeilen lässt sich Text errechnen.'}`,
+        states:
+          'Darunter sind verborgene Zustände des Modells, aus denen sich Text wiederherstellen lässt, wenn man sie öffnet.',
+      };
+      return [
+        `${bytes(left.bytes)} haben diesen Computer verlassen, ${isFlower ? 'an einen Flower-Server' : 'alle für den Server der Studie versiegelt'}. 0 Byte davon waren Zeilen.`,
+        sent[what],
+        ...(isMasked
+          ? ['Sie waren maskiert: Der Server konnte nur die Summe aller Krankenhäuser lesen.']
+          : isFlower
+            ? ['Wer diesen Server betreibt, konnte sie lesen.']
+            : []),
+      ];
+    },
     takenOut: ({ takenOut }) =>
       takenOut === null
         ? ['Die gespeicherten Daten waren gesperrt, als diese Seite entstand; hier ist es daher nicht bekannt.']
         : takenOut.length === 0
           ? ['Niemand, dessen Zeilen benutzt wurden.']
           : takenOut.map(out),
-    notProved: ({ isSimulated, server, kind, hiding }) => [
+    notProved: ({ isSimulated, server, kind, hiding, left }) => [
       'Dass es für Patienten anderer Orte oder Zeiten stimmt: Es wurde mit Zeilen getestet, die denen ähneln, aus denen es gelernt hat.',
       hiding === null
         ? 'Dass sich daraus nichts über einen Menschen erraten lässt. Versiegeln schützt, was gesendet wird, nicht, was gelernt wurde.'
-        : `Dass sich daraus nichts über einen Menschen erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === true ? '' : ' Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.'}`,
+        : `Dass sich daraus nichts über einen Menschen erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'ein bestimmter Mensch'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist weniger verborgen.'}`,
       ...(isSimulated
         ? [
             kind === 'study'
@@ -244,6 +271,9 @@ const de = ((): PageWords => {
         : server !== null && server.class !== 'hardware'
           ? ['Dass der Server in einer echten Enklave lief: Kein Chip selbst hat es gesagt.']
           : []),
+      ...(left?.isFlower === true
+        ? ['Alles, was den Flower-Server betrifft: Er weist nicht nach, was er ausführt.']
+        : []),
       ...(kind === 'study' ? ['Wie die Zeilen der anderen Krankenhäuser sind.'] : []),
     ],
     terms: {

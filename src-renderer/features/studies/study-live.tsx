@@ -214,9 +214,7 @@ function Figures({ study }: { readonly study: StudyView }): ReactElement {
           id: 'out',
           label: t('common.leftThisComputer'),
           figure: format.bytes(bytesOut),
-          detail: t(
-            terms.recipe.split === undefined ? 'studies.progress.outDetail' : 'studies.progress.outDetailSplit',
-          ),
+          detail: t(`studies.progress.outDetail${terms.flower ? 'Flower' : terms.recipe.split ? 'Split' : ''}`),
         },
         {
           id: 'in',

@@ -184,6 +184,7 @@ export const studies: Texts<typeof english> = {
     testFigure: 'Genauigkeit im Test',
     testDetail: '{{right}} Zeilen richtig · 95-%-Intervall {{interval}}',
     outDetail: 'alles versiegelt; 0 Byte von Zeilen',
+    outDetailFlower: 'an einen Flower-Server; 0 Byte von Zeilen',
     outDetailSplit: 'alles versiegelt; nur die Enklave des Servers kann es öffnen',
     inFigure: 'Kam herein',
     step: 'Schritt {{step}} von {{steps}}',

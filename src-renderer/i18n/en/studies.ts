@@ -175,6 +175,7 @@ export const studies = defineTexts({
     testFigure: 'Test accuracy',
     testDetail: '{{right}} rows right · 95% interval {{interval}}',
     outDetail: 'all sealed; 0 bytes of rows',
+    outDetailFlower: 'to a Flower server; 0 bytes of rows',
     outDetailSplit: 'all sealed; only the server’s enclave can open it',
     inFigure: 'Came in',
     step: 'Step {{step}} of {{steps}}',

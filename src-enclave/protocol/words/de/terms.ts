@@ -7,6 +7,7 @@ export const terms = {
     labels: 'Antworten',
     texts: 'Texte',
     trains: 'Trainiert',
+    passes: 'Dauer',
     first: 'Zuerst',
     adapter: 'Adapter',
     training: 'Training',
@@ -34,7 +35,11 @@ export const terms = {
   inRounds_other: '{{count}} Runden; {{each}}',
   roundRows: '{{batch}} Ihrer Zeilen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
   inSteps: 'gemeinsam mit den anderen Krankenhäusern, Schritt für Schritt; {{each}}',
-  stepRows: 'ein Schritt hat {{batch}} Zeilen aller Krankenhäuser; Durchgänge durch Ihre Zeilen: {{passes}}',
+  stepRows: 'ein Schritt hat {{batch}} Zeilen aller Krankenhäuser; geplante Durchgänge: {{passes}}',
+  mostPasses:
+    'Bis zu {{most}} Durchgänge, wenn alle wenige Zeilen haben oder das Training neu beginnt oder langsam vorankommt',
+  ownPasses:
+    'Ihre Zeilen werden öfter gelesen, wenn Sie weit weniger haben als die anderen oder andere fehlen. Wie oft, wird am Ende gesagt',
   dpSchedule: 'insgesamt {{steps}} Schritte, von denen jeder {{sampleRate, share}} der Menschen zieht',
   dpBatches: '32 bis 512 Menschen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
   headSteps:
@@ -77,7 +82,8 @@ export const terms = {
   behindCut: 'in der Enklave des Servers, hinter Schicht {{layer}}',
   behindCutFromHead: 'in der Enklave des Servers, hinter Schicht {{layer}}, von einem zuerst angepassten Kopf aus',
   onlyHardware: 'Nur ein Server, dessen Hardware sich ausweist, bekommt etwas',
-  withdraw: 'Er löscht, was Sie gesendet haben, am Ende oder wenn Sie sich zurückziehen',
+  withdraw:
+    'Er löscht, was Sie gesendet haben, am Ende oder wenn er erfährt, dass Sie oder Menschen in Ihren Zeilen sich zurückgezogen haben',
   beginsWithAll: 'wenn alle Krankenhäuser gesendet haben',
   beginsAt:
     'wenn alle Krankenhäuser gesendet haben, oder {{time, seconds}} nach dem ersten mit denen, die es haben, wenn es mindestens {{minimum}} sind; wer später sendet, ist in späteren Runden dabei',

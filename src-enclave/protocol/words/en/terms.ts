@@ -9,6 +9,7 @@ export const terms = {
     labels: 'Labels',
     texts: 'Texts',
     trains: 'Trains',
+    passes: 'Passes',
     first: 'First',
     adapter: 'Adapter',
     training: 'Training',
@@ -36,7 +37,10 @@ export const terms = {
   inRounds_other: '{{count}} rounds; {{each}}',
   roundRows: '{{batch}} of your rows at a time; passes over them in a round: {{epochs}}',
   inSteps: 'together with the other hospitals, step by step; {{each}}',
-  stepRows: 'a step has {{batch}} rows of all hospitals; passes over your rows: {{passes}}',
+  stepRows: 'a step has {{batch}} rows of all hospitals; passes that are planned: {{passes}}',
+  mostPasses: 'Up to {{most}} where all have few rows, or training begins again or goes slowly',
+  ownPasses:
+    'Your rows are read more often than that where you have far fewer than the others, or others are away. How often they were is said at the end',
   dpSchedule: '{{steps}} steps in all, each of which draws {{sampleRate, share}} of the people',
   dpBatches: '32 to 512 people at a time; passes over them in a round: {{epochs}}',
   headSteps:
@@ -78,7 +82,7 @@ export const terms = {
   behindCut: 'in the server’s enclave, behind layer {{layer}}',
   behindCutFromHead: 'in the server’s enclave, behind layer {{layer}}, from a head that is fitted first',
   onlyHardware: 'Only a server whose hardware proves itself gets anything',
-  withdraw: 'It deletes what you sent in the end, or when you withdraw',
+  withdraw: 'It deletes what you sent in the end, or when it is told that you, or people in your rows, have withdrawn',
   beginsWithAll: 'when all hospitals have sent',
   beginsAt:
     'when all hospitals have sent, or {{time, seconds}} after the first came, with those who have, if they are at least {{minimum}}; who sends later is part of later rounds',

@@ -1,0 +1,70 @@
+// The page for colleagues and the ethics board of a study says what left, who could read it, and how much the rows were used.
+
+import { expect, it } from 'vitest';
+import { pageOfStudy } from '../../src-enclave/client/models/colleagues-pages.ts';
+import { noBytes, type HospitalEvent } from '../../src-enclave/protocol/study/hospital-events.ts';
+import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
+import { noisyStudy } from '../support/study-views.ts';
+
+const steps = { leastRows: 4, passes: 3, fitted: [], rates: {} };
+const flower = { app: 'f'.repeat(64) };
+
+function page(change: Partial<StudyTerms>, told: readonly HospitalEvent[] = [], language: 'en' | 'de' = 'en'): string {
+  const terms = sampleTerms(change);
+  const agreement = {
+    atMs: 0,
+    registered: null,
+    fileName: 'letters.csv',
+    trainRows: 96,
+    testRows: 12,
+    padBook: null,
+    accelerator: null,
+    epsilon: null,
+    isPaused: false,
+  };
+  const egress = [
+    {
+      study: terms.id,
+      sent: noBytes,
+      enclaveTotal: 3e7,
+      relayTotal: 3e7,
+      received: 0,
+      firstAt: '',
+      lastAt: '',
+      mismatches: 0,
+    },
+  ];
+  const events = told.map((event) => ({ event, atMs: 0 }));
+  const source = { study: { ...noisyStudy(), terms, agreement }, run: 'study', events, egress, certificates: [] };
+  return pageOfStudy(source, { title: 'Wards', language }, 0);
+}
+
+it('says gradients where gradients left, and who could read them', () => {
+  expect(page({ steps })).toContain('They were gradients of 4 or more rows each');
+  expect(page({ steps }, [], 'de')).toContain('Gradienten aus jeweils mindestens 4 Zeilen');
+  expect(page({})).toContain('They were adapters');
+  expect(page({ flower })).toContain('Whoever runs that server could read them.');
+  expect(page({ flower })).not.toContain('all sealed');
+});
+
+it('says rows where noise hid rows', () => {
+  const recipe = { ...sampleTerms().recipe, privacy: { epsilon: 3, delta: 1e-5 } };
+  expect(page({ recipe })).toContain('whether a given row was in the data');
+});
+
+it('counts the rounds and passes of a hospital that was away whenever a round ended', () => {
+  const numbers = { loss: 1, learningRate: 1, gradientNorm: 1, tokens: 1, seconds: 0 };
+  const answer = (round: number, step: number): HospitalEvent => ({
+    kind: 'step',
+    round,
+    step,
+    steps: 9,
+    passes: 0.5,
+    ...numbers,
+  });
+  const late = (round: number): HospitalEvent => ({ kind: 'warning', code: 'late', message: '', round });
+  // Step 2 is asked again; the last answer of round 1, and the only one of round 2, come too late.
+  const told = [answer(1, 1), answer(1, 2), answer(1, 2), answer(1, 3), late(1), answer(2, 1), late(2)];
+  expect(page({ steps }, told)).toContain('Rounds that learned from this hospital’s rows: 1; passes over them: 2.');
+});
