@@ -33,6 +33,7 @@ const wholeStudies = [
   'tests/main/browser-shell/program.test.ts',
   'tests/main/services/study-accelerator.test.ts',
   'tests/runs/masked-run.test.ts',
+  'tests/simulation/dp-recipe.test.ts',
 ];
 
 /** What starts processes takes longest: begun last, it would keep the other cores waiting. */

@@ -2,7 +2,8 @@
 
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
-import { describeNoiseCost, describePrivacy } from '../report/describe-privacy.ts';
+import { costSentence, plannedNoise } from '../protocol/dp/noise-costs.ts';
+import { describePrivacy } from '../report/describe-privacy.ts';
 import {
   integerBits,
   type Metrics,
@@ -132,11 +133,9 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     lines.push(
       `Shield   frozen layers on an accelerator that sees one-time-masked numbers; masks: ${plan.shielding === 'book' ? 'this process' : 'a second accelerator, which must not share what it sees'}`,
     );
-  if (plan.privacy)
-    lines.push(
-      `Privacy  ${describePrivacy(plan.privacy)}`,
-      `         ${describeNoiseCost(plan.privacy, data.labels.length)}`,
-    );
+  const noise = plannedNoise(plan);
+  if (plan.privacy && noise)
+    lines.push(`Privacy  ${describePrivacy(plan.privacy)}`, `         ${inWords(costSentence(...noise))}`);
   if (federation?.split !== undefined)
     lines.push(`Split    ${en.plan.splitValue(federation.split)}`, `         ${en.exchange.readable.states}`);
   if (federation)

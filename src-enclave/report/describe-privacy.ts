@@ -2,25 +2,13 @@
 // who wants them. Always against whom, and how much.
 
 import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
-import { noiseCostOf } from '../protocol/dp/noise-costs.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
-import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
-import { en, type ReportWords } from './words/en.ts';
+import { rightOfHundred, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import { en } from './words/en.ts';
 
 const { epsilon: written } = formatIn('en');
 
 export const describePrivacy = en.people.says;
-
-/** @param answers Labels of the task; 0 where text is written. */
-export function describeNoiseCost(
-  { epsilon, parties }: PlannedPrivacy,
-  answers: number,
-  { cost, noCost }: Pick<ReportWords['people'], 'cost' | 'noCost'> = en.people,
-): string {
-  const people = Math.max(...Object.values(parties).map((party) => party.people));
-  const like = noiseCostOf(epsilon, people, answers);
-  return like === null ? noCost : cost(like);
-}
 
 function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): string {
   const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });

@@ -1,6 +1,7 @@
 // Hidden states of hospitals on the server's disk, as they came: sealed under keys that are in memory alone. After a restart
 // they are bytes that nobody can read, until each hospital connects again and brings its key.
 
+import { createHash } from 'node:crypto';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
@@ -20,6 +21,8 @@ export type CutExamples = {
   /** To measure on. */
   readonly heldOut: readonly EncodedText[];
   readonly states: CutStates;
+  /** Of all their keys, for noise: no hospital knows it, it is on no disk, and it is the same after a restart. */
+  readonly secret: Uint8Array;
 };
 
 type Place = {
@@ -116,6 +119,14 @@ export class HiddenStates {
       const { records, index, width, format } = place;
       return decodeStates(await records.read(index), width, format);
     };
-    return { counts, texts: trained, heldOut, states: { cut, read: readingWindows(read, this.#limits.width) } };
+    const secret = createHash('sha256').update('cloister noise v1');
+    for (const { key } of offers.values()) secret.update(key);
+    return {
+      secret: secret.digest(),
+      counts,
+      texts: trained,
+      heldOut,
+      states: { cut, read: readingWindows(read, this.#limits.width) },
+    };
   }
 }

@@ -51,7 +51,7 @@ function termsOf(prepared: PreparedRun, options: SimulateOptions): StudyTerms {
       ...(plan.training.cut === undefined ? {} : { keptLayers: plan.training.cut }),
       ...(plan.privacy && { privacy: { epsilon: plan.privacy.epsilon, delta: plan.privacy.delta } }),
     }),
-    ...(plan.federation?.split && plan.training.headFirst && { headFirst: true as const }),
+    ...(plan.federation?.split && plan.training.headFirst && !plan.privacy && { headFirst: true as const }),
     // Each hospital's steps are then as large as its people ask for.
     ...(plan.privacy && options.open.includes('batch') ? { hasSmallerBatches: true as const } : {}),
     epochs: Math.ceil(passes / options.rounds),

@@ -11,6 +11,7 @@ import type { RunEvent } from '../protocol/results/run-events.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
 import { trainerOptions } from '../runs/plan/trainer-options.ts';
+import { hiddenRound, serverParty } from '../runs/plan/plan-dp-sgd.ts';
 import { computeStates } from '../runs/split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
@@ -41,19 +42,22 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
       const message = `${hospital} has sent its hidden states, sealed: ${formatBytes(bytes)}.`;
       yield* context.emit({ kind: 'status', message });
     }
-    const steps = epochs * Trainer.stepsPerEpoch(texts.length, batch);
-    const fitted = prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
+    const noise = plan.privacy?.parties[serverParty];
+    const steps = noise ? noise.steps / rounds : epochs * Trainer.stepsPerEpoch(texts.length, batch);
+    const fitted = noise ? null : prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
     const options = {
       ...trainerOptions(plannedRecipe(plan), rounds * steps),
       ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
     };
     const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;
     const train = async function* (round: number): AsyncGenerator<RunEvent, TrainingResult, void> {
+      const hidden = await hiddenRound(plan, { folder: folder.path, hospital: serverParty, round, rounds });
+      const upToNow = hidden && { privacy: { ...hidden.options.privacy, steps: round * steps } };
       // One optimiser over all rounds, which goes on where it stood.
       const trainer = yield* context.train(
-        { name, isRound: true, session },
+        { name, isRound: true, session, learningOf: hidden?.learningOf },
         texts,
-        { ...options, epochs: round * epochs },
+        { ...options, epochs: round * epochs, ...upToNow },
         { initial: start },
         (step, seconds) => {
           const position = { ...step, steps: rounds * steps, seconds };
@@ -64,7 +68,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
       // The next round's losses are counted anew.
       state.progress = { party: name, snapshot: { ...snapshot, lossSum: 0 } };
       const adapter = splitParameters(definition.layout, trainer.parameters);
-      return { adapter, examples: texts.length, loss: snapshot.lossSum / steps };
+      return { adapter, examples: texts.length, loss: noise ? 0 : snapshot.lossSum / steps };
     };
     const contributionsTo = (round: number, loss: number, adapter: NamedTensors) => {
       const bytesDown = encodeTensorFrame(null, adapter).length;

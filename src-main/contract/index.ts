@@ -51,7 +51,7 @@ export { writtenRows, writtenWords } from '../../src-enclave/protocol/words/writ
 export { noteInWords, type DataNote } from '../../src-enclave/protocol/words/note-words.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/protocol/words/number-format.ts';
 export { usualGuesses } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
-export { noiseCostOf } from '../../src-enclave/protocol/dp/noise-costs.ts';
+export { costSentence, sizeSentence, type NoisyRun } from '../../src-enclave/protocol/dp/noise-costs.ts';
 export { rightOfHundred, toldLoss, usualDelta, type PrivacyAccount } from '../../src-enclave/protocol/dp/dp-plan.ts';
 export * from '../../src-enclave/protocol/results/run-events.ts';
 export * from '../../src-enclave/protocol/results/run-finding.ts';
@@ -76,7 +76,7 @@ export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
-export { termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
+export { noisyStudy, termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';

@@ -1,157 +1,147 @@
-// The table of docs/privacy.md: accuracy with and without noise that hides single people, for a new classifier over the built-in encoder,
-// which stays as it is. Its hidden states are computed once; every step is then the formula of a linear classifier's gradient.
-// Usage: node tests/bench/private-accuracy.ts DATA_FOLDER [--tasks ade,symptoms,rqe] [--seeds 1,2,3]
+// The table of docs/privacy.md and of protocol/dp/noise-costs.ts: `train` and `simulate` with their defaults, with noise and without.
+// Usage: node tests/bench/private-accuracy.ts DATA_FOLDER [--tasks ade,rqe] [--seeds 1,2,3] [--ways 'train 8;steps 3'] [--rows N] [--keep FILE]
+// A way is one of `ways` below, with an ε or without. Each text is read through the frozen encoder once, for all runs; with --keep, for
+// later calls too.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { deserialize, serialize } from 'node:v8';
 import { z } from 'zod';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { loadDataset } from '../../src-enclave/data/task-data.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
-import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
-import { predictedClass } from '../../src-enclave/training/evaluation/metrics.ts';
-import { judgeAttack, type AttackResult } from '../../src-enclave/training/dp/membership.ts';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
+import { noiseCost, plannedNoise } from '../../src-enclave/protocol/dp/noise-costs.ts';
+import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import { train } from '../../src-enclave/runs/train.ts';
+import { simulate } from '../../src-enclave/simulation/simulate.ts';
+import { FrozenModel, isLinearProbe } from '../../src-enclave/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { dpPasses } from '../../src-enclave/training/dp/dp-recipe.ts';
-import { softmax } from '../../src-enclave/tasks/single-label/decision.ts';
-import { encodeExamples } from '../../src-enclave/tasks/index.ts';
-import { classOf } from '../../src-enclave/model/objectives/objective.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
-    tasks: { type: 'string', default: 'ade,symptoms,rqe' },
+    tasks: { type: 'string', default: 'ade,rqe,cancer,symptoms' },
     seeds: { type: 'string', default: '1,2,3' },
+    ways: { type: 'string', default: 'train;steps;masks;train 8;steps 8;rounds 8;train 3;steps 3;rounds 3;train 1' },
+    rows: { type: 'string' },
+    keep: { type: 'string' },
   },
 });
-const [folder] = positionals;
-if (folder === undefined) throw new Error('usage: node tests/bench/private-accuracy.ts DATA_FOLDER');
-const columns: Readonly<
-  Record<string, { task: 'pair' | 'classification'; text: string; pair?: string; label: string }>
-> = {
-  rqe: { task: 'pair', text: 'chq', pair: 'faq', label: 'entails' },
-  symptoms: { task: 'classification', text: 'symptoms', label: 'condition' },
-  ade: { task: 'classification', text: 'sentence', label: 'adverse' },
-};
-const rows = z.array(z.int());
-const splits = z.record(z.string(), z.unknown()).parse(JSON.parse(readFileSync(join(folder, 'splits.json'), 'utf8')));
-const splitSchema = z.object({ file: z.string(), labels: z.array(z.string()), train: rows, extra: rows, test: rows });
-
-const checkpoint = openCheckpoint(assetPath('models', 'minilm-med'));
-const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
-const width = checkpoint.config.hiddenSize;
+const folder = expectDefined(positionals[0], 'DATA_FOLDER');
 const scratch = mkdtempSync(join(tmpdir(), 'cloister-private-'));
 
-type Known = { readonly state: Float32Array; readonly label: number };
+/** Four hospitals with skewed labels (Dirichlet, α = 0.5), as where nobody chooses. */
+const ways: Readonly<Record<string, Readonly<Record<string, string | boolean>>>> = {
+  train: {},
+  lora: { adapter: 'lora' },
+  steps: { together: 'steps', local: false },
+  masks: { together: 'steps', aggregate: 'secure', local: false },
+  rounds: { together: 'rounds', local: false },
+};
 
-async function statesOf(name: string): Promise<{ train: Known[]; test: Known[]; classes: number }> {
-  const choice = columns[name];
-  if (choice === undefined) throw new Error(`no task ${name}`);
-  const { file, labels, train, extra, test } = splitSchema.parse(splits[name]);
-  const split = join(scratch, `${name}.json`);
-  writeFileSync(split, JSON.stringify({ labels, train: [...train, ...extra], val: [], test }));
-  const data = await loadDataset({ ...choice, path: join(folder ?? '', file), split, seed: 1 });
-  const classes = data.labels.length;
-  const head = { kind: 'classification', pooling: 'mean', classes, module: 'classifier', dropout: 0 } as const;
-  const session = new ModelSession(new ModelDefinition(checkpoint.config, { kind: 'head' }, head), executor);
-  const none = new Float32Array(session.definition.layout.length);
-  const known = async (part: 'train' | 'test'): Promise<Known[]> => {
-    const options = { task: choice.task, maxTokens: 64 } as const;
-    const { texts } = encodeExamples(data.examples[part], checkpoint.tokenizer(), checkpoint.config, options);
-    const sorted = texts.toSorted((a, b) => a.ids.length - b.ids.length);
-    const found: Known[] = [];
-    for (let start = 0; start < sorted.length; start += 32) {
-      const batch = sorted.slice(start, start + 32);
-      const states = await session.hiddenStates(batch, 32, checkpoint.config.layers, none);
-      for (const [index, label] of batch.map(classOf).entries()) {
-        const tokens = states[index] ?? new Float32Array();
-        const state = new Float32Array(width);
-        for (const [i, value] of tokens.entries())
-          state[i % width] = (state[i % width] ?? 0) + value / (tokens.length / width);
-        found.push({ state, label });
-      }
-    }
-    return found;
-  };
-  const result = { train: await known('train'), test: await known('test'), classes };
-  await session.dispose();
-  return result;
-}
+const rows = z.array(z.int());
+const splitSchema = z.object({
+  file: z.string(),
+  labels: z.array(z.string()),
+  train: rows,
+  extra: rows,
+  val: rows,
+  test: rows,
+});
+const splits = z.record(z.string(), z.unknown()).parse(JSON.parse(readFileSync(join(folder, 'splits.json'), 'utf8')));
 
-/** Without noise, `byHeart` learns for long, at high rates: what the attack must find, so that it is known to work. */
-type Way = number | 'none' | 'byHeart';
-
-/** Share of test rows that are right, and of guesses whether a text was learned, by how likely its answer is (docs/security.md). */
-function tried(
-  { train, test, classes }: Awaited<ReturnType<typeof statesOf>>,
-  way: Way,
-  seed: number,
-): { readonly accuracy: number; readonly attack: AttackResult } {
-  // As the recipe has it, but for its rounding to a power of two.
-  const sampleRate = 1 / 16;
-  const isByHeart = way === 'byHeart';
-  const steps = Math.round((isByHeart ? 200 : dpPasses(false)) / sampleRate);
-  const noise = typeof way === 'number' ? planNoise({ sampleRate, steps }, way, 1e-5).noiseMultiplier : 0;
-  const mostLength = isByHeart ? 1e9 : 0.1;
-  const random = createRandom(seed, 'head');
-  const size = classes * (width + 1);
-  const weights = Float32Array.from({ length: size }, (_, i) => (i % (width + 1) < width ? 0.02 * random.normal() : 0));
-  const adam = initAdamW(size);
-  const answer = ({ state }: Known): Float64Array =>
-    softmax(
-      Float32Array.from({ length: classes }, (_, label) => {
-        const start = label * (width + 1);
-        let sum = weights[start + width] ?? 0;
-        for (let i = 0; i < width; i++) sum += (weights[start + i] ?? 0) * (state[i] ?? 0);
-        return sum;
-      }),
-    );
-  for (let step = 0; step < steps; step++) {
-    const sum = new Float32Array(size);
-    for (const one of train) {
-      if (random.uniform() >= sampleRate) continue;
-      const slope = answer(one).map((share, label) => share - (label === one.label ? 1 : 0));
-      const length = Math.hypot(...slope) * Math.sqrt(1 + one.state.reduce((all, value) => all + value * value, 0));
-      const factor = Math.min(1, mostLength / (length + 1e-6));
-      for (let label = 0; label < classes; label++) {
-        const [start, part] = [label * (width + 1), factor * (slope[label] ?? 0)];
-        for (let i = 0; i < width; i++) sum[start + i] = (sum[start + i] ?? 0) + part * (one.state[i] ?? 0);
-        sum[start + width] = (sum[start + width] ?? 0) + part;
-      }
-    }
-    const people = sampleRate * train.length;
-    for (let i = 0; i < size; i++)
-      sum[i] = ((sum[i] ?? 0) + (noise > 0 ? noise * mostLength * random.normal() : 0)) / people;
-    const learningRate = (isByHeart ? 0.05 : 0.02) * ((steps - step) / steps);
-    const segments = [{ start: 0, end: size, learningRate, weightDecay: 0 }];
-    updateAdamW(adam, weights, sum, { segments, betas: [0.9, 0.999], epsilon: 1e-8 });
-  }
-  const surenessOf = (some: readonly Known[]): number[] =>
-    createRandom(1, 'order').shuffle(some.map((one) => Math.log((answer(one)[one.label] ?? 0) + 1e-12)));
+function cancer(): z.infer<typeof splitSchema> {
+  const file = 'codiesp-en.jsonl';
+  const lines = readFileSync(join(folder, file), 'utf8').trimEnd().split('\n');
+  const parts = lines.map((line) => z.object({ part: z.string() }).parse(JSON.parse(line)).part);
+  const of = (wanted: string): number[] => [...parts.keys()].filter((row) => parts[row] === wanted);
   return {
-    accuracy: test.filter((one) => predictedClass(answer(one)) === one.label).length / test.length,
-    attack: judgeAttack(surenessOf(train), surenessOf(test)),
+    file,
+    labels: ['no cancer', 'cancer'],
+    train: of('train'),
+    extra: [],
+    val: of('validation'),
+    test: of('test'),
   };
 }
 
-for (const task of values.tasks.split(',')) {
-  const known = await statesOf(task);
-  for (const seed of values.seeds.split(',').map(Number)) {
-    const cells = (['none', 8, 3, 1, 'byHeart'] as const).map((way) => {
-      const { accuracy, attack } = tried(known, way, seed);
-      const [right, error] = [100 * attack.right, 200 * attack.error].map((value) => value.toFixed(1));
-      return `${way}: ${(100 * accuracy).toFixed(1)}, guesses ${right} ± ${error}`;
-    });
-    process.stdout.write(`| ${[task, known.train.length, `seed ${seed}`, ...cells].join(' | ')} |\n`);
+const columns: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  ade: { task: 'classification', text: 'sentence', label: 'adverse' },
+  rqe: { task: 'pair', text: 'chq', pair: 'faq', label: 'entails' },
+  cancer: { task: 'classification', text: 'text', label: 'label' },
+  symptoms: { task: 'classification', text: 'symptoms', label: 'condition' },
+  medical_abstracts: { task: 'classification', text: 'medical_abstract', label: 'condition_label' },
+};
+
+/** Vectors are asked for of the model as training finds it, which is the same in all runs. */
+const known =
+  values.keep !== undefined && existsSync(values.keep)
+    ? z.map(z.string(), z.instanceof(Float32Array)).parse(deserialize(readFileSync(values.keep)))
+    : new Map<string, Float32Array>();
+// oxlint-disable-next-line typescript/unbound-method
+const { vectors, predict } = ModelSession.prototype;
+ModelSession.prototype.vectors = async function (texts, ...rest) {
+  const keys = new Map(texts.map((text) => [text, Array.from(text.ids).join()]));
+  const missing = [...keys].filter(([, key]) => !known.has(key));
+  const read = await vectors.call(
+    this,
+    missing.map(([text]) => text),
+    ...rest,
+  );
+  for (const [place, [, key]] of missing.entries()) known.set(key, expectDefined(read[place], 'vectors'));
+  return texts.map((text) => expectDefined(known.get(keys.get(text) ?? ''), 'vectors'));
+};
+/** A head alone is asked on them as well; losses are not looked at here. */
+ModelSession.prototype.predict = async function (texts, batchSize, parameters, signal) {
+  if (!isLinearProbe(this.definition)) return await predict.call(this, texts, batchSize, parameters, signal);
+  const frozen = new FrozenModel(this, parameters);
+  await frozen.read(texts);
+  const logits = Float32Array.from(texts.flatMap((text) => Array.from(frozen.logits(text, frozen.headOf(parameters)))));
+  return { logits, rowLosses: new Float32Array(texts.length), batch: { labelled: texts.length }, windowLogits: [] };
+};
+
+async function run(flags: Readonly<Record<string, string | boolean>>) {
+  const given = { ...flags, threads: '1', out: join(mkdtempSync(join(scratch, 'run-')), 'run') };
+  const [machine, { signal }] = [{ cores: 1, storeRoot: join(scratch, 'models') }, new AbortController()];
+  const events =
+    'together' in flags
+      ? simulate(parseSimulateOptions(given, machine), signal)
+      : train(parseTrainOptions(given, machine), signal);
+  let plan: RunPlan | undefined;
+  for await (const event of events) {
+    if (event.kind === 'started') plan = event.plan;
+    if (event.kind === 'result')
+      return { plan: expectDefined(plan, 'plan'), ...expectDefined(event.federated ?? event.test, 'metrics') };
   }
+  throw new Error('no result');
+}
+
+const print = (...cells: readonly (string | number)[]): boolean => process.stdout.write(`| ${cells.join(' | ')} |\n`);
+const percent = (share: number): string => (100 * share).toFixed(1);
+print('task', 'people', 'way', 'accuracy %', 'of each seed', 'announced cost');
+for (const task of values.tasks.split(',')) {
+  const { file, extra, ...split } = task === 'cancer' ? cancer() : splitSchema.parse(splits[task]);
+  if (values.rows !== undefined) split.train = [...split.train, ...extra].slice(0, Number(values.rows));
+  writeFileSync(join(scratch, 'split.json'), JSON.stringify(split));
+  const data = { ...expectDefined(columns[task], task), data: join(folder, file), split: join(scratch, 'split.json') };
+  for (const way of values.ways.split(';')) {
+    const [name = '', epsilon] = way.split(' ');
+    const results = [];
+    for (const seed of values.seeds.split(','))
+      results.push(await run({ ...data, ...expectDefined(ways[name], name), seed, ...(epsilon && { epsilon }) }));
+    const each = results.map(({ accuracy = 0 }) => accuracy);
+    const mean = each.reduce((sum, accuracy) => sum + accuracy, 0) / each.length;
+    const noise = plannedNoise(expectDefined(results[0], 'result').plan);
+    print(
+      task,
+      split.train.length,
+      way,
+      percent(mean),
+      each.map(percent).join(', '),
+      (noise && noiseCost(...noise)) ?? '',
+    );
+  }
+  if (values.keep !== undefined) writeFileSync(values.keep, serialize(known));
 }
 rmSync(scratch, { recursive: true, force: true });
-await executor.dispose();
-checkpoint.close();

@@ -10,7 +10,7 @@ import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weight
 import { askServer } from '../../src-enclave/client/hospital/hospital-asking.ts';
 import { runHospital } from '../../src-enclave/client/hospital/hospital-enclave.ts';
 import type { HospitalEvent, ServerAnswer } from '../../src-enclave/protocol/study/hospital-events.ts';
-import { studyFiles } from '../../src-enclave/protocol/study/study.ts';
+import { studyFiles, type Recipe } from '../../src-enclave/protocol/study/study.ts';
 import { simulatedProvider } from '../../src-enclave/server/evidence/simulated.ts';
 import { StudyServer } from '../../src-enclave/server/study-server.ts';
 import { openServerLayers } from '../../src-enclave/runs/split/server-layers-training.ts';
@@ -18,11 +18,12 @@ import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('answers a hospital that never gets the adapter', async () => {
+/** One hospital, to the end of the study. */
+async function trained(more: Partial<Recipe> = {}) {
   const folder = temporaryFolder();
   const state = temporaryFolder();
   const split = { cut: 1, format: 'fp32', noise: 0, keepsModel: true } as const;
-  const recipe = { ...sampleTerms().recipe, labels: ['false', 'true'], batch: 8, maxTokens: 64, split };
+  const recipe = { ...sampleTerms().recipe, labels: ['false', 'true'], batch: 8, maxTokens: 64, split, ...more };
   const study = await makeStudyOnDisk(folder, { hospitals: ['ash'], rounds: 1, recipe });
   const serverLayers = await openServerLayers(study.terms, { storeRoot: `${folder}/store`, threads: 1, folder: state });
   const file = readSafetensorsFile(`${study.study}/${studyFiles.initialAdapter}`);
@@ -57,6 +58,25 @@ it('answers a hospital that never gets the adapter', async () => {
   const nobody = async () => await Promise.reject(new TypeError('there is no registered dataset'));
   const data = { openData: nobody, expectPermitted: nobody };
   await runHospital(job, { ...around, data, takeTurn: async () => await Promise.resolve(() => undefined) });
+  return { events, job, around };
+}
+
+it('adds the noise itself where the terms have an ε, and tells nothing that has none', async () => {
+  const dpSgd = { sampleRate: 0.25, steps: 4, clipNorm: 1 };
+  const noisy = { adapter: 'head', privacy: { epsilon: 1, delta: 1e-5 }, dpSgd } as const;
+  const [{ events }, other] = [await trained(noisy), await trained(noisy)];
+  expect(events.filter(({ kind }) => kind === 'server-step')).toMatchObject(
+    [1, 2, 3, 4].map((step) => ({ step, steps: 4, loss: 0, gradientNorm: 0, tokens: 0 })),
+  );
+  expect(events.filter(({ kind }) => kind === 'evaluation')).toEqual([]);
+  // The same rows and the same seed: the noise comes from neither.
+  const [published, again] = [events, other.events].map((all) => all.find((event) => event.kind === 'published'));
+  expect(published?.loss).toBe(0);
+  expect(published?.adapterHash).not.toBe(again?.adapterHash);
+});
+
+it('answers a hospital that never gets the adapter', async () => {
+  const { events, job, around } = await trained();
   expect(events.at(-1)).toMatchObject({ kind: 'finished', folder: null });
   expect(events.filter(({ kind }) => kind === 'evaluation')).toMatchObject([
     { round: 1, isShared: true, split: 'validation', metrics: { examples: 8 } },

@@ -24,6 +24,14 @@ it.each([
   [termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }), /planned: 3\nPasses {4}Up to 32 where/],
   [termsWith({ steps, aggregation: masks }), /all of it masked[^]*secure aggregation/],
   [termsWith({}, { split }), /up to layer 2[^]*as int8, with noise of 0\.5/],
+  [
+    termsWith({}, { split, privacy }),
+    /each of your texts up to[^]*the server adds noise once[^]*not hold against the server/,
+  ],
+  [
+    termsWith({ steps, aggregation: masks, hospitals: ['a', 'b', 'c', 'd'] }, { privacy, adapter: 'head' }),
+    /two hospitals .* ε is about 19\nCost +Expect about \d+ points[^]*needs about 140 people in all/,
+  ],
   [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*none against whoever runs the server/],
   [
     termsWith(

@@ -34,6 +34,7 @@ it('ends with the same adapter whether it was stopped or not', async () => {
     counts: new Map([['ash', texts.length]]),
     texts,
     heldOut: texts.slice(0, 5),
+    secret: new Uint8Array(32),
     states: {
       cut: split.cut,
       read: async (text) => await Promise.resolve(expectDefined(states[texts.indexOf(text)], 'states')),

@@ -5,9 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { privacyLossEpsilon, rightGuesses } from '../../src-enclave/privacy/privacy-loss.ts';
 import { planSchema } from '../../src-enclave/protocol/results/run-events.ts';
-import { termsSchema } from '../../src-enclave/protocol/study/study.ts';
 import { writeSmallData } from '../support/cli-data.ts';
-import { cliHere, runHere } from '../support/cli-here.ts';
+import { runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
 
@@ -103,27 +102,4 @@ it('hides the people of each hospital of a simulation', async () => {
   // Losses of single people are not told.
   expect(end.events.flatMap((event) => (event.kind === 'contribution' ? [event.loss] : []))).toEqual([0, 0, 0, 0]);
   expect(existsSync(join(folder, 'hospitals', 'noise-key'))).toBe(false);
-});
-
-it('trains the same in train, simulate and study where nobody chose', async () => {
-  const noise = '--epsilon 8 --max-tokens 16'.split(' ');
-  resultOf(await runHere(['train', ...data, ...noise, '--threads', '1', '--out', 'alone'], folder));
-  const together = '--hospitals 2 --partition iid --no-local --threads 1 --out together'.split(' ');
-  resultOf(await runHere(['simulate', ...data, ...noise, ...together], folder));
-  const about = '--title T --office O --purpose P --hospitals ash,birch --server ws://127.0.0.1:7443 --simulated';
-  expect(
-    (await cliHere(['study', 'pilot', ...about.split(' '), ...noise], folder, join(folder, 'store'))).exitCode,
-  ).toBe(0);
-  const { recipe } = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'pilot', 'study.json'), 'utf8')));
-  const schedule = { sampleRate: 0.25, steps: 120 };
-  expect(recipe).toMatchObject({ adapter: 'head', headLearningRate: 1 / 16, dpSgd: { ...schedule, clipNorm: 1 } });
-  for (const [run, party] of [
-    ['alone', 'train'],
-    ['together', 'hospital-2'],
-  ] as const)
-    expect(planOf(run)).toMatchObject({
-      adapter: { kind: 'head' },
-      training: { headLearningRate: 1 / 16 },
-      privacy: { mostLength: 1, parties: { [party]: schedule } },
-    });
 });

@@ -26,6 +26,7 @@ import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { evaluateModel, evenlySpread, judgeModel } from '../../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
+import { numberPeople } from '../../training/activations/cut-parts.ts';
 import { toldLabels } from '../../training/federated/round-rules.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
@@ -36,7 +37,7 @@ import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { privacyHere, roundOptions } from './round-options.ts';
+import { learningOfServer, privacyHere, roundOptions } from './round-options.ts';
 import { journalledTraining } from './round-training.ts';
 import { ownDecision, testShared, type Judge } from './shared-result.ts';
 import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
@@ -210,8 +211,9 @@ class HospitalRun {
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const { terms } = this.#invitation;
     const { train, validation, inputsSha256 } = this.#model;
-    // In a simulation every hospital has the same held-out rows, and the run itself measures on them.
-    const texts = { trained: train, heldOut: this.#job.evaluatesShared ? validation : [] };
+    const learning = learningOfServer(this.#invitation);
+    // In a simulation every hospital has the same held-out rows, and the run itself measures on them. Under noise each does.
+    const texts = { trained: train, heldOut: this.#job.evaluatesShared && learning === null ? validation : [] };
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const key = cutKeyOf(this.#folder.device.privateKey, hash);
@@ -223,19 +225,19 @@ class HospitalRun {
     }
     const prepare = async function* (this: HospitalRun): AsyncGenerator<SplitEvent, CutFolder, void> {
       const folder = await CutFolder.open(path, key, madeFor);
-      await this.#data?.expectPermitted();
+      await this.#data?.expectPermitted(learning);
       const endTurn = await this.#surroundings.takeTurn();
       try {
         const session = this.#model.session();
         const parameters = await this.#model.initial();
-        const options = { ...split, batchSize: terms.recipe.batch };
+        const options = { ...split, batchSize: terms.recipe.batch, ...(learning && { people: numberPeople(train) }) };
         for await (const progress of folder.fill(session, texts, parameters, options, signal))
           yield { kind: 'states', doing: 'compute', ...progress };
       } finally {
         await this.#model.releaseEngine();
         endTurn();
       }
-      await this.#data?.expectPermitted();
+      await this.#data?.expectPermitted(learning);
       return folder;
     };
     return yield* takeSplitPart(
@@ -368,8 +370,9 @@ class HospitalRun {
         }
         yield { kind: 'published', round, hospitals, loss, adapterHash: hash };
         this.#lastPublished = round;
-        // The server of a split study has measured it already.
-        const isMeasured = this.#invitation.terms.recipe.split !== undefined || !this.#job.evaluatesShared;
+        // The server of a split study has measured it already, unless it adds noise.
+        const { split, privacy } = this.#invitation.terms.recipe;
+        const isMeasured = (split !== undefined && privacy === undefined) || !this.#job.evaluatesShared;
         if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
         const { metrics, confusion } = await this.#judge(this.#flat(adapter), this.#model.validation, null);
         yield { kind: 'evaluation', round, isShared: true, split: 'validation', metrics: briefly(metrics), confusion };

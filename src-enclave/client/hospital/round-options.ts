@@ -4,6 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
+import { planNoise } from '../../privacy/plan-noise.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { Learning, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
@@ -38,10 +39,10 @@ export function privacyHere(
   { privacy }: Pick<HospitalJob, 'privacy'>,
 ): WantedPrivacy | null {
   const wanted = strictest(recipe.privacy, privacy);
-  if (wanted !== null && recipe.split !== undefined)
+  if (recipe.split !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
     throw new Failure(
       'option-invalid',
-      'Noise for each person needs a study in rounds, and this one is none. Ask its office for one with --epsilon, or leave --epsilon out.',
+      'In a split study the server adds the noise, as the terms say, and no hospital can ask for more. Ask its office for other terms, or leave --epsilon out.',
     );
   if (steps !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
     throw new Failure(
@@ -54,6 +55,14 @@ export function privacyHere(
       'In this study hospitals tell how many rows have each label, and no noise hides that. Ask its office for one without --aggregate adjusted, or leave --epsilon out.',
     );
   return wanted;
+}
+
+/** All that the server of a split study is going to learn from what a hospital sends; null without noise. */
+export function learningOfServer({ terms: { recipe }, hospital }: Training['invitation']): Learning | null {
+  const { privacy, dpSgd } = recipe;
+  if (privacy === undefined || dpSgd === undefined) return null;
+  const noise = planNoise(dpSgd, privacy.epsilon, privacy.delta);
+  return learningUpTo(noise, { party: hospital, sharesPeople: false }, noise.steps);
 }
 
 type Rounds = Pick<RoundTrainingOptions, 'trainerOptions'> & {

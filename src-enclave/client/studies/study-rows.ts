@@ -15,14 +15,15 @@ type ReadRows = Pick<Agreement, 'data' | 'labelMap' | 'trainRows' | 'testRows'>;
 export async function readStudyRows(
   terms: StudyTerms,
   termsHash: string,
-  { data, labelMap }: Pick<Agreement, 'data' | 'labelMap'>,
+  { data, labelMap, epsilon }: Pick<Agreement, 'data' | 'labelMap' | 'epsilon'>,
   open: OpenDatasets,
 ): Promise<ReadRows> {
   const { recipe } = terms;
   const dataset = data !== null && 'dataset' in data ? data : null;
+  const underNoise = (epsilon ?? recipe.privacy) === undefined ? {} : { splitsByHash: true as const };
   expectRegistered(terms, dataset?.dataset ?? null);
   const { dataset: rows, registered } = await openChosenData(
-    { ...localData(recipe, { data, labelMap }), study: dataset?.study ?? null, labels: null },
+    { ...localData(recipe, { data, labelMap }), study: dataset?.study ?? null, labels: null, ...underNoise },
     'join',
     async (request) => await open({ ...request, termsHash }),
     {

@@ -156,7 +156,7 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       privacyHere(terms, ownPrivacy({ epsilon }));
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
       const chosen = data !== null && 'path' in data ? tableOf(data) : data;
-      const rows = await readStudyRows(terms, termsHash, { data: chosen, labelMap }, openDataset);
+      const rows = await readStudyRows(terms, termsHash, { data: chosen, labelMap, epsilon }, openDataset);
       try {
         await folder.keepAgreement({
           schema: 1,

@@ -9,9 +9,14 @@ export function gaussianDelta(epsilon: number, signal: number): number {
   return normalTail(place - signal / 2) - Math.exp(epsilon + logNormalTail(place + signal / 2));
 }
 
+/** The noise multiplier of one sum over everybody that has this ε. */
+export function gaussianNoise(epsilon: number, delta: number): number {
+  return noiseFor(epsilon, (deviation) => gaussianEpsilon(1 / deviation, delta));
+}
+
 /** As rightGuesses (privacy-loss.ts), of one noisy sum over everybody; many steps over some of them come near it. */
 export function usualGuesses(epsilon: number, delta: number): number {
-  const noise = noiseFor(epsilon, (deviation) => gaussianEpsilon(1 / deviation, delta));
+  const noise = gaussianNoise(epsilon, delta);
   return (1 + gaussianDelta(0, 1 / noise)) / 2;
 }
 
@@ -33,6 +38,6 @@ export function gaussianEpsilon(signal: number, delta: number): number {
  * @param isOneSum Both parts are under one noise, and add up; else each has its own, as two steps have.
  */
 export function epsilonInTwo(epsilon: number, delta: number, isOneSum: boolean): number {
-  const noise = noiseFor(epsilon, (deviation) => gaussianEpsilon(1 / deviation, delta));
+  const noise = gaussianNoise(epsilon, delta);
   return gaussianEpsilon((isOneSum ? 2 : Math.SQRT2) / noise, delta);
 }

@@ -68,12 +68,11 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
         'does not go with --dora, --projection and --spf: its app saves what is trained as it is, and PEFT could not load that',
     ],
     ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
-    ['epsilon', hasNoise && isSplit && `does not go with ${flag}: there, what leaves are hidden states`],
     [
       'batch',
-      sharesNoise &&
+      (sharesNoise || (hasNoise && isSplit)) &&
         choices.batch !== null &&
-        'does not go with --epsilon in steps: a step draws a share of all people, and nobody is told how many there are',
+        `does not go with --epsilon ${isSplit ? `and ${flag}` : 'in steps'}: a step draws a share of all people, and nobody is told how many there are`,
     ],
     ['aggregate', sharesNoise && aggregate?.mostRows !== undefined && 'cannot have most-rows with --epsilon in steps'],
     [

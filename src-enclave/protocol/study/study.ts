@@ -46,7 +46,7 @@ const recipeSchema = z.strictObject({
   hasSmallerBatches: z.literal(true).optional(),
   /** Rows of the base that are trained themselves. Absent in studies without, as `split` is. */
   sparse: sparseSchema.optional(),
-  /** Each hospital hides the people in its data at least so well. Absent: none has to. */
+  /** Each hospital hides the people in its data at least so well; of a split model, the server does. Absent: none has to. */
   privacy: wantedPrivacySchema.optional(),
   /** With `privacy`, the same for all. Absent: it follows from `batch` and the people of each. */
   dpSgd: dpScheduleSchema.optional(),
@@ -140,6 +140,11 @@ export const termsSchema = z
     ({ steps, recipe, aggregation }) =>
       steps === undefined || recipe.privacy === undefined || (recipe.dpSgd !== undefined && isSecure(aggregation)),
     'in steps, noise is shared under masks, by a schedule that is the same for all',
+  )
+  .refine(({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0, 'every round must have as many steps')
+  .refine(
+    ({ recipe: { split, privacy, dpSgd, headFirst } }) => !split || !privacy || (dpSgd !== undefined && !headFirst),
+    'a server that adds noise needs dpSgd, and fits no head first',
   )
   .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
     const message = combiningProblem(aggregation, {

@@ -2,6 +2,7 @@
 
 import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
+import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { isReadWhole } from '../options/reading.ts';
 import { adapterSentence, optionRows } from '../options/recorded.ts';
 import { specOf } from '../tasks/index.ts';
@@ -100,7 +101,8 @@ function morePasses(
 }
 
 function leaves({ recipe: { split }, steps, adapterBytes, aggregation }: StudyTerms, hasNoise: boolean): Sentence {
-  if (split) return sentence('terms.leavesStates', { layer: split.cut });
+  if (split)
+    return sentence('terms.leavesStates', { layer: split.cut, heldOut: !hasNoise && sentence('terms.heldOutToo') });
   const masked = isSecure(aggregation) && sentence('terms.masked');
   if (steps === undefined) {
     const tellsLabels = aggregation !== 'fedavg' && aggregation.adjustsLosses;
@@ -160,11 +162,22 @@ function ofSplit(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['spl
   ];
 }
 
-function ofNoise({ steps, recipe }: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
+/** As far as the terms know it. */
+export function noisyStudy({ steps, recipe, hospitals }: StudyTerms): Omit<NoisyRun, 'epsilon'> {
+  const { task, labels, adapter, split } = recipe;
+  const noise = split ? 'once' : steps ? 'shares' : 'each';
+  return { task, labels: labels.length, adapter, noise, hospitals: hospitals.length };
+}
+
+function ofNoise(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
+  const { steps, recipe } = terms;
+  const run = { ...noisyStudy(terms), epsilon };
   const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });
   const isOneSum = steps !== undefined || recipe.split !== undefined;
   return [
-    ['people', sentence('terms.noise', { right, epsilon, delta })],
+    ['people', sentence(recipe.split ? 'terms.serverNoise' : 'terms.noise', { right, epsilon, delta })],
     ['caution', sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwo(epsilon, delta, isOneSum)) / 10 })],
+    ['cost', costSentence(run, null)],
+    ['caution', sizeSentence(run, null)],
   ];
 }

@@ -1,6 +1,7 @@
 // What the model may say about single people: against whom, and how much.
 
-import { describeNoiseCost } from '../describe-privacy.ts';
+import { costSentence, plannedNoise } from '../../protocol/dp/noise-costs.ts';
+import { inWords } from '../../protocol/words/sentence.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { RunView } from '../run-view.ts';
 import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
@@ -9,13 +10,14 @@ import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables
 export function privacyCard(view: RunView): Html | null {
   const { plan, say, numbers } = view;
   const { privacy } = plan;
-  if (privacy === undefined) return null;
+  const noise = plannedNoise(plan);
+  if (privacy === undefined || noise === null) return null;
   const { title, help, says, byParty, where, columns, allRows } = say.people;
   const table = dataTable(
     byParty,
     [textColumn(where), ...columns.map(numberColumn)],
     Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
-      party === 'train' ? allRows : party,
+      party === 'train' || plan.federation?.split ? allRows : party,
       numbers.count(people),
       numbers.count(steps),
       numbers.percent(sampleRate),
@@ -27,7 +29,7 @@ export function privacyCard(view: RunView): Html | null {
     heading: title,
     help,
     content: html`<p>${says(privacy)}</p>
-      <p>${describeNoiseCost(privacy, plan.data.labels.length, say.people)}</p>
+      <p>${inWords(costSentence(...noise), view.language)}</p>
       ${tableUnder(view, table)}`,
   });
 }

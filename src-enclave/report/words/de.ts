@@ -229,9 +229,6 @@ export const de: ReportWords = {
     says: (privacy) =>
       `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'ein bestimmter Mensch' : 'eine bestimmte Zeile'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     onlyRows,
-    cost: ({ people, answers, epsilon: level, cost }) =>
-      `Bei ${count(people)} Menschen und ${count(answers)} Antworten hat Rauschen für ε ${epsilon(level)} ${points(cost)} Genauigkeit gekostet; bei weniger Menschen je Antwort kostet es mehr.`,
-    noCost: 'Was solches Rauschen kostet, ist für diese Aufgabe nicht gemessen.',
     byParty: 'Rauschen nach Teilnehmer',
     where: 'Wo',
     columns: ['Menschen', 'Schritte', 'Jeder Schritt zieht', 'Rauschen'],

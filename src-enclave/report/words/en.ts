@@ -1,6 +1,5 @@
 // The report in English. What the German one says is typed after it.
 
-import type { NoiseCost } from '../../protocol/dp/noise-costs.ts';
 import { formatIn } from '../../protocol/words/number-format.ts';
 import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { MaskMode, RunPlan, Split } from '../../protocol/results/run-events.ts';
@@ -224,9 +223,6 @@ export const en = {
     says: (privacy: PlannedPrivacy) =>
       `Whoever sees the finished model, even somebody who knows all other records, can tell whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     onlyRows,
-    cost: ({ people, answers, epsilon: level, cost }: NoiseCost) =>
-      `On ${count(people)} people and ${count(answers)} answers, noise for ε ${epsilon(level)} has cost ${points(cost)} of accuracy; fewer people for each answer lose more.`,
-    noCost: 'What such noise costs has not been measured for this task.',
     byParty: 'Noise by party',
     where: 'Where',
     columns: ['People', 'Steps', 'Each step draws', 'Noise'],

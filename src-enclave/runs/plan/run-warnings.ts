@@ -1,6 +1,8 @@
 // What a person should know before a run has begun, or early in it: it goes on all the same.
 
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
+import { plannedNoise, sizeSentence } from '../../protocol/dp/noise-costs.ts';
+import { inWords } from '../../protocol/words/sentence.ts';
 import { findingOf, type Finding } from '../../protocol/results/run-finding.ts';
 import { type ToldNote, noteOf } from '../../protocol/words/note-words.ts';
 import { fewCases } from '../../protocol/results/case-figures.ts';
@@ -105,6 +107,9 @@ export function warningsOf({
       code: 'steps-few',
       message: `${stepsOfEach(plan)} in all rounds together, few to learn from. More rounds or smaller batches help. Use --rounds or --batch.`,
     });
+  const noise = plannedNoise(plan);
+  const tooFew = noise && sizeSentence(...noise);
+  if (tooFew) warnings.push({ code: 'people-few', message: inWords(tooFew) });
   if (plan.privacy !== undefined && plan.data.labels.length > 0)
     warnings.push({
       code: 'not-calibrated',

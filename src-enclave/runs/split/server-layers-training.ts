@@ -6,6 +6,7 @@ import { openJournal } from '../../base/journal.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
+import { planNoise } from '../../privacy/plan-noise.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { CutExamples } from '../../server/hidden-states.ts';
 import type { OpenServerLayers } from '../../server/serve-study.ts';
@@ -46,7 +47,10 @@ export async function openServerLayers(
   const { layout } = definition;
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
   const journal = await openJournal(folder, 'back-half');
-  const { epochs, split } = recipe;
+  const { epochs, split, privacy, dpSgd } = recipe;
+  // DP-SGD, with the noise added once. All else that hospitals are told would be outside it, and is left out.
+  const noise = privacy && dpSgd && { ...dpSgd, ...planNoise(dpSgd, privacy.epsilon, privacy.delta) };
+  const untold = noise && { loss: 0, gradientNorm: 0, tokens: 0 };
   let open: {
     readonly examples: CutExamples;
     readonly trainer: Trainer;
@@ -68,14 +72,16 @@ export async function openServerLayers(
     const fitted = recipe.headFirst && startFromHead(new FrozenModel(session, initial), texts, { signal });
     const options = {
       ...trainerOptions({ ...recipe, batch, epochs: rounds * epochs }, rounds * steps),
+      ...(noise && { privacy: { ...noise, key: examples.secret } }),
       ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
     };
     const entry = await journal.read();
     const found = entry === null ? null : readTrainingPosition(entry.bytes);
     const isOfRound = (step: number): boolean => step >= before && step <= before + steps;
     const none = new Float32Array(layout.length);
-    // Where hospitals came or went, the optimiser keeps what it knows of the gradients.
-    const known = before === 0 ? undefined : found?.snapshot;
+    // Where hospitals came or went, the optimiser keeps what it knows of the gradients; not under noise, where steps that are taken anew
+    // would count twice.
+    const known = before === 0 || noise ? undefined : found?.snapshot;
     const { firstMoment, secondMoment } = known ?? { firstMoment: none, secondMoment: none };
     const fresh = async (): Promise<TrainerSnapshot> => {
       const parameters = fitted && before === 0 ? await fitted.parameters() : initial;
@@ -91,7 +97,7 @@ export async function openServerLayers(
     limits,
     train: async function* (examples, round, adapter, signal) {
       const rows = examples.texts.length;
-      const steps = epochs * Trainer.stepsPerEpoch(rows, batchInStudy(terms, rows));
+      const steps = noise ? noise.steps / rounds : epochs * Trainer.stepsPerEpoch(rows, batchInStudy(terms, rows));
       const before = (round - 1) * steps;
       if (open?.examples !== examples)
         open = await trainerFor(examples, before, flatParameters(layout, adapter), steps, signal);
@@ -105,19 +111,21 @@ export async function openServerLayers(
           const now = performance.now();
           losses += loss;
           trained++;
-          yield { step: step - before, steps, loss, ...numbers, seconds: (now - last) / 1000 };
+          yield { step: step - before, steps, loss, ...numbers, ...untold, seconds: (now - last) / 1000 };
           last = now;
           const isLast = step === before + steps;
           if (isLast || step % journalEvery === 0)
-            await journal.write([writeTrainingPosition(position, trainer.snapshot())]);
+            await journal.write([
+              writeTrainingPosition(position, { ...trainer.snapshot(), ...(noise && { lossSum: 0 }) }),
+            ]);
           if (isLast) break;
         }
       return {
         adapter: splitParameters(layout, trainer.parameters),
         examples: examples.texts.length,
-        loss: trained === 0 ? trainer.meanLoss : losses / trained,
+        loss: noise ? 0 : trained === 0 ? trainer.meanLoss : losses / trained,
         evaluation:
-          examples.heldOut.length === 0
+          examples.heldOut.length === 0 || noise
             ? null
             : await evaluateModel(
                 session,

@@ -145,6 +145,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       <PeopleCard
         dataset={data.dataset}
         hospitals={isSimulation ? (fields.hospitals ?? initial.hospitals) : 1}
+        adapter={fields.adapter ?? initial.adapter}
         isSplit={isSimulation && fields.method?.kind === 'split'}
         value={fields.epsilon ?? null}
         onChange={setEpsilon}

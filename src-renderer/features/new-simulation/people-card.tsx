@@ -1,7 +1,6 @@
-// Whether noise hides the people in the rows of a simulation. Where the model is split, hidden states leave, and noise on what is
-// learned would hide nobody.
+// Whether noise hides the people in the rows of a run.
 
-import { useEffect, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
@@ -13,31 +12,30 @@ type PeopleCardProps = {
   /** Null: the sample. */
   readonly dataset: string | null;
   readonly hospitals: number;
+  readonly adapter: string;
   readonly isSplit: boolean;
   /** ε; null: no noise. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
 };
 
-export function PeopleCard({ dataset, hospitals, isSplit, value, onChange }: PeopleCardProps): ReactElement | null {
+export function PeopleCard({ dataset, hospitals, adapter, isSplit, value, onChange }: PeopleCardProps): ReactElement {
   const { t, format } = useTexts();
   const registered = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset)?.card ?? null);
   const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample) ?? null);
   const { account } = usePrivacyAccount(dataset, 0);
-  useEffect(() => {
-    if (isSplit && value !== null) onChange(null);
-  }, [isSplit, value, onChange]);
-  if (isSplit) return null;
+  const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
   const rows = registered === null ? sample?.train : registered.rows.train;
-  const labels = (registered ?? sample)?.labels ?? [];
+  const people = rows === undefined ? null : Math.min(rows, registered?.statistics.people || rows);
+  const noise = isSplit || hospitals === 1 ? 'once' : 'each';
   return (
     <Card title={t('privacy.choice.title')}>
       <div className="stack">
         <HidingChoice
           value={value}
           onChange={onChange}
-          people={rows === undefined ? null : Math.ceil(rows / hospitals)}
-          answers={labels.length}
+          people={people}
+          trained={{ task, labels: labels.length, adapter, noise, hospitals }}
         />
         {account === null || account.budget === null ? null : (
           <Note tone={value === null ? 'caution' : 'neutral'}>

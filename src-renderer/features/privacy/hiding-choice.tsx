@@ -2,7 +2,16 @@
 // noise has cost elsewhere.
 
 import type { ReactElement } from 'react';
-import { noiseCostOf, rightOfHundred, usualDelta, usualGuesses } from '../../../src-main/contract/index.ts';
+import {
+  costSentence,
+  inWords,
+  rightOfHundred,
+  sizeSentence,
+  usualDelta,
+  usualGuesses,
+  type NoisyRun,
+} from '../../../src-main/contract/index.ts';
+import { Note } from '../../components/note.tsx';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -19,13 +28,12 @@ type HidingChoiceProps = {
   readonly onChange: (epsilon: number | null) => void;
   /** ε that the terms of a study ask for; null: none. More can be chosen, not less. */
   readonly asked?: number | null;
-  /** Of one party; null where that is not known yet. */
+  /** Of all hospitals together; null where that is not known yet. */
   readonly people: number | null;
-  /** 0 where text is written. */
-  readonly answers: number;
+  readonly trained: Omit<NoisyRun, 'epsilon'>;
 };
 
-export function HidingChoice({ value, onChange, asked = null, people, answers }: HidingChoiceProps): ReactElement {
+export function HidingChoice({ value, onChange, asked = null, people, trained }: HidingChoiceProps): ReactElement {
   const { t, format } = useTexts();
   const first =
     asked === null ? t('privacy.choice.none') : t('privacy.choice.asAsked', { epsilon: format.epsilon(asked) });
@@ -50,26 +58,20 @@ export function HidingChoice({ value, onChange, asked = null, people, answers }:
       ) : (
         <>
           <p>{t('privacy.choice.guesses', { right: format.count(guessedOf(epsilon)) })}</p>
-          {people === null ? null : <Cost epsilon={epsilon} people={people} answers={answers} />}
+          <Cost run={{ ...trained, epsilon }} people={people} />
         </>
       )}
     </div>
   );
 }
 
-function Cost(asked: { readonly epsilon: number; readonly people: number; readonly answers: number }): ReactElement {
-  const { t, format } = useTexts();
-  const cost = noiseCostOf(asked.epsilon, asked.people, asked.answers);
+function Cost({ run, people }: { readonly run: NoisyRun; readonly people: number | null }): ReactElement {
+  const { language } = useTexts();
+  const size = sizeSentence(run, people);
   return (
-    <p className="t2 sm">
-      {cost === null
-        ? t('privacy.choice.notMeasured')
-        : t('privacy.choice.cost', {
-            people: format.count(cost.people),
-            answers: format.count(cost.answers),
-            epsilon: format.epsilon(cost.epsilon),
-            points: format.number(100 * cost.cost, 1),
-          })}
-    </p>
+    <>
+      <p className="t2 sm">{inWords(costSentence(run, people), language)}</p>
+      {size === null ? null : <Note tone={people === null ? 'neutral' : 'caution'}>{inWords(size, language)}</Note>}
+    </>
   );
 }

@@ -2,7 +2,7 @@
 // says what is agreed to, and why it waits.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import type { StudyView } from '../../../src-main/contract/index.ts';
+import { noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -65,8 +65,8 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
             value={epsilon}
             onChange={setEpsilon}
             asked={terms.recipe.privacy?.epsilon ?? null}
-            people={rows.offered.find(({ id: dataset }) => dataset === rows.source)?.card.rows.train ?? null}
-            answers={terms.recipe.labels.length}
+            people={null}
+            trained={noisyStudy(terms)}
           />
         ) : null}
         <Checkbox

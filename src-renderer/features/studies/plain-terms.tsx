@@ -30,7 +30,9 @@ export function PlainTerms({ study, onAgreement }: PlainTermsProps): ReactElemen
     t('studies.plain.asks', { office: terms.office }),
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
-    ...(epsilon === null ? [] : [t('privacy.plain', { right: format.count(guessedOf(epsilon)) })]),
+    ...(epsilon === null
+      ? []
+      : [t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) })]),
     ...(trainsWords(recipe) ? [t('studies.plain.words')] : []),
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
     t(isSimulated ? 'studies.plain.simulated' : flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower'),

@@ -108,8 +108,13 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
   const heldOut = Math.floor(testShare * rows);
   const folds = useFolds(kind === 'train' && epsilon === null, lengths, heldOut);
   const asked = { kind, maxTokens, epsilon, crossValidates: folds.crossValidates };
-  const people = Math.ceil(rows / (kind === 'train' ? 1 : trialHospitals));
-  const answers = source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0;
+  const trained = {
+    task: columns.pair === null ? 'classification' : 'pair',
+    labels: source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0,
+    adapter: 'head',
+    noise: kind === 'train' ? 'once' : 'each',
+    hospitals: trialHospitals,
+  } as const;
   const blockedReason =
     problem !== null
       ? t(`trial.problems.${problem}`)
@@ -165,7 +170,7 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
           <FoldsChoice {...folds} />
           <div className="split even">
             <div className="stack">
-              <HidingChoice value={epsilon} onChange={setEpsilon} people={people} answers={answers} />
+              <HidingChoice value={epsilon} onChange={setEpsilon} people={rows - heldOut} trained={trained} />
               {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
             </div>
             <LengthField value={maxTokens} onChange={setMaxTokens} lengths={lengths} />

@@ -13,10 +13,8 @@ export const privacy: Texts<typeof english> = {
     level: 'ε {{epsilon}}',
     guesses:
       'Wer das Modell bekommt, kann selbst bei Kenntnis aller übrigen Einträge in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war. Eine Münze trifft in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
-    cost: 'Bei {{people}} Menschen und {{answers}} Antworten hat Rauschen für ε {{epsilon}} {{points}} Punkte Genauigkeit gekostet. Bei weniger Menschen je Antwort kostet es mehr.',
     budget:
       'Dieser Datensatz hat ein Privatheitsbudget; ε {{spent}} von {{budget}} ist verbraucht. Ohne Rauschen darf nichts aus ihm lernen, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
-    notMeasured: 'Was es bei schreibenden Modellen kostet, ist nicht gemessen.',
   },
   sees: {
     title: 'Wer was erfahren kann',
@@ -47,6 +45,8 @@ export const privacy: Texts<typeof english> = {
     bounded:
       'in etwa {{right}} von 100 Fällen, ob ein bestimmter Mensch in den Daten war, selbst bei Kenntnis aller übrigen Einträge. Eine Münze trifft in 50 (ε {{epsilon}}). Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
   },
+  plainSplit:
+    'Der Server fügt Rauschen hinzu, das jeden Menschen vor allen verbirgt, die das Modell bekommen, aber nicht vor dem Server selbst: Ob jemand in Ihren Daten war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist weniger verborgen.',
   plain:
     'Rauschen verbirgt jeden Menschen in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist weniger verborgen.',
   run: {

@@ -12,10 +12,8 @@ export const privacy = defineTexts({
     level: 'ε {{epsilon}}',
     guesses:
       'Whoever gets the model, even knowing all other records, can tell whether a given person was in the data about {{right}} times in 100. A coin is right 50 times. Where the data does not say whose a row is, that holds for a row.',
-    cost: 'On {{people}} people and {{answers}} answers, noise for ε {{epsilon}} has cost {{points}} points of accuracy. Fewer people for each answer lose more.',
     budget:
       'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Without noise nothing may learn from it; a run that the budget does not last for is refused.',
-    notMeasured: 'What it costs has not been measured for models that write.',
   },
   sees: {
     title: 'Who can learn what',
@@ -46,6 +44,8 @@ export const privacy = defineTexts({
     bounded:
       'whether a given person was in the data, about {{right}} times in 100, even knowing all other records. A coin is right 50 times (ε {{epsilon}}). Where the data does not say whose a row is, that holds for a row.',
   },
+  plainSplit:
+    'The server adds noise that hides each person from whoever gets the model, but not from the server itself: the best guess whether somebody was in your data is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
   plain:
     'Noise hides each person in your data from everybody who sees what leaves, the server too: the best guess whether somebody was in it is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
   run: {

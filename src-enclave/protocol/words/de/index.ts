@@ -2,6 +2,7 @@
 
 import type { Catalogue } from '../en/index.ts';
 import { aggregation } from './aggregation.ts';
+import { noise } from './noise.ts';
 import { adapters, options, values } from './options.ts';
 import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
@@ -13,6 +14,7 @@ export const de: Catalogue = {
   aggregation,
   importProblems,
   networkChecks,
+  noise,
   notes,
   options,
   terms,

@@ -20,6 +20,7 @@ export const terms = {
     trained: 'Trainiert wird',
     begins: 'Beginn',
     result: 'Ergebnis',
+    cost: 'Kosten',
     caution: 'Vorsicht',
     people: 'Menschen',
     privacy: 'Schutz',
@@ -57,8 +58,9 @@ export const terms = {
     'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Die Enklave des Servers sieht Ihren, die anderen Krankenhäuser sehen, was das Mittel aller geändert hat',
   maskedGradients:
     'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Der Server und die anderen Krankenhäuser sehen das Mittel aller. Die anderen Krankenhäuser erfahren, wie viele Zeilen Sie haben',
+  heldOutToo: ', auch aus den zurückgehaltenen',
   leavesStates:
-    'einmal: was das Modell bis Schicht {{layer}} aus jedem Ihrer Texte macht (Zustände), auch aus den zurückgehaltenen, seine Länge und sein Label oder seine Antwort. Aus Zuständen lässt sich Text wiederherstellen: Sie sind so viel wert wie Ihre Datensätze',
+    'einmal: was das Modell bis Schicht {{layer}} aus jedem Ihrer Texte macht (Zustände){{heldOut}}, seine Länge und sein Label oder seine Antwort. Aus Zuständen lässt sich Text wiederherstellen: Sie sind so viel wert wie Ihre Datensätze',
   stays: 'jede Zeile, jede Spalte, jeder Schlüssel',
   staysSplit: 'die Datei, jede andere Spalte, jeder Schlüssel',
   channels: {
@@ -101,6 +103,8 @@ export const terms = {
   noNoise: 'kein Rauschen verbirgt einzelne Menschen: Was hinausgeht, kann Spuren von ihnen tragen',
   noise:
     'jedes Krankenhaus verbirgt die Menschen in seinen Daten mit Rauschen, bevor etwas hinausgeht. Wer sieht, was es sendet, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Beispiele hat kein Rauschen',
+  serverNoise:
+    'der Server fügt beim Training einmal Rauschen hinzu. Wer das Modell oder seine Antworten bekommt, auch andere Krankenhäuser und die Studienleitung, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Gegenüber der Enklave des Servers gilt das nicht: Sie bekommt Ihre Zustände und erfährt, welche zu einem Menschen gehören; Sie vertrauen ihrem Nachweis. Die Zahl der Beispiele hat kein Rauschen',
   unit: 'sagen Ihre Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile, und wer mehrere hat, ist weniger verborgen. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Menschen: Dann ist ε etwa {{epsilon, epsilon}}',
   restsOnEvidence: 'ruht auf Verschlüsselung, Isolation und dem Nachweis des Servers',
   restsOnMasks: 'ruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',

@@ -1,6 +1,7 @@
 // The sentences that more than one surface says (terminal, app, report), in English. sentence.ts has the syntax.
 
 import { aggregation } from './aggregation.ts';
+import { noise } from './noise.ts';
 import { adapters, options, values } from './options.ts';
 import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
@@ -12,6 +13,7 @@ export const en = {
   aggregation,
   importProblems,
   networkChecks,
+  noise,
   notes,
   options,
   terms,

@@ -22,6 +22,7 @@ export const terms = {
     trained: 'Trained',
     begins: 'Begins',
     result: 'Result',
+    cost: 'Cost',
     caution: 'Caution',
     people: 'People',
     privacy: 'Privacy',
@@ -57,8 +58,9 @@ export const terms = {
     'Text can be worked out from gradients of few rows: the server’s enclave sees yours, the other hospitals what the mean of all changed',
   maskedGradients:
     'Text can be worked out from gradients of few rows: the server and the other hospitals see the mean of all. The other hospitals learn how many rows you have',
+  heldOutToo: ', held-out ones too,',
   leavesStates:
-    'once: what the model makes of each of your texts, held-out ones too, up to layer {{layer}} (hidden states), its length and its label or answer. Text can be recovered from hidden states: they are worth what your records are worth',
+    'once: what the model makes of each of your texts{{heldOut}} up to layer {{layer}} (hidden states), its length and its label or answer. Text can be recovered from hidden states: they are worth what your records are worth',
   stays: 'every record, every column, every key',
   staysSplit: 'the file, every other column, every key',
   channels: {
@@ -98,6 +100,8 @@ export const terms = {
   noNoise: 'no noise hides single people: what leaves can carry traces of them',
   noise:
     'each hospital hides the people in its data with noise before anything leaves it. Whoever sees what it sends, the server too, can tell whether a given person was in the data about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). The number of examples has no noise',
+  serverNoise:
+    'the server adds noise once, while it trains. Whoever gets the model or its answers, other hospitals and the office too, can tell whether a given person was in the data about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). That does not hold against the server’s enclave, which gets your hidden states and which of them are one person’s: you trust its evidence. The number of examples has no noise',
   unit: 'where your data does not say whose a row is, that holds for a row, and a person with several is hidden less. A patient of two hospitals counts as two people: for them ε is about {{epsilon, epsilon}}',
   restsOnEvidence: 'rests on encryption, isolation and the server’s evidence',
   restsOnMasks: 'rests on encryption, isolation and masks that only the sum of all hospitals is free of',
