@@ -112,6 +112,7 @@ export default defineConfig({
     'unicorn/require-post-message-target-origin': 'off',
     'typescript/no-non-null-assertion': 'error',
     'import/no-default-export': 'error',
+    'import/no-cycle': ['error', { ignoreTypes: false }],
     'no-await-in-loop': 'off',
     'no-underscore-dangle': 'off',
     'unicorn/no-array-sort': 'off',

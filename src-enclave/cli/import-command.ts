@@ -11,8 +11,7 @@ import {
   importStepIds,
   type ImportAnswers,
 } from '../protocol/datasets/import-steps.ts';
-import type { ImportProgress, ImportView } from '../protocol/datasets/import-view.ts';
-import type { HospitalData } from '../registry/hospital-data.ts';
+import type { ImportView } from '../protocol/datasets/import-view.ts';
 import type { TryTraining } from '../registry/training-sample.ts';
 import type { Detectors } from '../runs/word-detectors.ts';
 import { rowsOf } from '../registry/card-facts.ts';
@@ -27,16 +26,7 @@ import { watchInterrupts } from './interrupts.ts';
 import { openHospital } from './open-hospital.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
-
-export type ImportSession = {
-  readonly data: HospitalData;
-  readonly say: (lines: readonly string[]) => void;
-  readonly signal: AbortSignal;
-  readonly onProgress: (progress: ImportProgress) => void;
-  readonly tryTraining: TryTraining;
-  readonly detectors: Detectors;
-  readonly openDetector: Detectors['open'];
-};
+import type { ImportSession } from './import-session.ts';
 
 /** @throws Failure. */
 export async function runImport(

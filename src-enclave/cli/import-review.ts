@@ -6,8 +6,8 @@ import type { FindingsPage, ImportView } from '../protocol/datasets/import-view.
 import { leftIdOf, sampleSize, sampleState } from '../protocol/datasets/text-sample.ts';
 import type { Imports } from '../registry/imports.ts';
 import { printable } from './asked.ts';
-import type { ImportSession } from './import-command.ts';
 import type { Prompter } from './prompter.ts';
+import type { ImportSession } from './import-session.ts';
 
 type Singly = ImportAnswer<'identifiers'>['findings'];
 type Finding = FindingsPage['findings'][number];

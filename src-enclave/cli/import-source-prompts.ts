@@ -4,9 +4,9 @@ import { Failure } from '../base/failure.ts';
 import { hasHiddenRows } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { encodingNames, encodings } from '../protocol/datasets/source-kinds.ts';
-import type { ImportSession } from './import-command.ts';
 import { describeFirstRows, describeSource } from './import-words.ts';
 import type { Prompter } from './prompter.ts';
+import type { ImportSession } from './import-session.ts';
 
 /** Three rows, before anything else is asked: wrong letters or columns are seen there, and read otherwise. */
 export async function checkSource(begun: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {

@@ -1,20 +1,12 @@
 // The three ways a run is shown: JSON lines for programs, bars on a terminal, plain lines elsewhere.
 
-import type { RunEvent } from '../protocol/results/run-events.ts';
 import { formatWholePercent } from '../report/format.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
 import { describeEvent, settingTitle } from './describe-event.ts';
 import { describeLeft, describeRate, formatPercentDone } from './describe-progress.ts';
 import { createRunProgress } from './run-progress.ts';
-import { createTerminalPresenter } from './terminal-presenter.ts';
-
-export type Presenter = {
-  show(event: RunEvent): void;
-  note(message: string): void;
-  /** Restores the terminal; called once, also after an error. */
-  close(): void;
-};
+import { createTerminalPresenter, type Presenter } from './terminal-presenter.ts';
 
 export function createPresenter(context: Pick<CliContext, 'stdout' | 'nowMs'>, isJson: boolean): Presenter {
   if (isJson) return createJsonPresenter(context.stdout);

@@ -6,8 +6,15 @@ import type { CliContext } from './cli-context.ts';
 import { closingTable } from './closing-table.ts';
 import { describeEvent, settingTitle } from './describe-event.ts';
 import { describeLeft, describeRate } from './describe-progress.ts';
-import type { Presenter } from './presenter.ts';
 import { createRunProgress } from './run-progress.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
+
+export type Presenter = {
+  show(event: RunEvent): void;
+  note(message: string): void;
+  /** Restores the terminal; called once, also after an error. */
+  close(): void;
+};
 
 // A line may land on a longer bar.
 const clearToLineEnd = '\u001B[K';

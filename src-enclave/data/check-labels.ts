@@ -4,8 +4,10 @@ import { Failure } from '../base/failure.ts';
 import type { TargetSpec } from '../protocol/tasks/spec.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import type { Parts } from './split.ts';
-import type { DatasetOptions } from './task-data.ts';
+import type { RowOptions } from './task-rows.ts';
 
+/** `study`: given where the labels are those of a study. */
+type Purpose = Pick<RowOptions, 'path' | 'task'> & { readonly isForEvaluation?: boolean; readonly study?: object };
 type Outcome = { readonly row: number; readonly outcome: string };
 
 const maximumLabels = 1000;
@@ -32,7 +34,7 @@ async function foreignLabels(path: string, found: readonly string[], labels: rea
 
 /** @throws Failure option-invalid, data-invalid, label-unknown, data-single-class. */
 export async function checkLabels(
-  { path, task, isForEvaluation = false, study }: Pick<DatasetOptions, 'path' | 'task' | 'isForEvaluation' | 'study'>,
+  { path, task, isForEvaluation = false, study }: Purpose,
   parts: Parts<readonly Outcome[]>,
   labels: readonly string[],
   areGiven: boolean,

@@ -1,6 +1,6 @@
 // Spans whose words were masked teach a model the mask, not the words: who trains one to find identifiers has to keep them.
 
-import { noteInWords } from '../protocol/words/note-words.ts';
+import { noteOf } from '../protocol/words/note-words.ts';
 import type { TaskDataset } from './task-data.ts';
 
 export async function withMaskedSpansNoted(dataset: TaskDataset): Promise<TaskDataset> {
@@ -10,8 +10,5 @@ export async function withMaskedSpansNoted(dataset: TaskDataset): Promise<TaskDa
   if (dataset.masking === undefined || spans.length === 0) return dataset;
   const { maskPattern } = await import('./identifiers/mask-text.ts');
   const args = { count: spans.filter((words) => words.search(maskPattern) >= 0).length, all: spans.length };
-  const note = { code: 'spans-masked', args };
-  return args.count === 0
-    ? dataset
-    : { ...dataset, notes: [...dataset.notes, { ...note, message: noteInWords(note, 'en') ?? '' }] };
+  return args.count === 0 ? dataset : { ...dataset, notes: [...dataset.notes, noteOf('spans-masked', args)] };
 }

@@ -3,7 +3,7 @@
 
 import { Failure } from '../base/failure.ts';
 import type { TargetSpec } from '../protocol/tasks/spec.ts';
-import { noteInWords, type DataNote } from '../protocol/words/note-words.ts';
+import { type DataNote, noteOf } from '../protocol/words/note-words.ts';
 import type { NumberedRecord } from './readers/source-types.ts';
 
 const namedRows = 5;
@@ -34,7 +34,7 @@ export class RowOutcomes {
   get notes(): readonly DataNote[] {
     return [...this.#remarked].map(([code, { count, rows }]) => {
       const args = { count, rows: `${rows.join(', ')}${count > rows.length ? ', …' : ''}` };
-      return { code, args, message: noteInWords({ code, args }, 'en') ?? '' };
+      return noteOf(code, args);
     });
   }
 }

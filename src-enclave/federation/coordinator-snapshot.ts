@@ -7,7 +7,18 @@ import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { closedSumSchema } from '../secagg/sum-server.ts';
 import { shareSchema } from './shares.ts';
-import { steeringSchema, unsteered } from './steering.ts';
+
+export const steeringSchema = z.object({
+  isPaused: z.boolean(),
+  /** Nobody waits for them until they are heard of again. */
+  excused: z.array(z.string()),
+  /** When the open round, or step, stops waiting; null: as the terms have it. */
+  waitUntilMs: z.number().nullable(),
+});
+
+export type Steering = z.infer<typeof steeringSchema>;
+
+export const unsteered: Steering = { isPaused: false, excused: [], waitUntilMs: null };
 
 const hashSchema = z.string().regex(/^[0-9a-f]{64}$/);
 

@@ -4,8 +4,8 @@ import { expectPositiveInteger } from '../base/expect.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
 import type { CoordinatorState } from './coordinator-snapshot.ts';
-import { unsteered } from './steering.ts';
 import { hasOnlyFiniteValues } from './tensor-checks.ts';
+import { unsteered } from './coordinator-snapshot.ts';
 
 /** @throws RangeError for options that no coordinator can work with. */
 export function initialState(options: Omit<CoordinatorOptions, 'combining' | 'contributions'>): CoordinatorState {

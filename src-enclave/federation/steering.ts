@@ -1,20 +1,9 @@
 // What a study office changes while its study runs, as a change of the coordinator's state: whom nobody waits for, how long the open
 // round waits, a pause, an early end. Terms stay as they were agreed to.
 
-import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import type { FederationMessage } from '../protocol/wire/federation-messages.ts';
-import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
-
-export const steeringSchema = z.object({
-  isPaused: z.boolean(),
-  /** Nobody waits for them until they are heard of again. */
-  excused: z.array(z.string()),
-  /** When the open round, or step, stops waiting; null: as the terms have it. */
-  waitUntilMs: z.number().nullable(),
-});
-type Steering = z.infer<typeof steeringSchema>;
-export const unsteered: Steering = { isPaused: false, excused: [], waitUntilMs: null };
+import { remainingOf, type CoordinatorState, type Steering, unsteered } from './coordinator-snapshot.ts';
 
 export type SteeringOrder =
   | { readonly kind: 'pause' | 'resume' | 'end' }

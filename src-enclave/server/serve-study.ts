@@ -11,12 +11,13 @@ import { encodeEvidence } from '../channel/evidence-message.ts';
 import { expectPrimitives } from '../channel/self-test.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { ServerLayersWork } from './server-layers.ts';
-import { openProvider, type ProviderOptions } from './evidence/provider.ts';
+import { type ProviderOptions } from './evidence/provider.ts';
 import { listen, type Address } from './listen.ts';
 import type { ServerLog } from './server-log.ts';
 import { readNamedFile, type StudyFiles } from './study-files.ts';
 import { StudyServer } from './study-server.ts';
 import { statusFileName, statusFileText } from '../protocol/contracts/status-file.ts';
+import { openProvider } from './evidence/open-provider.ts';
 
 const statusEveryMs = 2000;
 

@@ -3,9 +3,11 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { Graph, GraphNode, Tensor } from './graph.ts';
-import type { InputGradients } from './gradient.ts';
 import type { Composite } from './operation.ts';
 import { operators } from './operators.ts';
+
+/** Per input: its gradient, or null when it needs none. */
+export type InputGradients = readonly (Tensor | null)[];
 
 export function compositeGradients(
   graph: Graph,

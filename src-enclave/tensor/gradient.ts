@@ -3,12 +3,9 @@
 
 import { expectDefined } from '../base/expect.ts';
 import { reachableNodes, type Graph, type GraphNode, type Tensor } from './graph.ts';
-import { compositeGradients } from './gradient-composites.ts';
+import { compositeGradients, type InputGradients } from './gradient-composites.ts';
 import { isComposite, type Operation, type Shape } from './operation.ts';
 import { operators } from './operators.ts';
-
-/** Per input: its gradient, or null when it needs none. */
-export type InputGradients = readonly (Tensor | null)[];
 
 /** Sums a gradient down to the shape that was broadcast. */
 function reduceTo(graph: Graph, gradient: Tensor, shape: Shape): Tensor {

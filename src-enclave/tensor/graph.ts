@@ -4,9 +4,7 @@
 import { elementCount } from '../base/named-tensors.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { DType, Operation, Shape } from './operation.ts';
-import { inferOutputs } from './shapes.ts';
-
-export type TensorSpec = { readonly shape: Shape; readonly dtype: DType };
+import { inferOutputs, type TensorSpec } from './shapes.ts';
 
 export type Tensor = TensorSpec & {
   readonly node: GraphNode;

@@ -2,8 +2,10 @@
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import { elementCount } from '../base/named-tensors.ts';
-import type { TensorSpec } from './graph.ts';
 import type { Operation, Shape } from './operation.ts';
+import type { DType } from './operation.ts';
+
+export type TensorSpec = { readonly shape: Shape; readonly dtype: DType };
 
 export function broadcastShapes(a: Shape, b: Shape, what = 'operands'): Shape {
   const rank = Math.max(a.length, b.length);

@@ -14,7 +14,8 @@ import { parseUpdateInfo, type ProviderRuntimeOptions } from 'electron-updater/o
 import { z } from 'zod';
 import type { ReleaseSource } from '../services/updates/release-source.ts';
 import { readSigned, saveRelease } from '../services/updates/signed-release.ts';
-import { UpdateFailure, type Updater } from '../services/updates/updater.ts';
+import { type Updater } from '../services/updates/updater.ts';
+import { UpdateFailure } from '../services/updates/release-source.ts';
 
 const fileSchema = z.object({ url: z.string().min(1), sha512: z.string().min(1), size: z.number().positive() });
 const descriptionSchema = z.object({ version: z.string(), files: z.array(fileSchema).min(1) });

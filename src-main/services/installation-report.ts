@@ -16,8 +16,8 @@ import { createListen, RemoteFailure } from '../../src-enclave/protocol/contract
 import { enclaveContract, simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import type { Shell } from './shell.ts';
-import { releaseSource, type ReleaseSource } from './updates/release-source.ts';
-import { UpdateFailure, type Updater } from './updates/updater.ts';
+import { releaseSource, type ReleaseSource, UpdateFailure } from './updates/release-source.ts';
+import { type Updater } from './updates/updater.ts';
 
 type ReportOptions = {
   readonly shell: Pick<Shell, 'fork' | 'enclaveModule' | 'proxyOf' | 'fetch' | 'updater'>;

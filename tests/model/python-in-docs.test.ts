@@ -16,12 +16,12 @@ import { defineModel, initialParameters } from '../../src-enclave/runs/run-model
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { decide, fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { cutIntoWindows } from '../../src-enclave/training/batching/windows.ts';
 import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
 import { longLetters } from '../support/long-letters.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
 import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { cutIntoWindows } from '../../src-enclave/training/batching/cut-windows.ts';
 
 const root = join(import.meta.dirname, '../..');
 const base = join(root, 'assets/models/minilm-med');

@@ -17,16 +17,10 @@ import { predictTexts } from '../../runs/predict/predict-texts.ts';
 import { openChosenData } from '../../runs/run-data.ts';
 import { expectSupport, writes } from '../../protocol/tasks/index.ts';
 import type { OpenedModel } from './opened-models.ts';
+import type { TestRows } from '../studies/study-rows.ts';
 
 /** Each takes seconds to write. */
 const mostWritten = 8;
-
-export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
-  /** The sample is; everything else is shown as it would be learned from. */
-  readonly isPublic: boolean;
-  /** Of the records under which they may be used. */
-  readonly study: string | null;
-};
 
 /** @throws Failure not-permitted, vault-locked and those of reading the rows. */
 export async function testRowsOfRun(

@@ -12,9 +12,10 @@ import { moveThreshold } from '../../runs/evaluation/move-threshold.ts';
 import { planPrediction, predictFile } from '../../runs/predict/predict-file.ts';
 import { underFreeName } from '../save-place.ts';
 import { fileColumns } from './file-columns.ts';
-import { mistakesOf, testRowsOfRun, type TestRows } from './mistakes.ts';
+import { mistakesOf, testRowsOfRun } from './mistakes.ts';
 import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
+import type { TestRows } from '../studies/study-rows.ts';
 
 type TrialCalls = 'tryIt' | 'decidingWords' | 'mistakes' | 'moveThreshold' | 'stopTrying' | 'fileColumns' | 'predict';
 

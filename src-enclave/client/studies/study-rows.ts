@@ -6,8 +6,14 @@ import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { expectRegistered } from '../../registry/permission.ts';
 import { openChosenData } from '../../runs/run-data.ts';
 import { KeptRows } from '../hospital/kept-rows.ts';
-import type { TestRows } from '../models/mistakes.ts';
 import { localData, StudyFolder, type Agreement } from './study-folder.ts';
+
+export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
+  /** The sample is; everything else is shown as it would be learned from. */
+  readonly isPublic: boolean;
+  /** Of the records under which they may be used. */
+  readonly study: string | null;
+};
 
 type ReadRows = Pick<Agreement, 'data' | 'labelMap' | 'trainRows' | 'testRows'>;
 

@@ -5,7 +5,7 @@ import { CsvError, parse } from 'csv-parse';
 
 import { maximumLineBytes } from './limits.ts';
 import { formatBytes, lineFailure } from './source-failure.ts';
-import type { TableRecord } from './table-layout.ts';
+import type { TableRecord } from './header.ts';
 
 export type CsvForm = {
   readonly delimiter: string;

@@ -2,7 +2,16 @@
 // write none at all.
 
 import { findColumn } from './column-names.ts';
-import type { TableRecord } from './table-layout.ts';
+
+/** `line` counts from 1 and is where the record ends; in a workbook, the number of the row. */
+export type TableRecord = {
+  readonly cells: readonly string[];
+  readonly line: number;
+  /** In the places of cells that show something else: the whole number that they store. */
+  readonly stored?: readonly (string | undefined)[];
+  /** By a filter, or by hand. */
+  readonly isHidden?: boolean;
+};
 
 const isNumber = /^[+-]?\d+(?:[.,]\d+)*(?:e[+-]?\d+)?%?$/i;
 const isDate = /^\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}(?:[T ].*)?$/;

@@ -1,7 +1,7 @@
 // Cells of an Excel sheet that are merged over several rows: what they show stands in the first of them only, and holds for all.
 
-import type { TableRecord } from './table-layout.ts';
 import type { ZipPackage } from './zip-package.ts';
+import type { TableRecord } from './header.ts';
 
 type Merged = { readonly column: number; readonly first: number; readonly last: number };
 

@@ -7,10 +7,10 @@ import { plainLook } from './documents/page.ts';
 import { RowCells } from './sheet-rows.ts';
 import type { Sheet } from './sheet-rows.ts';
 import { formatCount, invalid } from './source-failure.ts';
-import type { TableRecord } from './table-layout.ts';
 import { XmlReader } from './xml.ts';
 import type { XmlHandler } from './xml.ts';
 import type { ZipPackage } from './zip-package.ts';
+import type { TableRecord } from './header.ts';
 
 const content = 'content.xml';
 const mostColumns = 16_384;

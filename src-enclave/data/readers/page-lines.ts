@@ -1,7 +1,8 @@
 // Lines that reports print between the rows of a table: the number of a page, and what a column comes to.
 
 import { looksLikeNumber } from './header.ts';
-import type { TableLayout } from './table-layout.ts';
+
+type Keyed = { readonly columns: readonly string[]; readonly key: RegExp | null };
 
 const pageNumber =
   /^(?:(?:page|seite|p[áa]gina|strona|bl\.|s\.|p\.)\s*:?\s*\d{1,5}(?:\s*(?:\/|of|von|sur|de|di|z)\s*\d{1,5})?|第\s*\d{1,5}\s*页.*)$/iu;
@@ -10,7 +11,7 @@ const total =
 const totalAlone = new RegExp(`${total.source}\\s*:?$`, total.flags);
 
 /** A row may begin with such a word ("Total knee replacement"): where its first cell is none of a row, or nothing else stands there. */
-export function isPageLine(cells: readonly string[], { columns, key }: Pick<TableLayout, 'columns' | 'key'>): boolean {
+export function isPageLine(cells: readonly string[], { columns, key }: Keyed): boolean {
   const most = Math.max(1, Math.floor((columns.length * 2) / 3));
   let filled = 0;
   for (const cell of cells) if (cell !== '' && cell.trim() !== '' && ++filled > most) return false;

@@ -1,7 +1,7 @@
 // What the readers of workbooks share: sheets that can be chosen among, and cells in a row by their place.
 
 import { maximumColumns } from './limits.ts';
-import type { TableRecord } from './table-layout.ts';
+import type { TableRecord } from './header.ts';
 
 export type Sheet = {
   readonly name: string;

@@ -8,8 +8,9 @@ import { QuoteGuard } from './quote-guard.ts';
 import type { RowShape } from './quote-guard.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
 import { layOutTable } from './table-layout.ts';
-import type { TableLayout, TableRecord } from './table-layout.ts';
+import type { TableLayout } from './table-layout.ts';
 import { hasWrappedRows, unwrapRows } from './wrapped-rows.ts';
+import type { TableRecord } from './header.ts';
 
 export type TableForm = CsvForm &
   TableLayout & {

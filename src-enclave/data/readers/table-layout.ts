@@ -2,21 +2,11 @@
 // they come from delimited text or from a workbook.
 
 import { nameColumns, numberedColumn, renamedNote } from './column-names.ts';
-import { extent, findHeader } from './header.ts';
+import { extent, findHeader, type TableRecord } from './header.ts';
 import { isPageLine } from './page-lines.ts';
 import { checkColumnCount } from './source-failure.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
 import { noteOf } from '../../protocol/words/note-words.ts';
-
-/** `line` counts from 1 and is where the record ends; in a workbook, the number of the row. */
-export type TableRecord = {
-  readonly cells: readonly string[];
-  readonly line: number;
-  /** In the places of cells that show something else: the whole number that they store. */
-  readonly stored?: readonly (string | undefined)[];
-  /** By a filter, or by hand. */
-  readonly isHidden?: boolean;
-};
 
 export type TableLayout = {
   readonly hasHeader: boolean;

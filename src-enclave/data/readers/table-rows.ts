@@ -3,11 +3,11 @@
 // header again. Everything else is no row, and is counted with its line: a guess would shift one patient's words to another.
 
 import { nameColumns } from './column-names.ts';
-import { extent } from './header.ts';
+import { extent, type TableRecord } from './header.ts';
 import { isPageLine } from './page-lines.ts';
 import type { RowLog } from './row-log.ts';
 import type { RowErrorKind, SourceRecord } from './source-types.ts';
-import type { TableLayout, TableRecord } from './table-layout.ts';
+import type { TableLayout } from './table-layout.ts';
 
 /** Blank lines and lines of one cell that are waited through, to see whether the table goes on. */
 const mostAfter = 1000;

@@ -4,7 +4,7 @@
 
 import { allSheets } from '../../protocol/datasets/source-kinds.ts';
 import { columnsKey } from './column-names.ts';
-import { extent, headerNaming } from './header.ts';
+import { extent, headerNaming, type TableRecord } from './header.ts';
 import { openOds } from './ods.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { Sheet } from './sheet-rows.ts';
@@ -13,7 +13,7 @@ import { checkUnchanged } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
 import { layOutTable } from './table-layout.ts';
-import type { TableLayout, TableRecord } from './table-layout.ts';
+import type { TableLayout } from './table-layout.ts';
 import { TableRows } from './table-rows.ts';
 import { TextStore } from './text-store.ts';
 import { openXlsx } from './xlsx.ts';

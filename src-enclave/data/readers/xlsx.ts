@@ -6,11 +6,11 @@ import { CellRuns } from './documents/cell-runs.ts';
 import { RowCells } from './sheet-rows.ts';
 import { MergedCells, findMerged } from './merged-cells.ts';
 import type { Sheet } from './sheet-rows.ts';
-import type { TableRecord } from './table-layout.ts';
 import { TextStore } from './text-store.ts';
 import { XmlReader, damagedDocument } from './xml.ts';
 import type { XmlHandler } from './xml.ts';
 import type { ZipPackage } from './zip-package.ts';
+import type { TableRecord } from './header.ts';
 
 type Shared = {
   readonly texts: SharedTexts;

@@ -2,7 +2,7 @@
 // runtime does it on all its threads.
 
 import { dropoutScale, dropoutThreshold } from '../dropout.ts';
-import type { NodeWriter } from './held-weights.ts';
+import type { NodeWriter } from './node-writer.ts';
 
 export function addDropoutMask({ add, byte, float }: NodeWriter, rate: number, draws: string, output: string): void {
   const threshold = dropoutThreshold(rate);

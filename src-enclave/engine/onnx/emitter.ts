@@ -7,10 +7,11 @@ import type { Shape } from '../../tensor/operation.ts';
 import { addDropoutMask } from './dropout-nodes.ts';
 import type { LeafInput, WeightPlacement } from './emitted-program.ts';
 import { GraphConstants } from './graph-constants.ts';
-import { HeldWeights, type NodeWriter } from './held-weights.ts';
+import { HeldWeights } from './held-weights.ts';
 import { IntegerProducts, type LargestStep } from './integer-products.ts';
 import { ScaledTensors, type ScaledRows } from './scaled-rows.ts';
 import type { OnnxAttribute, OnnxInitializer, OnnxNode } from './model-writer.ts';
+import type { NodeWriter } from './node-writer.ts';
 
 const elementwise: Readonly<Record<string, string>> = {
   add: 'Add',

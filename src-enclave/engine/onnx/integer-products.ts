@@ -2,8 +2,8 @@
 // it is multiplied with is rounded row by row, each row to steps of its own, so that a text with large numbers costs the others
 // nothing. Sums are exact integers: the same on every number of threads.
 
-import type { NodeWriter } from './held-weights.ts';
 import type { ScaledRows } from './scaled-rows.ts';
+import type { NodeWriter } from './node-writer.ts';
 
 /** The largest whole number that an activation is rounded to: 63, or 127 where the processor adds such products up exactly. */
 export type LargestStep = 63 | 127;

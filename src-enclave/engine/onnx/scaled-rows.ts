@@ -5,7 +5,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { Tensor } from '../../tensor/graph.ts';
 import type { OperationOf } from '../../tensor/operation.ts';
-import type { NodeWriter } from './held-weights.ts';
+import type { NodeWriter } from './node-writer.ts';
 
 /** `rows` [n, width], each to be multiplied by its `scale` [n, 1]; null: they are what they are. */
 export type ScaledRows = {

@@ -8,8 +8,8 @@ import type { Reading } from '../../protocol/options/reading.ts';
 import { wordsIn, type Stretch } from '../../protocol/tasks/spans/words.ts';
 import { TextTooLong, type FreshText } from '../../training/batching/encode.ts';
 import { passagesOf } from '../../training/batching/passages.ts';
-import { upTo } from '../../training/batching/windows.ts';
 import { tagsOf } from './tags.ts';
+import { upTo } from '../../training/batching/cut-windows.ts';
 
 type Pieces = (word: string) => readonly number[];
 

@@ -8,7 +8,7 @@ import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodeOptions } from '../batching/encode.ts';
 import { predictedClass } from '../evaluation/metrics.ts';
-import { cutIntoWindows } from '../batching/windows.ts';
+import { cutIntoWindows } from '../batching/cut-windows.ts';
 
 type Reader = {
   readonly definition: Pick<ModelDefinition, 'config' | 'words'>;

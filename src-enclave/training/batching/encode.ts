@@ -13,7 +13,7 @@ import type { Task } from '../../protocol/results/run-events.ts';
 import type { Target } from '../../model/objectives/objective.ts';
 import { objectives } from '../../model/objectives/index.ts';
 import type { TokenIds } from './token-pool.ts';
-import { cutIntoWindows } from './windows.ts';
+import { cutIntoWindows } from './cut-windows.ts';
 
 export type EncodedText = {
   readonly ids: TokenIds;

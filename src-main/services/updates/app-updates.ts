@@ -4,8 +4,8 @@
 import { Failure } from '../../../src-enclave/base/failure.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Updates } from '../../contract/updates.ts';
-import { releaseSource } from './release-source.ts';
-import { UpdateFailure, type Updater } from './updater.ts';
+import { releaseSource, UpdateFailure } from './release-source.ts';
+import { type Updater } from './updater.ts';
 
 type AppUpdatesOptions = {
   readonly updater: Updater;

@@ -4,7 +4,20 @@
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
 import { hasCode } from '../../../src-enclave/base/failure.ts';
-import { UpdateFailure } from './updater.ts';
+import type { Updates } from '../../contract/updates.ts';
+
+type Problem = NonNullable<Updates['problem']>;
+
+/** Why there is no new version: told of by its problem, whose words the window has. */
+export class UpdateFailure extends Error {
+  override readonly name = 'UpdateFailure';
+  readonly problem: Problem;
+
+  constructor(problem: Problem, options?: ErrorOptions) {
+    super(problem, options);
+    this.problem = problem;
+  }
+}
 
 export type ReleaseSource = {
   /** @throws UpdateFailure unreachable, nothing-there; also while it is read. */

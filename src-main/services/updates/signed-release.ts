@@ -7,7 +7,7 @@ import { createWriteStream } from 'node:fs';
 import { Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ReleaseSource } from './release-source.ts';
-import { UpdateFailure } from './updater.ts';
+import { UpdateFailure } from './release-source.ts';
 
 const signatureEnding = '.sig';
 

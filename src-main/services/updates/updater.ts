@@ -13,16 +13,3 @@ export type Updater = {
   /** Ends the app in order, puts what was downloaded in its place, and starts that. */
   readonly install: () => void;
 };
-
-type Problem = NonNullable<Updates['problem']>;
-
-/** Why there is no new version: told of by its problem, whose words the window has. */
-export class UpdateFailure extends Error {
-  override readonly name = 'UpdateFailure';
-  readonly problem: Problem;
-
-  constructor(problem: Problem, options?: ErrorOptions) {
-    super(problem, options);
-    this.problem = problem;
-  }
-}

@@ -14,9 +14,9 @@ import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { columnCounts, problemsOf, usesFor, withUse } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
-import type { PageProps } from './import-screen.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
 import { useProblemWords } from './problem-words.ts';
+import type { PageProps } from './page-props.ts';
 
 /** The name that the reader of folders gives it. */
 const fileColumn = 'file';

@@ -20,13 +20,13 @@ import { useDecisionChoices } from './decision-choices.ts';
 import { IdentifiersTable } from './identifiers-table.tsx';
 import { ImportFrame } from './import-frame.tsx';
 import { problemsOf } from './import-forms.ts';
-import type { PageProps } from './import-screen.tsx';
 import { ModelCard } from './model-card.tsx';
 import { PatternsCard } from './patterns-card.tsx';
 import { useNoteWords, useProblemWords, useRowErrorWords } from './problem-words.ts';
 import { ReviewDialog } from './review-dialog.tsx';
 import { SampleCard } from './sample-card.tsx';
 import { WorkLine } from './work-line.tsx';
+import type { PageProps } from './page-props.ts';
 
 const refusing = new Set(['language-not-covered']);
 

@@ -2,7 +2,7 @@
 // moves between them, and is kept on this computer at each.
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
-import type { ImportForms, ImportPage, ImportView } from '../../../src-main/contract/index.ts';
+import type { ImportPage, ImportView } from '../../../src-main/contract/index.ts';
 import { importSteps } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -25,6 +25,7 @@ import { SignedPage } from './signed-page.tsx';
 import { SourcePage } from './source-page.tsx';
 import { SplitPage } from './split-page.tsx';
 import { useImportForms } from './use-import-forms.ts';
+import type { PageProps } from './page-props.ts';
 
 type ImportScreenProps = { readonly id: string | null; readonly page: ImportPage | null };
 
@@ -66,22 +67,6 @@ export function ImportScreen({ id, page }: ImportScreenProps): ReactElement {
 function currentPage({ step }: ImportView): ImportPage {
   return importSteps.find(({ id }) => id === step)?.page ?? 'sign-off';
 }
-
-export type PageProps = {
-  readonly view: ImportView;
-  readonly forms: ImportForms;
-  readonly change: (forms: Partial<ImportForms>) => void;
-  /** Keeps the answers of the page, with what is given besides; undefined when that failed. */
-  readonly save: (more?: Partial<ImportForms>) => Promise<ImportView | undefined>;
-  readonly next: () => Promise<void>;
-  readonly isSaving: boolean;
-  readonly frame: {
-    readonly view: ImportView;
-    readonly onPage: (page: ImportPage) => void;
-    readonly onBack?: () => void;
-    readonly onClose: () => void;
-  };
-};
 
 type ImportPagesProps = { readonly view: ImportView; readonly page: ImportPage };
 

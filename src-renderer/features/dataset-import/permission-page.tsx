@@ -22,8 +22,8 @@ import { approvalsFor, firstDay, momentOf, recordDates, studiesOf } from '../gov
 import { UseFields } from '../governance/use-fields.tsx';
 import { dateProblem, isWhole, problemsOf } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
-import type { PageProps } from './import-screen.tsx';
 import { useProblemWords } from './problem-words.ts';
+import type { PageProps } from './page-props.ts';
 
 export function PermissionPage(props: PageProps): ReactElement {
   const { view, forms, change, next, isSaving, frame } = props;

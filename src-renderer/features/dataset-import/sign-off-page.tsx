@@ -20,10 +20,10 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { studiesOf } from '../governance/record-facts.ts';
 import { ImportFrame } from './import-frame.tsx';
-import type { PageProps } from './import-screen.tsx';
 import { Draft } from './permission-page.tsx';
 import { useProblemWords } from './problem-words.ts';
 import { WorkLine } from './work-line.tsx';
+import type { PageProps } from './page-props.ts';
 
 export function SignOffPage(props: PageProps): ReactElement {
   const { view, forms, change, save, isSaving, frame } = props;

@@ -23,8 +23,8 @@ import { FirstRowsCard } from './first-rows.tsx';
 import { ImportFrame } from './import-frame.tsx';
 import { isWhole } from './import-forms.ts';
 import { useNoteWords } from './problem-words.ts';
-import type { PageProps } from './import-screen.tsx';
 import { SheetSelect } from './sheet-select.tsx';
+import type { PageProps } from './page-props.ts';
 
 export function SourcePage({ view, forms, change, save, next, isSaving, frame }: PageProps): ReactElement {
   const { t, language } = useTexts();

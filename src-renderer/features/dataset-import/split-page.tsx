@@ -20,9 +20,9 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { AnswersTable } from '../data/answers-table.tsx';
 import { problemsOf } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
-import type { PageProps } from './import-screen.tsx';
 import { useProblemWords, useRowErrorWords } from './problem-words.ts';
 import { WorkLine } from './work-line.tsx';
+import type { PageProps } from './page-props.ts';
 
 const shares = ['80/10/10', '70/15/15', '60/20/20', '90/5/5'] as const;
 type Share = (typeof shares)[number];

@@ -6,9 +6,9 @@ import { describe, expect, it } from 'vitest';
 import { bindingFor } from '../../../src-enclave/attestation/connection-binding.ts';
 import { verifyNitro } from '../../../src-enclave/attestation/aws-nitro/verify.ts';
 import { nsmProvider } from '../../../src-enclave/server/evidence/nsm.ts';
-import { openProvider } from '../../../src-enclave/server/evidence/provider.ts';
 import { makeNitroDocument, nitroRoot } from '../../support/made-nitro.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { openProvider } from '../../../src-enclave/server/evidence/open-provider.ts';
 
 const refusal = (code: string, message: RegExp = /./): unknown =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });

@@ -5,8 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { bindingFor } from '../../../src-enclave/attestation/connection-binding.ts';
 import { verifyEvidenceFile, type FileKind } from '../../../src-enclave/attestation/evidence-file.ts';
 import { productVersion } from '../../../src-enclave/base/assets.ts';
-import { bounded, openProvider, type ProviderOptions } from '../../../src-enclave/server/evidence/provider.ts';
+import { type ProviderOptions } from '../../../src-enclave/server/evidence/provider.ts';
 import { simulatedProvider } from '../../../src-enclave/server/evidence/simulated.ts';
+import { bounded, openProvider } from '../../../src-enclave/server/evidence/open-provider.ts';
 
 const options: ProviderOptions = { tsmFolder: '/nowhere', collateralFiles: [], nsmHelper: null };
 const reportData = new Uint8Array(64).fill(0xfb);

@@ -6,7 +6,6 @@ import { describe, expect, it } from 'vitest';
 import { bindingFor } from '../../../src-enclave/attestation/connection-binding.ts';
 import { verifyEvidenceFile } from '../../../src-enclave/attestation/evidence-file.ts';
 import type { EvidenceMessage } from '../../../src-enclave/channel/evidence-message.ts';
-import { openProvider } from '../../../src-enclave/server/evidence/provider.ts';
 import { tsmProvider, type ReportEntries } from '../../../src-enclave/server/evidence/tsm.ts';
 import { genuine, hasGenuineEvidence } from '../../support/genuine-evidence.ts';
 import { makeQuote } from '../../support/made-quotes.ts';
@@ -21,6 +20,7 @@ import {
   littleEndian,
   type EntryFiles,
 } from './fake-kernel.ts';
+import { openProvider } from '../../../src-enclave/server/evidence/open-provider.ts';
 
 const refusal = (code: string, message: RegExp = /./): unknown =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });

@@ -1,0 +1,16 @@
+// What the steps of an import on the terminal work with.
+
+import type { ImportProgress } from '../protocol/datasets/import-view.ts';
+import type { HospitalData } from '../registry/hospital-data.ts';
+import type { TryTraining } from '../registry/training-sample.ts';
+import type { Detectors } from '../runs/word-detectors.ts';
+
+export type ImportSession = {
+  readonly data: HospitalData;
+  readonly say: (lines: readonly string[]) => void;
+  readonly signal: AbortSignal;
+  readonly onProgress: (progress: ImportProgress) => void;
+  readonly tryTraining: TryTraining;
+  readonly detectors: Detectors;
+  readonly openDetector: Detectors['open'];
+};
