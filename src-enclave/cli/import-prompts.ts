@@ -7,7 +7,6 @@ import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
 import { hasPair, hasTarget, specOf } from '../protocol/tasks/index.ts';
-import type { ImportSession } from './import-session.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
 import { describeProblem, describeReading, describeSplit, describeTraining } from './import-words.ts';
