@@ -16,7 +16,7 @@ const floors: readonly (readonly string[])[] = [
   ['server', 'flower'],
   ['host', 'report'],
   ['runs'],
-  ['studies', 'bench'],
+  ['studies', 'bench', 'export'],
   ['simulation'],
   ['cli', 'client'],
 ];

@@ -14,6 +14,7 @@ import {
 import { acceleratorFlags, benchFlags, benchShieldedFlags } from './bench-flags.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { exportExamples, exportFlags } from './export-flags.ts';
 import {
   doctorFlags,
   evaluateFlags,
@@ -247,6 +248,14 @@ const commands: readonly CommandText[] = [
     flags: generateFlags,
     examples: generateExamples,
     run: async (asked, question = '') => await (await import('./generate-command.ts')).runGenerate(question, asked),
+  },
+  {
+    name: 'export',
+    arguments: { '[adapter]': 'folder of a run, of a study or of an adapter' },
+    summary: 'write a model for llama.cpp, Ollama, transformers or ONNX Runtime',
+    flags: exportFlags,
+    examples: exportExamples,
+    run: async (asked, adapter) => await (await import('./export-command.ts')).runExport(adapter ?? null, asked),
   },
   {
     name: 'model',

@@ -10,7 +10,7 @@ import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { joinParameters, sharedFloats, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { loadAdapter, saveAdapter } from '../../src-enclave/model/adapters/adapter-files.ts';
-import { mergeLora } from '../support/merge-lora.ts';
+import { mergedWeights } from '../../src-enclave/export/merged-weights.ts';
 import { isEncoder } from '../../src-enclave/model/config.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
@@ -222,9 +222,8 @@ describe.each(all.filter(isBuilt))('$model/$name', ({ model, name }) => {
   });
 
   it.runIf(definition.adapterConfig.kind === 'lora')('merges as merge_and_unload does', () => {
-    const config = expectDefined(definition.adapterConfig.kind === 'lora' ? definition.adapterConfig : null, 'lora');
-    const base = (weight: string): Float32Array => checkpoint.weights.read(weight);
-    const merged = mergeLora(config, definition.adaptable, parameters, base);
+    const tensors = mergedWeights({ definition, parameters, checkpoint });
+    const merged = new Map(tensors.map((own) => [own.name, { shape: own.shape, values: own.read() }]));
     const expected = readSafetensorsFile(join(folder, 'merged.safetensors'));
     // A tied output is the table of embeddings.
     const tiedTo = (key: string): string =>
@@ -237,23 +236,10 @@ describe.each(all.filter(isBuilt))('$model/$name', ({ model, name }) => {
       return { shape: [columns, rows], values };
     };
     for (const [key, tensor] of expected.tensors) {
-      const mine =
-        asStored(merged.get(tiedTo(key))) ??
-        parameters.get(`base_model.model.${key}`) ??
-        parameters.get(`base_model.model.${key.replace(/bias$/, 'base_layer.bias')}`);
+      const mine = parameters.get(`base_model.model.${key}`) ?? asStored(merged.get(tiedTo(key)));
       expect(tensor.shape, key).toEqual(mine?.shape);
       expect(largestDifference(mine?.values, floats(expected, key)), key).toBeLessThan(1e-6);
     }
-  });
-
-  const { adapterConfig } = definition;
-  it.runIf(adapterConfig.kind === 'lora' && !adapterConfig.trainsLengths)('unmerges again', () => {
-    if (adapterConfig.kind !== 'lora') return;
-    const base = (weight: string): Float32Array => checkpoint.weights.read(weight);
-    const merged = mergeLora(adapterConfig, definition.adaptable, parameters, base);
-    const read = (weight: string): Float32Array => expectDefined(merged.get(weight), weight).values;
-    const unmerged = mergeLora(adapterConfig, definition.adaptable, parameters, read, -1);
-    for (const [key, { values }] of unmerged) expect(largestDifference(values, base(key)), key).toBeLessThan(1e-5);
   });
 
   it('saves what it loaded, tensor file byte for byte and every field of the configuration', async () => {

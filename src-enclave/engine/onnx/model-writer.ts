@@ -17,8 +17,8 @@ export type OnnxNode = {
 export type OnnxValue = {
   readonly name: string;
   readonly type: OnnxType;
-  /** Null for a size that differs from call to call. */
-  readonly shape: readonly (number | null)[];
+  /** Null, or a name, for a size that differs from call to call. */
+  readonly shape: readonly (number | string | null)[];
 };
 export type OnnxInitializer = Omit<OnnxValue, 'shape'> & {
   readonly shape: readonly number[];
@@ -78,7 +78,8 @@ function writeValue(writer: Writer, value: OnnxValue): void {
       message(tensor, 2, (shape) => {
         for (const size of value.shape)
           message(shape, 1, (dimension) => {
-            if (size !== null) dimension.uint32(varintTag(1)).int64(size);
+            if (typeof size === 'string') dimension.uint32(bytesTag(2)).string(size);
+            else if (size !== null) dimension.uint32(varintTag(1)).int64(size);
           });
       });
     }),

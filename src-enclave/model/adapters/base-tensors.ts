@@ -4,6 +4,7 @@
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { expectedTensors } from '../family-tensors.ts';
 import type { ModelDefinition } from '../model-definition.ts';
+import { isStoredTurned } from '../weights/renamed-store.ts';
 
 /** With `bias: all`, the wrapper's two copies of a bias are saved beside the one that counts. */
 const copy = /\.(?:modules_to_save|original_module)\./;
@@ -24,11 +25,9 @@ export function baseTensorsOf(
   const { config } = definition;
   const files = new Map<string, NamedTensor>();
   const changed = new Map<string, NamedTensor>();
-  // GPT-2's linears are stored the other way round there.
-  const isTurned = (name: string): boolean => config.architecture === 'gpt2' && /\.c_\w+\.weight$/.test(name);
   const own = new Map(
     expectedTensors(config)
-      .filter(({ name }) => !isTurned(name))
+      .filter(({ name }) => !isStoredTurned(config, name))
       .map(({ name, shape }) => [definition.moduleName(name), { name, shape }]),
   );
   for (const [file, tensor] of tensors) {

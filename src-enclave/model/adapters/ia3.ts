@@ -12,7 +12,7 @@ export type Ia3Config = {
   readonly targets: readonly { readonly module: string; readonly scales: 'inputs' | 'outputs' }[];
 };
 
-const scaleName = (module: string): string => `base_model.model.${module}.ia3_l`;
+export const scaleName = (module: string): string => `base_model.model.${module}.ia3_l`;
 
 export function ia3Adapter(
   { targets }: Ia3Config,

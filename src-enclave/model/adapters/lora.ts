@@ -26,7 +26,7 @@ export type LoraConfig = {
   readonly trainsLengths?: boolean;
 };
 
-type LoraTarget = { readonly site: LinearSite; readonly rank: number; readonly scale: number };
+export type LoraTarget = { readonly site: LinearSite; readonly rank: number; readonly scale: number };
 
 function endsWithModule(path: string, name: string): boolean {
   return path === name || path.endsWith(`.${name}`);

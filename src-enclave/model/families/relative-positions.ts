@@ -48,7 +48,7 @@ export function distanceBias(graph: Graph, { table, buckets }: Bias, heads: numb
   );
   const values = op.gather(
     graph.weight(table, [buckets, heads]),
-    graph.constant(`distances ${tokens} ${buckets}`, [tokens * tokens], rows),
+    op.reshape(graph.constant(`distances ${tokens} ${buckets}`, [tokens, tokens], rows), [rows.length]),
   );
   return op.reshape(op.transpose(values, [1, 0]), [1, heads, tokens, tokens]);
 }

@@ -33,7 +33,7 @@ const COMPANIONS: ReadonlySet<string> = new Set([
   ...weightFileNames.map(({ index }) => index),
   'README.md',
 ]);
-const LICENCE = /^LICEN[CS]E([._-][A-Za-z0-9._-]{0,40})?$/i;
+export const LICENCE = /^LICEN[CS]E([._-][A-Za-z0-9._-]{0,40})?$/i;
 
 type ModelStoreOptions = {
   readonly embedded?: Readonly<Record<string, string>>;

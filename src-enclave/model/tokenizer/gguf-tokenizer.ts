@@ -38,18 +38,18 @@ const splitting = (digits: string): unknown => ({
   invert: false,
 });
 
-/** Mistral's rule since Nemo: upper and lower case part words, each digit stands alone. */
-const TEKKEN: unknown = {
+/** GPT-4o's and Phi-4-mini's rule, and Mistral's since Nemo: upper and lower case part words. */
+const splittingByCase = (endings: string, digits: string): unknown => ({
   type: 'Split',
   pattern: {
     Regex:
-      '[^\\r\\n\\p{L}\\p{N}]?[\\p{Lu}\\p{Lt}\\p{Lm}\\p{Lo}\\p{M}]*[\\p{Ll}\\p{Lm}\\p{Lo}\\p{M}]+|' +
-      '[^\\r\\n\\p{L}\\p{N}]?[\\p{Lu}\\p{Lt}\\p{Lm}\\p{Lo}\\p{M}]+[\\p{Ll}\\p{Lm}\\p{Lo}\\p{M}]*|' +
-      '\\p{N}| ?[^\\s\\p{L}\\p{N}]+[\\r\\n/]*|\\s*[\\r\\n]+|\\s+(?!\\S)|\\s+',
+      `[^\\r\\n\\p{L}\\p{N}]?[\\p{Lu}\\p{Lt}\\p{Lm}\\p{Lo}\\p{M}]*[\\p{Ll}\\p{Lm}\\p{Lo}\\p{M}]+${endings}|` +
+      `[^\\r\\n\\p{L}\\p{N}]?[\\p{Lu}\\p{Lt}\\p{Lm}\\p{Lo}\\p{M}]+[\\p{Ll}\\p{Lm}\\p{Lo}\\p{M}]*${endings}|` +
+      `${digits}| ?[^\\s\\p{L}\\p{N}]+[\\r\\n/]*|\\s*[\\r\\n]+|\\s+(?!\\S)|\\s+`,
   },
   behavior: 'Isolated',
   invert: false,
-};
+});
 
 /** @throws Failure tokenizer-invalid when parts are missing, model-unsupported for other kinds and splitting rules. */
 export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, fileName: string): unknown {
@@ -189,7 +189,13 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
     case 'falcon3':
       return { preTokenizer: sequence(splitting('\\p{N}{1,3}'), joined), isWholeWordFirst: true };
     case 'tekken':
-      return { preTokenizer: sequence(TEKKEN, joined), isWholeWordFirst: true };
+      return { preTokenizer: sequence(splittingByCase('', '\\p{N}'), joined), isWholeWordFirst: true };
+    case 'gpt-4o':
+      return {
+        preTokenizer: sequence(splittingByCase("(?i:'s|'t|'re|'ve|'m|'ll|'d)?", '\\p{N}{1,3}'), joined),
+        isWholeWordFirst: false,
+      };
+    case 'dbrx':
     case 'glm4':
     case 'chatglm-bpe':
       return { preTokenizer: sequence(splitting('\\p{N}{1,3}'), joined), isWholeWordFirst: false };
@@ -204,9 +210,22 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
       throw new Failure(
         'model-unsupported',
         `${fileName} splits text by the rule ${JSON.stringify(pre.slice(0, 60))}; supported are default, gpt-2, ` +
-          'llama-bpe, smollm, qwen2, tekken and glm4.',
+          'llama-bpe, smollm, qwen2, tekken, gpt-4o, dbrx and glm4.',
       );
   }
+}
+
+/** What llama.cpp calls the pre_tokenizer of a tokenizer.json with byte-level BPE; null where it is none of those here. */
+export function splittingName(preTokenizer: unknown, isWholeWordFirst: boolean): string | null {
+  const stepsOf = (rule: unknown): string =>
+    JSON.stringify(rule ?? null)
+      .match(
+        /"Regex":"(?:[^"\\]|\\.)*"|"type":"(?!Sequence)\w+"|"(?:use_regex":false|add_prefix_space":true|individual_digits":true)/g,
+      )
+      ?.toSorted()
+      .join() ?? '';
+  const names = ['gpt-2', 'smollm', 'qwen2', 'tekken', 'gpt-4o', isWholeWordFirst ? 'llama-bpe' : 'dbrx'];
+  return names.find((name) => stepsOf(splittingRule(name, '').preTokenizer) === stepsOf(preTokenizer)) ?? null;
 }
 
 function sequence(...pretokenizers: readonly unknown[]): unknown {

@@ -41,7 +41,7 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
 const addedSchema = z.looseObject({ added_tokens: z.array(z.looseObject({ id: z.number(), content: z.string() })) });
 
 /** The sizes of Gemma 3 that see no images share the tokenizer of those that do, and have no embedding for its last token. */
-function withoutImageToken(json: unknown, modelVocabSize: number): unknown {
+export function withoutImageToken(json: unknown, modelVocabSize: number): unknown {
   const { data } = addedSchema.safeParse(json);
   if (data === undefined) return json;
   const kept = data.added_tokens.filter(({ id, content }) => id < modelVocabSize || content !== '<image_soft_token>');

@@ -56,7 +56,9 @@ function specialTokens(vocabulary: Vocabulary, names: readonly string[]): readon
   return [...new Set(names)]
     .flatMap((content) => {
       const id = vocabulary.get(content);
-      return id === undefined ? [] : [{ id, content, special: true, normalized: false }];
+      return id === undefined
+        ? []
+        : [{ id, content, special: true, normalized: false, single_word: false, lstrip: false, rstrip: false }];
     })
     .toSorted((left, right) => left.id - right.id);
 }

@@ -17,8 +17,7 @@ export type CanonicalStore = WeightStore & {
  * @throws Failure model-corrupt when two tensors of the file get the same canonical name.
  */
 export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAsTrained = true): CanonicalStore {
-  const isTurned = (name: string): boolean =>
-    isAsTrained && config.architecture === 'gpt2' && /\.(c_attn|c_proj|c_fc)\.weight$/.test(name);
+  const isTurned = (name: string): boolean => isAsTrained && isStoredTurned(config, name);
   const prefix = prefixOf(store, config);
   const sourceNames = new Map<string, string>();
   const tensors = new Map<string, WeightInfo>();
@@ -50,6 +49,11 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
     groups: (name) => (isTurned(name) ? null : (store.groups?.(sourceNames.get(name) ?? name) ?? null)),
     close: () => store.close(),
   };
+}
+
+/** transformers has GPT-2's linears as [in, out]. */
+export function isStoredTurned({ architecture }: ModelConfig, name: string): boolean {
+  return architecture === 'gpt2' && /\.(c_attn|c_proj|c_fc)\.weight$/.test(name);
 }
 
 function prefixOf(store: WeightStore, { weightPrefix, embeddingName }: ModelConfig): string {
@@ -91,7 +95,7 @@ function isOfClassifier(name: string, classifier: OwnClassifier | null): boolean
   return classifier !== null && [classifier.dense, classifier.output].some((module) => name.startsWith(`${module}.`));
 }
 
-function turned(values: Float32Array, rows: number, columns: number, isShared: boolean): Float32Array {
+export function turned(values: Float32Array, rows: number, columns: number, isShared: boolean): Float32Array {
   const result = allocateFloats(values.length, isShared);
   for (let row = 0; row < rows; row += 1)
     for (let column = 0; column < columns; column += 1)

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { expectDefined } from '../../../src-enclave/base/expect.ts';
 import { createRandom } from '../../../src-enclave/base/random.ts';
 import { initialValues } from '../../../src-enclave/model/adapters/adapter.ts';
 import { loraAdapter, selectLoraTargets, type LoraConfig } from '../../../src-enclave/model/adapters/lora.ts';
-import { mergeLora } from '../../support/merge-lora.ts';
 import type { LinearSite } from '../../../src-enclave/model/families/forward.ts';
-import { largestDifference } from '../../support/golden-models.ts';
 
 const site = (path: string, inputSize = 3, outputSize = 2): LinearSite => ({
   path,
@@ -116,43 +113,5 @@ describe('loraAdapter', () => {
       expect(largest).toBeGreaterThanOrEqual(least);
       expect(largest).toBeLessThanOrEqual(most);
     }
-  });
-});
-
-describe('mergeLora', () => {
-  const config = { ...plain, rank: 2, alpha: 3, targets: ['query'] };
-  const random = createRandom(4, 'merge');
-  const draw = (length: number) => Float32Array.from({ length }, () => random.normal());
-  const parameters = new Map(
-    loraAdapter(config, sites).parameters.map(({ name, shape }) => [
-      name,
-      { shape, values: draw(shape.reduce((product, size) => product * size, 1)) },
-    ]),
-  );
-  const base = new Map(sites.map((item) => [`${item.path}.weight`, draw(item.inputSize * item.outputSize)]));
-  const read = (name: string): Float32Array => expectDefined(base.get(name), name);
-
-  it('adds s·B·A to the targets only, and leaves what it reads as it was', () => {
-    const before = new Map([...base].map(([name, values]) => [name, values.slice()]));
-    const merged = mergeLora(config, sites, parameters, read);
-    expect([...merged.keys()]).toEqual(
-      [0, 1, 10].map((layer) => `bert.encoder.layer.${layer}.attention.self.query.weight`),
-    );
-    const path = 'bert.encoder.layer.1.attention.self.query';
-    const a = expectDefined(parameters.get(`base_model.model.${path}.lora_A.weight`), 'A').values;
-    const b = expectDefined(parameters.get(`base_model.model.${path}.lora_B.weight`), 'B').values;
-    const expected = read(`${path}.weight`).map((value, index) => {
-      const [row, column] = [Math.floor(index / 3), index % 3];
-      const product = [0, 1].reduce((sum, k) => sum + (b[row * 2 + k] ?? 0) * (a[k * 3 + column] ?? 0), 0);
-      return value + 1.5 * product;
-    });
-    expect(largestDifference(merged.get(`${path}.weight`)?.values, expected)).toBeLessThan(1e-6);
-    expect(base).toEqual(before);
-  });
-
-  it('gives the base back when the adapter is taken out again', () => {
-    const merged = mergeLora(config, sites, parameters, read);
-    const again = mergeLora(config, sites, parameters, (name) => expectDefined(merged.get(name), name).values, -1);
-    for (const [name, { values }] of again) expect(largestDifference(values, read(name)), name).toBeLessThan(1e-6);
   });
 });

@@ -1,0 +1,167 @@
+"""Answers with the model in this folder as Cloister does: windows, word counts, calibration and threshold.
+
+    python classify.py "A text" ["Its pair"]
+
+or `Classifier(folder)(text)`. Needs onnxruntime, tokenizers and safetensors. It masks no identifiers.
+"""
+
+import collections, json, math, pathlib, re, sys, unicodedata, zlib
+from collections.abc import Callable, Iterator
+
+import numpy, onnxruntime, safetensors.numpy, tokenizers
+
+Ids = list[int]
+# Where a sentence ends, else a line, else a word.
+BOUNDARIES = [r"(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)", r"(?=\n)", r"(?<=\S)(?=\s)"]
+
+
+def pieces(text: str, tokenize: Callable[[str], Ids], room: int, level: int = 0) -> Iterator[Ids]:
+    for piece in filter(None, re.split(BOUNDARIES[level], text)):
+        ids = tokenize(piece)
+        if len(ids) <= room or level == 2:
+            yield from (ids[start : start + room] for start in range(0, len(ids), room))
+        else:
+            yield from pieces(piece, tokenize, room, level + 1)
+
+
+def passages(text: str, tokenize: Callable[[str], Ids], room: int) -> list[Ids]:
+    found: list[Ids] = [[]]
+    for ids in pieces(text, tokenize, room):
+        if len(found[-1]) + len(ids) > room:
+            found.append([])
+        found[-1] += ids
+    return found
+
+
+def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials: int) -> list[list[Ids]]:
+    """For each window, its ids of one text or of both."""
+    whole, room = [tokenize(text) for text in texts], window - specials
+    if sum(map(len, whole)) <= room:
+        return [whole]
+    if len(texts) == 1:
+        return [[ids] for ids in passages(texts[0], tokenize, window // 2 - specials)]
+    order = 1 if len(whole[0]) <= len(whole[1]) else -1
+    shorter, longer = texts[::order]
+    few = passages(shorter, tokenize, room // 2)
+    many = passages(longer, tokenize, room - max(map(len, few)))
+    count = max(len(few), len(many))
+    return [[some[place * len(some) // count] for some in (few, many)][::order] for place in range(count)]
+
+
+def word_logits(tensors, *texts):
+    found = [re.findall(r"[\u3400-\u9fff]|[^\W_\u3400-\u9fff]+", text.lower()) for text in texts]
+    words = [zlib.crc32(word.encode(), number) for number, own in enumerate(found) for word in own]
+    counts = collections.Counter(term % 2**24 for term in words + [31 * a + b + 1 for a, b in zip(words, words[1:])])
+    values = {i: (1 + math.log(counts[term])) * tensors["idf"][i] for i, term in enumerate(tensors["terms"]) if term in counts}
+    length = math.hypot(*values.values())
+    return [bias + sum(v / length * tensors["weight"][i][label] for i, v in values.items()) for label, bias in enumerate(tensors["bias"])]
+
+def decide(logits, decision):
+    finding = decision.get("finding")
+    scaled = [decision.get("scale", 1) * logit for logit in logits]
+    if finding:
+        scaled[finding["label"]] += finding["shift"]
+    shares = [math.exp(logit - max(scaled)) for logit in scaled]
+    probabilities = [share / sum(shares) for share in shares]
+    if not finding:
+        return probabilities.index(max(probabilities)), probabilities
+    is_found = probabilities[finding["label"]] >= finding["threshold"]
+    return finding["label"] if is_found else 1 - finding["label"], probabilities
+
+
+def words_in(text):
+    """Where each word begins and ends: a run of letters and digits, or any other sign or Chinese or Japanese character."""
+    def kind(letter):
+        category = unicodedata.category(letter)
+        if letter.isspace() or category in ("Cc", "Cf"):
+            return " "
+        return "w" if category[0] in "LMN" and not re.match("[\u3040-\u30ff\u3400-\u9fff]", letter) else "."
+    return [found.span() for found in re.finditer(r"w+|\.", "".join(map(kind, text)))]
+
+
+def best_tags(logits):
+    """Viterbi: the likeliest tags in which every I continues its label. 0 is O; label n has 2n + 1 for B and 2n + 2 for I."""
+    tags = numpy.arange(logits.shape[1])
+    scores, paths = numpy.where(tags == 0, 0, -numpy.inf), []
+    for row in logits:
+        own = numpy.where(scores > scores[tags - 1], tags, tags - 1)
+        paths.append(numpy.where((tags > 0) & (tags % 2 == 0), own, scores.argmax()))
+        scores = scores[paths[-1]] + row
+    found = [scores.argmax()]
+    for path in reversed(paths):
+        found.append(path[found[-1]])
+    return found[-2::-1]
+
+
+class Classifier:
+    def __init__(self, folder=pathlib.Path(__file__).parent):
+        folder = pathlib.Path(folder)
+        read = lambda name: json.loads((folder / name).read_text("utf-8")) if (folder / name).exists() else {}
+        self.card, self.decision = read("cloister.json"), read("decision.json")
+        self.tokenizer = tokenizers.Tokenizer.from_file(str(folder / "tokenizer.json"))
+        self.session = onnxruntime.InferenceSession(str(folder / "model.onnx"))
+        words = safetensors.numpy.load_file(folder / "word_head.safetensors") if self.card.get("words") else {}
+        self.words = {name: tensor.tolist() for name, tensor in words.items()}
+
+    def windows(self, texts):
+        """Token ids and token types of each window."""
+        card, tokenizer = self.card, self.tokenizer
+        if "window" not in card:
+            tokenizer.enable_truncation(card["maxTokens"], strategy="only_second" if card.get("task") == "context" else "longest_first")
+            encoded = tokenizer.encode(*texts)
+            return [(encoded.ids, encoded.type_ids)]
+        shape = tokenizer.encode(*["a"] * len(texts))
+        slots = [(slot, own, kind) for at, (slot, own, kind) in enumerate(zip(shape.sequence_ids, shape.ids, shape.type_ids))
+                 if slot is None or slot not in shape.sequence_ids[:at]]
+        tokenize = lambda text: tokenizer.encode(text, add_special_tokens=False).ids
+        rows, tokens = [], 0
+        for parts in cut(list(texts), tokenize, card["window"], shape.sequence_ids.count(None)):
+            pairs = [(token, kind) for slot, own, kind in slots for token in ([own] if slot is None else parts[slot])]
+            tokens += len(pairs)
+            if not rows or tokens <= card["maxTokens"]:
+                rows.append(tuple(zip(*pairs)))
+            elif card.get("whole"):
+                raise ValueError(f"The text has more than {card['maxTokens']} tokens.")
+        return rows
+
+    def logits(self, ids, types):
+        given = {"input_ids": ids, "token_type_ids": types, "attention_mask": [1] * len(ids)}
+        inputs = {name: numpy.array([row], numpy.int64) for name, row in given.items()}
+        # They count for `probabilities` only. Here they are added once the windows are pooled.
+        inputs["word_logits"] = numpy.zeros((1, len(self.card["labels"])), numpy.float32)
+        return self.session.run(["logits"], {one.name: inputs[one.name] for one in self.session.get_inputs()})[0][0]
+
+    def spans(self, text):
+        """`start` and `end` count the characters of the text."""
+        ids_of = lambda word: self.tokenizer.encode(" " + unicodedata.normalize("NFC", word), add_special_tokens=False).ids
+        tokenize = lambda part: [token for start, end in words_in(part) for token in ids_of(part[start:end])]
+        first, *_, last = self.tokenizer.encode("").ids
+        parts = passages(text, tokenize, self.card.get("window", self.card["maxTokens"]) - 2)
+        if sum(len(ids) + 2 for ids in parts) > self.card["maxTokens"]:
+            raise ValueError(f"The text has more than {self.card['maxTokens']} tokens.")
+        rows = numpy.concatenate([self.logits([first, *ids, last], [0] * (len(ids) + 2))[1:-1] for ids in parts])
+        words = [(start, end, count) for start, end in words_in(text) if (count := len(ids_of(text[start:end])))]
+        logits = rows[numpy.cumsum([0] + [count for *_, count in words])[:-1]].astype(numpy.float64)
+        found = []
+        for (start, end, _), tag, row in zip(words, best_tags(logits), logits):
+            probability = math.exp(row[tag] - numpy.logaddexp.reduce(row))
+            if tag % 2:
+                found.append({"start": start, "end": end, "label": self.card["labels"][tag // 2], "probability": probability})
+            elif tag:
+                found[-1].update(end=end, probability=min(probability, found[-1]["probability"]))
+        return {"spans": found}
+
+    def __call__(self, *texts):
+        """The label of one text or pair, and the probability of each label; or the spans of one text."""
+        if self.card.get("pooling") == "tokens":
+            return self.spans(*texts)
+        rows = numpy.array([self.logits(*window) for window in self.windows(texts)], numpy.float64)
+        logits = (numpy.logaddexp.reduce(4 * rows) - math.log(len(rows))) / 4
+        if self.words:
+            logits += word_logits(self.words, *texts)
+        label, probabilities = decide(logits.tolist(), self.decision)
+        return {"label": self.card["labels"][label], "probabilities": dict(zip(self.card["labels"], probabilities))}
+
+
+if __name__ == "__main__":
+    print(json.dumps(Classifier()(*sys.argv[1:])) if len(sys.argv) > 1 else __doc__)

@@ -1,0 +1,39 @@
+// What belongs to a classifier's answer and is no part of its network: windows, word counts, calibration and threshold.
+
+import { classesOf, isTokenHead } from '../model/model-definition.ts';
+import { readingToAsk } from '../runs/plan/choose-reading.ts';
+import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
+
+/** As transformers calls those that have no names. */
+export function labelsOf({ sidecar, published, definition }: Trained): readonly string[] {
+  return (
+    sidecar?.labels ??
+    published?.labels ??
+    Array.from({ length: classesOf(definition.head) }, (_, row) => `LABEL_${row}`)
+  );
+}
+
+/** cloister.json and decision.json, as docs/adapter-format.md describes them. */
+export function classifierFiles(trained: Trained): readonly ExportFile[] {
+  const { sidecar, decision } = trained;
+  return [
+    jsonFile('cloister.json', { ...sidecar, ...readingToAsk(trained), labels: labelsOf(trained) }),
+    ...(decision === null ? [] : [jsonFile('decision.json', decision)]),
+  ];
+}
+
+export function outsideOfModel(trained: Trained): readonly string[] {
+  const { definition, decision } = trained;
+  const { window, maxTokens } = readingToAsk(trained);
+  return [
+    window === undefined
+      ? `texts are cut at ${maxTokens} tokens`
+      : `texts of more than ${window} tokens are read in windows`,
+    ...(isTokenHead(definition.head)
+      ? ['each word is tokenised by itself and tagged at its first token, and an I follows its own label only']
+      : []),
+    ...(definition.words === null ? [] : ['word counts are added']),
+    ...(decision === null ? [] : ['probabilities are calibrated']),
+    ...(decision?.finding ? [`the label goes by a threshold of ${decision.finding.threshold.toPrecision(3)}`] : []),
+  ];
+}

@@ -1,0 +1,92 @@
+// A model's tokenizer as the keys of a GGUF file: the way back of model/tokenizer/gguf-tokenizer.ts, which names its sources.
+
+import { z } from 'zod';
+
+import type { Checkpoint } from '../model/checkpoint.ts';
+import { splittingName } from '../model/tokenizer/gguf-tokenizer.ts';
+import type { GgufValue } from '../model/weights/gguf-header.ts';
+import { ggufMetadata, tokenizerJson } from './base-files.ts';
+import { cannotHold } from './export-parts.ts';
+import type { GgufEntry, GgufKeys } from './gguf-file.ts';
+import type { TrainedTemplate } from './trained-template.ts';
+
+const tokenTypes = { normal: 1, unknown: 2, control: 3, added: 4, unused: 5, byte: 6 };
+const prefix = 'tokenizer.ggml.';
+
+const bpeSchema = z.object({
+  added_tokens: z
+    .array(z.object({ id: z.int(), content: z.string(), special: z.boolean().default(false) }))
+    .default([]),
+  normalizer: z.unknown().optional(),
+  pre_tokenizer: z.unknown().optional(),
+  model: z.object({
+    vocab: z.record(z.string(), z.int()),
+    merges: z.array(z.union([z.string(), z.array(z.string()).transform((pair) => pair.join(' '))])),
+    unk_token: z.string().nullish(),
+    byte_fallback: z.boolean().default(false),
+    ignore_merges: z.boolean().default(false),
+  }),
+});
+
+/** @throws Failure option-invalid for a tokenizer that llama.cpp would split texts otherwise with. */
+export function vocabularyKeys(checkpoint: Checkpoint, template: TrainedTemplate): GgufKeys {
+  const { start, endIds, jinja } = template;
+  const metadata = ggufMetadata(checkpoint);
+  const own = {
+    ...(metadata === null ? keysOfJson(checkpoint, template) : copiedKeys(metadata)),
+    add_bos_token: start !== null,
+    add_eos_token: false,
+    ...(start && { bos_token_id: start.id }),
+    eos_token_id: endIds[0],
+    eot_token_id: endIds[1],
+  };
+  return {
+    ...Object.fromEntries(Object.entries(own).map(([key, value]) => [prefix + key, value])),
+    'tokenizer.chat_template': jinja,
+  };
+}
+
+function copiedKeys(metadata: ReadonlyMap<string, GgufValue>): GgufKeys {
+  const entryOf = (key: string, value: GgufValue): GgufEntry => {
+    if (typeof value !== 'object') return typeof value === 'bigint' ? Number(value) : value;
+    if (typeof value[0] === 'string') return { strings: value.map(String) };
+    return key.endsWith('scores') ? { floats: value.map(Number) } : { integers: value.map(Number) };
+  };
+  const own = [...metadata].filter(([key]) => key.startsWith(prefix));
+  return Object.fromEntries(own.map(([key, value]) => [key.slice(prefix.length), entryOf(key, value)]));
+}
+
+function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKeys {
+  const { data: json } = bpeSchema.safeParse(tokenizerJson(checkpoint));
+  const pre = json?.model.byte_fallback
+    ? 'default'
+    : splittingName(json?.pre_tokenizer, json?.model.ignore_merges ?? false);
+  if (json === undefined || pre === null)
+    throw cannotHold('gguf', 'the way in which this model splits texts', 'safetensors');
+  const { vocab, merges, unk_token: unknown, byte_fallback: isSentencePiece } = json.model;
+  const tokens = Array.from({ length: checkpoint.config.vocabSize }, (_, id) => `[PAD${id}]`);
+  const types = tokens.map(() => tokenTypes.unused);
+  for (const [token, id] of Object.entries(vocab)) {
+    tokens[id] = token;
+    types[id] = isSentencePiece && /^<0x[0-9A-F]{2}>$/.test(token) ? tokenTypes.byte : tokenTypes.normal;
+  }
+  for (const { id, content, special } of json.added_tokens) {
+    tokens[id] = content;
+    // Gemma lists its runs of spaces as added, in a spelling that only merges arrive at.
+    if (!/^▁+$/.test(content))
+      types[id] = content === unknown ? tokenTypes.unknown : special ? tokenTypes.control : tokenTypes.added;
+  }
+  const common = { pre, tokens: { strings: tokens }, token_type: { integers: types } };
+  if (!isSentencePiece) return { model: 'gpt2', ...common, merges: { strings: merges } };
+  // SentencePiece joins first what has the best score: here, what the earliest merge makes.
+  const rankOf = new Map(merges.map((merge, rank) => [merge.replace(' ', ''), rank] as const).toReversed());
+  const steps = JSON.stringify([json.normalizer, json.pre_tokenizer]);
+  return {
+    model: 'llama',
+    ...common,
+    scores: { floats: tokens.map((token) => -(rankOf.get(token) ?? merges.length)) },
+    unknown_token_id: vocab[unknown ?? ''],
+    // llama.cpp puts the space after every special token; `first` only where a text begins without one.
+    add_space_prefix: /"Prepend"|"always"|"add_prefix_space":true/.test(steps) || (steps.includes('"first"') && !start),
+  };
+}

@@ -1,0 +1,226 @@
+// A decoder for llama.cpp and Ollama: merged into one GGUF file, or its LoRA alone. Keys and tensors as llama.cpp's converters write
+// them (its conversion folder, convert_lora_to_gguf.py) and its loaders read them (src/models, src/llama-adapter.cpp).
+
+import { expectDefined } from '../base/expect.ts';
+import { elementCount } from '../base/named-tensors.ts';
+import { loraNames, selectLoraTargets } from '../model/adapters/lora.ts';
+import { isEncoder, type Gpt2Config, type LlamaConfig } from '../model/config.ts';
+import { inverseFrequencies } from '../model/families/rope.ts';
+import { gemmaQueryScalar, ggufLayoutOf, unpairedRow } from '../model/weights/gguf-model.ts';
+import type { ExportFormat, Precision } from '../protocol/results/export-formats.ts';
+import { licenceFiles } from './base-files.ts';
+import { cannotHold, codeBlock, fileOf, type Exported, type ExportJob, type Trained } from './export-parts.ts';
+import { ggufFile, type GgufKeys } from './gguf-file.ts';
+import { vocabularyKeys } from './gguf-vocabulary.ts';
+import { mergedWeights, type LazyTensor } from './merged-weights.ts';
+import { blockLength, type StoredTensor } from './tensor-bytes.ts';
+import { ollamaTemplate, trainedTemplate } from './trained-template.ts';
+
+const fileTypes = { f32: 0, f16: 1, q8_0: 7, bf16: 32 };
+/** Ollama cuts a longer conversation without a word, and keeps memory for all of it. */
+const usualContext = 8192;
+
+function layoutOf(format: ExportFormat, { definition: { config, head } }: Trained) {
+  if (isEncoder(config)) throw cannotHold(format, 'an encoder with its head', 'onnx');
+  if (head.kind !== 'languageModel') throw cannotHold(format, 'a classifier', 'safetensors');
+  const layout = ggufLayoutOf(config.modelType);
+  if (layout === null) throw cannotHold(format, `a model of the type ${config.modelType}`, 'safetensors');
+  /** Of a weight, a bias or LoRA's B, whose rows are the outputs of a module. */
+  const inFileOrder = (module: string, { shape, read }: Omit<LazyTensor, 'name'>): Float32Array => {
+    const values = read();
+    if (!layout.hasPairedRows || !/\.[qk]_proj\b/.test(module)) return values;
+    const width = elementCount(shape.slice(1));
+    const paired = new Float32Array(values.length);
+    for (let row = 0; row * width < values.length; row++) {
+      const from = unpairedRow(row, config.headDim) * width;
+      paired.set(values.subarray(from, from + width), row * width);
+    }
+    return paired;
+  };
+  const nameOf = (name: string): string => expectDefined(layout.nameOf(name) ?? undefined, name);
+  return { architecture: layout.architecture, config, nameOf, inFileOrder };
+}
+
+/** Vectors and the table of positions stay float32; rows that are no whole blocks become f16, as in llama.cpp's converter. */
+function stored(tensor: LazyTensor, precision: Precision): StoredTensor {
+  if (tensor.shape.length < 2 || tensor.name.startsWith('position_embd')) return { ...tensor, precision: 'f32' };
+  const isWhole = precision !== 'q8_0' || (tensor.shape[1] ?? 0) % blockLength === 0;
+  return { ...tensor, precision: isWhole ? precision : 'f16' };
+}
+
+type Positions = { readonly keys: GgufKeys; readonly tensors: readonly LazyTensor[] };
+
+/** @throws Failure option-invalid where llama.cpp would not scale them. */
+function scaledPositions(config: LlamaConfig, architecture: string): Positions {
+  const { ropeScaling: scaling } = config;
+  if (scaling === null) return { keys: {}, tensors: [] };
+  const plain = inverseFrequencies({ ...config, ropeScaling: null });
+  const factors =
+    scaling.kind === 'factors'
+      ? Float32Array.from(scaling.factors)
+      : inverseFrequencies(config).map((scaled, at) => (plain[at] ?? 0) / scaled);
+  const named = (name: string): LazyTensor => ({
+    name: `${name}.weight`,
+    shape: [factors.length],
+    read: () => factors,
+  });
+  const amplitude = scaling.kind === 'factors' ? scaling.amplitude : undefined;
+  if (amplitude !== undefined && architecture === 'phi3')
+    return {
+      keys: {
+        'rope.scaling.attn_factor': { float: amplitude },
+        'rope.scaling.original_context_length': config.maxPositions,
+      },
+      // llama.cpp chooses by the size of its context, not of the text: both are those that were trained with.
+      tensors: [named('rope_factors_short'), named('rope_factors_long')],
+    };
+  if (amplitude === undefined && new Set(factors).size === 1)
+    return { keys: { 'rope.scaling.type': 'linear', 'rope.scaling.factor': { float: factors[0] ?? 1 } }, tensors: [] };
+  if (amplitude === undefined && architecture === 'llama') return { keys: {}, tensors: [named('rope_freqs')] };
+  throw cannotHold('gguf', 'the way in which this model scales positions', 'safetensors');
+}
+
+function slidingKeys({ sliding }: LlamaConfig): GgufKeys {
+  // Zero says that there is none.
+  if (sliding === null) return { 'attention.sliding_window': 0 };
+  const { isSliding, window, ropeTheta } = sliding;
+  const period = [...isSliding, false].indexOf(false) + 1;
+  if (isSliding.some((is, layer) => is !== ((layer + 1) % period !== 0)))
+    throw cannotHold('gguf', 'this order of sliding and full layers', 'safetensors');
+  return {
+    'attention.sliding_window': window,
+    'attention.sliding_window_pattern': period,
+    'rope.freq_base_swa': { float: ropeTheta },
+  };
+}
+
+function sizeKeys(config: LlamaConfig | Gpt2Config, architecture: string): GgufKeys {
+  const common = {
+    block_count: config.layers,
+    context_length: config.maxPositions,
+    embedding_length: config.hiddenSize,
+    feed_forward_length: config.intermediateSize,
+    'attention.head_count': config.heads,
+  };
+  if (config.architecture === 'gpt2')
+    return { ...common, 'attention.layer_norm_epsilon': { float: config.layerNormEpsilon } };
+  return {
+    ...common,
+    'attention.head_count_kv': config.keyValueHeads,
+    'attention.key_length': config.headDim,
+    'attention.value_length': config.headDim,
+    'attention.layer_norm_rms_epsilon': { float: config.rmsNormEpsilon },
+    'rope.dimension_count': config.rotaryDim,
+    'rope.freq_base': { float: config.ropeTheta },
+    ...(['gemma3', 'phi3'].includes(architecture) && slidingKeys(config)),
+  };
+}
+
+/** Gemma's norms with their 1 added; that of the queries also makes up for a scale of attention that llama.cpp would not assume. */
+function gemmaNorm(name: string, values: Float32Array, config: LlamaConfig): Float32Array {
+  const assumed = gemmaQueryScalar(config.layers, config.hiddenSize / config.heads, config.headDim);
+  const factor = name.endsWith('q_norm.weight') ? config.attentionScale * Math.sqrt(assumed) : 1;
+  return values.map((value) => (value + 1) * factor);
+}
+
+/** @throws Failure option-invalid for what the format cannot hold. */
+export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported {
+  const { checkpoint } = trained;
+  const { architecture, config, ...layout } = layoutOf('gguf', trained);
+  const isRotary = config.architecture === 'rotary';
+  const positions = isRotary ? scaledPositions(config, architecture) : { keys: {}, tensors: [] };
+  const weights = mergedWeights(trained).map((tensor): LazyTensor => {
+    const { name, shape } = tensor;
+    const isOffset = isRotary && config.normOffset === 1 && name.endsWith('norm.weight');
+    const read = () => (isOffset ? gemmaNorm(name, tensor.read(), config) : layout.inFileOrder(name, tensor));
+    return { name: name === 'lm_head.weight' ? 'output.weight' : layout.nameOf(name), shape, read };
+  });
+  const template = trainedTemplate(trained);
+  const own = Object.entries({ ...sizeKeys(config, architecture), ...positions.keys });
+  const keys = {
+    'general.architecture': architecture,
+    'general.type': 'model',
+    // llama.cpp knows by the name that Phi-3's special tokens swallow the white space after them.
+    'general.name': checkpoint.name,
+    'general.file_type': fileTypes[precision],
+    'general.quantization_version': 2,
+    ...Object.fromEntries(own.map(([key, value]) => [`${architecture}.${key}`, value])),
+    ...vocabularyKeys(checkpoint, template),
+  };
+  const tensors = [...positions.tensors, ...weights].map((tensor) => stored(tensor, precision));
+  const model = nameOf('model.gguf');
+  const modelfile = [
+    `FROM "./${model}"`,
+    `TEMPLATE """${ollamaTemplate(template)}"""`,
+    'PARAMETER temperature 0',
+    'PARAMETER repeat_penalty 1',
+    `PARAMETER num_ctx ${Math.min(config.maxPositions, usualContext)}`,
+  ];
+  return {
+    files: [
+      ggufFile('model.gguf', keys, tensors),
+      fileOf('Modelfile', `${modelfile.join('\n')}\n`),
+      ...licenceFiles(checkpoint),
+    ],
+    loading: [
+      'The file has the chat template that the model was trained with. With llama.cpp, on this computer only:',
+      ...codeBlock('sh', `llama-server --host 127.0.0.1 --model "${model}" --jinja --temp 0`),
+      'With Ollama:',
+      ...codeBlock('sh', `ollama create my-model -f "${nameOf('Modelfile')}"`, 'ollama run my-model'),
+    ],
+    cautions: [],
+  };
+}
+
+/** @throws Failure option-invalid for what the format cannot hold. */
+export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
+  const { definition, parameters, checkpoint, changed } = trained;
+  const { architecture, ...layout } = layoutOf('gguf-lora', trained);
+  const { adapterConfig: adapter } = definition;
+  const refuse = (what: string) => cannotHold('gguf-lora', what, 'gguf');
+  if (adapter.kind !== 'lora') throw refuse('IA3');
+  if (adapter.trainsLengths) throw refuse('the lengths that DoRA trains');
+  if (definition.sparseRows !== null) throw refuse('the rows of the base that SPF trains');
+  if ([...parameters.keys()].some((name) => name.endsWith('.bias'))) throw refuse('trained biases');
+  if (changed !== undefined && changed.size > 0) throw refuse('modules of the base that were trained whole');
+  const alpha = adapter.alpha || 1;
+  const tensors = selectLoraTargets(adapter, definition.adaptable).flatMap(({ site, rank, scale }): LazyTensor[] => {
+    if (site.isEmbedding) throw refuse('LoRA on the embeddings');
+    const names = loraNames(site.path);
+    const [a, b] = [expectDefined(parameters.get(names.a), names.a), expectDefined(parameters.get(names.b), names.b)];
+    const weight = layout.nameOf(`${site.path}.weight`);
+    // llama.cpp scales by the one alpha over each rank: what rsLoRA and patterns make of the scale goes into B.
+    const scaled = { shape: b.shape, read: () => b.values.map((value) => (value * scale * rank) / alpha) };
+    return [
+      { name: `${weight}.lora_a`, shape: a.shape, read: () => a.values },
+      { name: `${weight}.lora_b`, shape: b.shape, read: () => layout.inFileOrder(site.path, scaled) },
+    ];
+  });
+  const keys = {
+    'general.architecture': architecture,
+    'general.type': 'adapter',
+    'adapter.type': 'lora',
+    'adapter.lora.alpha': { float: alpha },
+  };
+  const template = nameOf('chat_template.jinja');
+  return {
+    files: [
+      ggufFile(
+        'adapter.gguf',
+        keys,
+        tensors.map((tensor) => stored(tensor, precision)),
+      ),
+      fileOf('chat_template.jinja', trainedTemplate(trained).jinja),
+    ],
+    loading: [
+      'Beside a GGUF file of the base model; `cloister export --model NAME --format gguf --out base.gguf` makes one:',
+      ...codeBlock(
+        'sh',
+        `llama-server --host 127.0.0.1 --model base.gguf --lora "${nameOf('adapter.gguf')}" --jinja --chat-template-file "${template}" --temp 0`,
+      ),
+    ],
+    cautions: [
+      `llama.cpp does not check that its base is ${checkpoint.name}, and takes the chat template from there: give it the right base, and ${template}.`,
+    ],
+  };
+}

@@ -1,0 +1,90 @@
+// The base model with its adapter multiplied out, a tensor at a time: what PEFT's merge_and_unload gives. SPF first, then LoRA
+// (W + s·B·A; DoRA brings each output to its trained length) or IA3. Prefixes and prompts change no weight and are left out.
+
+import { expectDefined } from '../base/expect.ts';
+import { vectorLengths } from '../model/adapters/adapter.ts';
+import { scaleName } from '../model/adapters/ia3.ts';
+import { loraNames, selectLoraTargets, type LoraTarget } from '../model/adapters/lora.ts';
+import { sparseName } from '../model/adapters/sparse.ts';
+import { isEncoder } from '../model/config.ts';
+import { expectedTensors } from '../model/family-tensors.ts';
+import type { Trained } from './export-parts.ts';
+
+export type LazyTensor = {
+  readonly name: string;
+  readonly shape: readonly number[];
+  readonly read: () => Float32Array;
+};
+
+type Merging = Pick<Trained, 'definition' | 'parameters' | 'checkpoint'>;
+
+/** Under canonical names, every linear as [out, in]. A decoder has `lm_head.weight` unless that is the table of embeddings. */
+export function mergedWeights({ definition, parameters, checkpoint }: Merging): readonly LazyTensor[] {
+  const { adapterConfig: adapter, config } = definition;
+  const { weights } = checkpoint;
+  const targets = adapter.kind === 'lora' ? selectLoraTargets(adapter, definition.adaptable) : [];
+  const trained = (name: string): Float32Array | undefined => parameters.get(name)?.values;
+  const read = (name: string): Float32Array => {
+    const [, path = '', part] = /^(.*)\.(\w+)$/.exec(name) ?? [];
+    const module = definition.moduleName(path);
+    const values = (part === 'bias' ? trained(loraNames(module).bias)?.slice() : undefined) ?? weights.read(name);
+    const scales = parameters.get(scaleName(module));
+    if (scales?.shape[1] === 1) scaleEach(values, scales.values, 'rows');
+    if (part !== 'weight') return values;
+    if (scales && scales.shape[1] !== 1) scaleEach(values, scales.values, 'columns');
+    const rows = definition.sparseRows?.get(path);
+    if (rows) addToRows(values, rows, expectDefined(trained(sparseName(module)), name));
+    const target = targets.find(({ site }) => site.path === path);
+    if (target) addLora(values, target, module, trained);
+    return values;
+  };
+  const tensors = expectedTensors(config)
+    .filter(({ name }) => weights.tensors.has(name))
+    .map(({ name, shape }) => ({ name, shape, read: () => read(name) }));
+  const isTied = !isEncoder(config) && !tensors.some(({ name }) => name === 'lm_head.weight');
+  if (!isTied || !targets.some(({ site }) => site.isEmbedding)) return tensors;
+  // LoRA on a tied table changes what is read, not what is written: the output keeps the table as it was.
+  const shape = [config.vocabSize, config.hiddenSize];
+  return [...tensors, { name: 'lm_head.weight', shape, read: () => weights.read(config.embeddingName) }];
+}
+
+function addLora(
+  values: Float32Array,
+  { site, rank, scale }: LoraTarget,
+  module: string,
+  trained: (name: string) => Float32Array | undefined,
+): void {
+  const { inputSize, outputSize, isEmbedding = false } = site;
+  const names = loraNames(module, isEmbedding);
+  const [a, b] = [expectDefined(trained(names.a), names.a), expectDefined(trained(names.b), names.b)];
+  const [nextOutput, nextInput] = isEmbedding ? [1, outputSize] : [inputSize, 1];
+  const change = new Float64Array(inputSize);
+  for (let output = 0; output < outputSize; output++) {
+    change.fill(0);
+    for (let k = 0; k < rank; k++) {
+      const factor = scale * (b[output * rank + k] ?? 0);
+      for (let i = 0, from = k * inputSize; i < inputSize; i++)
+        change[i] = (change[i] ?? 0) + factor * (a[from + i] ?? 0);
+    }
+    for (let i = 0, at = output * nextOutput; i < inputSize; i++, at += nextInput)
+      values[at] = (values[at] ?? 0) + (change[i] ?? 0);
+  }
+  const wanted = trained(names.lengths);
+  if (wanted === undefined) return;
+  const of = isEmbedding ? 'columns' : 'rows';
+  const factors = vectorLengths(values, outputSize, of).map((length, output) => (wanted[output] ?? 0) / length);
+  scaleEach(values, factors, of);
+}
+
+function scaleEach(values: Float32Array, factors: Float32Array, of: 'rows' | 'columns'): void {
+  const width = values.length / factors.length;
+  for (let at = 0; at < values.length; at++)
+    values[at] = (values[at] ?? 0) * (factors[of === 'rows' ? Math.floor(at / width) : at % factors.length] ?? 1);
+}
+
+function addToRows(values: Float32Array, rows: readonly number[], changes: Float32Array): void {
+  const width = changes.length / rows.length;
+  for (const [place, row] of rows.entries())
+    for (let i = 0; i < width; i++)
+      values[row * width + i] = (values[row * width + i] ?? 0) + (changes[place * width + i] ?? 0);
+}

@@ -1,0 +1,168 @@
+// An encoder with its adapter and head as an ONNX model with the inputs that transformers' own exports have, and a script that
+// answers with it as Cloister does. The graph is the engine's; the weights lie in a file beside it.
+
+import { readFileSync } from 'node:fs';
+import { assetPath } from '../base/assets.ts';
+import { expectDefined } from '../base/expect.ts';
+import { emitOnnx } from '../engine/onnx/emit.ts';
+import { writeOnnxModel, type OnnxInitializer, type OnnxModel, type OnnxValue } from '../engine/onnx/model-writer.ts';
+import { isEncoder } from '../model/config.ts';
+import { classesOf, isPromptMethod, isTokenHead, ModelDefinition, type HeadConfig } from '../model/model-definition.ts';
+import { bytesOf } from '../model/weights/float-buffer.ts';
+import { readingToAsk } from '../runs/plan/choose-reading.ts';
+import { lowerGraph } from '../tensor/lowering.ts';
+import { operators } from '../tensor/operators.ts';
+import { forAnySize, integers, node } from './any-size.ts';
+import { licenceFiles, tokenizerJson } from './base-files.ts';
+import { classifierFiles, outsideOfModel } from './classifier-files.ts';
+import {
+  cannotHold,
+  codeBlock,
+  fileOf,
+  type Exported,
+  type ExportFile,
+  type ExportJob,
+  type Trained,
+} from './export-parts.ts';
+import { mergedWeights } from './merged-weights.ts';
+import { safetensorsFile } from './safetensors.ts';
+import { placeTensors, tensorFile } from './tensor-bytes.ts';
+
+const dataFile = 'model.onnx.data';
+const alignment = 64;
+/** Tables of positions hold texts of so many tokens at least. */
+const leastTokens = 512;
+const toInt32 = { to: { int: 6 } };
+
+/** The engine's inputs by those of transformers. */
+const inputNames: Readonly<Record<string, string>> = {
+  ids: 'input_ids',
+  mask: 'attention_mask',
+  typeIds: 'token_type_ids',
+};
+
+function floats(name: string, shape: readonly number[], values: Float32Array): OnnxInitializer {
+  return { name, type: 'float32', shape, data: { bytes: bytesOf(values) } };
+}
+
+function byClass(name: string, head: HeadConfig): OnnxValue {
+  return { name, type: 'float32', shape: ['batch', ...(isTokenHead(head) ? ['tokens'] : []), classesOf(head)] };
+}
+
+function network(trained: Trained): { readonly model: OnnxModel; readonly data: ExportFile } {
+  const { config, adapterConfig, head, virtualTokens } = trained.definition;
+  const merged = new ModelDefinition(config, isPromptMethod(adapterConfig) ? adapterConfig : { kind: 'head' }, head);
+  const emit = (batch: number, tokens: number, placement: Parameters<typeof emitOnnx>[1]) => {
+    const program = merged.inspection({ batch, tokens });
+    const rows = expectDefined(program.outputs.get('logits'), 'logits');
+    const logits = isTokenHead(head) ? operators(program.graph).reshape(rows, [batch, tokens, classesOf(head)]) : rows;
+    const { graph, outputs } = lowerGraph(program.graph, [logits], new Set(['layerNorm']));
+    const lowered = { ...program, graph, outputs: new Map(outputs.map((output) => ['logits', output])) };
+    return emitOnnx(lowered, placement, { hasFixedSizes: true, largestStep: null });
+  };
+  const used = new Set(emit(2, 3, () => null).leaves.flatMap((leaf) => (leaf.kind === 'weight' ? [leaf.name] : [])));
+  const weights = mergedWeights(trained).filter(({ name }) => used.has(name));
+  const placed = placeTensors(
+    weights.map((tensor) => ({ ...tensor, precision: 'f32' })),
+    alignment,
+  );
+  const places = new Map(placed.map(({ name, offset, byteLength }) => [name, { file: dataFile, offset, byteLength }]));
+  const emitted = (batch: number, tokens: number) =>
+    emit(batch, tokens, (name) => expectDefined(places.get(name), name));
+  const { window, maxTokens } = readingToAsk(trained);
+  const mostTokens = Math.max(leastTokens, window ?? maxTokens);
+  const { nodes, initializers } = forAnySize((batch, tokens) => emitted(batch, tokens).model, 'input_ids', mostTokens);
+  const { leaves, outputs } = emitted(11, 101);
+  const given = leaves.flatMap((leaf) => (leaf.kind === 'input' ? [leaf] : []));
+  const parameters = leaves.flatMap((leaf) =>
+    leaf.kind === 'parameter'
+      ? [floats(leaf.onnxName, leaf.shape, expectDefined(trained.parameters.get(leaf.name), leaf.name).values)]
+      : [],
+  );
+  const model: OnnxModel = {
+    inputs: Object.entries(inputNames)
+      .filter(([own]) => given.some(({ name }) => name === own))
+      .map(([, name]): OnnxValue => ({ name, type: 'int64', shape: ['batch', 'tokens'] })),
+    nodes: [
+      node('CumSum', ['attention_mask', 'token_axis'], 'counted'),
+      node('Add', ['counted', 'first_position'], 'positions'),
+      ...given.map(({ name, onnxName }) => node('Cast', [inputNames[name] ?? name], onnxName, toInt32)),
+      ...nodes,
+      node('Identity', [expectDefined(outputs[0], 'logits').onnxName], 'logits'),
+    ],
+    outputs: [byClass('logits', head)],
+    initializers: [
+      ...initializers,
+      ...parameters,
+      integers('token_axis', [1], []),
+      integers('first_position', [virtualTokens - 1]),
+    ],
+  };
+  return { model, data: tensorFile(dataFile, new Uint8Array(), placed, alignment) };
+}
+
+/** With `probabilities`, calibrated. Word counts are an input that has to be given: without them the answer would be another. */
+function withProbabilities(model: OnnxModel, { definition, decision }: Trained): OnnxModel {
+  const classes = classesOf(definition.head);
+  const hasWords = definition.words !== null;
+  const shifts = new Float32Array(classes);
+  if (decision?.finding) shifts[decision.finding.label] = decision.finding.shift;
+  return {
+    inputs: [...model.inputs, ...(hasWords ? [byClass('word_logits', definition.head)] : [])],
+    nodes: [
+      ...model.nodes,
+      node('Sum', ['logits', ...(hasWords ? ['word_logits'] : [])], 'summed'),
+      node('Mul', ['summed', 'scale'], 'scaled'),
+      node('Add', ['scaled', 'shifts'], 'shifted'),
+      node('Softmax', ['shifted'], 'probabilities'),
+    ],
+    outputs: [...model.outputs, byClass('probabilities', definition.head)],
+    initializers: [
+      ...model.initializers,
+      floats('scale', [], Float32Array.of(decision?.scale ?? 1)),
+      floats('shifts', [classes], shifts),
+    ],
+  };
+}
+
+function wordFiles({ definition: { words } }: Trained): readonly ExportFile[] {
+  if (words === null) return [];
+  const tensors = (['terms', 'idf', 'weight', 'bias'] as const).map((name) => {
+    const shape = name === 'weight' ? [words.terms.length, words.bias.length] : [words[name].length];
+    return { name, shape, read: () => words[name], precision: 'f32' } as const;
+  });
+  return [safetensorsFile('word_head.safetensors', tensors)];
+}
+
+/** @throws Failure option-invalid for what the format cannot hold. */
+export function encoderOnnx({ trained }: ExportJob): Exported {
+  const { definition, checkpoint } = trained;
+  const { config, head } = definition;
+  if (!isEncoder(config)) throw cannotHold('onnx', 'a decoder', head.kind === 'languageModel' ? 'gguf' : 'safetensors');
+  const { model, data } = network(trained);
+  return {
+    files: [
+      data,
+      fileOf('model.onnx', writeOnnxModel(withProbabilities(model, trained))),
+      fileOf('tokenizer.json', JSON.stringify(tokenizerJson(checkpoint))),
+      fileOf('classify.py', readFileSync(assetPath('export', 'classify.py'))),
+      ...classifierFiles(trained),
+      ...wordFiles(trained),
+      ...licenceFiles(checkpoint),
+    ],
+    loading: [
+      '`classify.py` gives the answers of Cloister, as a program or as a module:',
+      ...codeBlock('sh', 'pip install onnxruntime tokenizers safetensors', 'python classify.py "A text" ["Its pair"]'),
+      `\`model.onnx\` takes ${model.inputs.map(({ name }) => `\`${name}\``).join(', ')} (int64, padded on the right), a row for each window.`,
+      ...(definition.words === null
+        ? []
+        : ['It also needs `word_logits`, which `classify.py` computes from `word_head.safetensors`.']),
+      isTokenHead(head)
+        ? 'It gives `logits` and `probabilities` of each token’s tag: O, then B and I of each label.'
+        : 'It gives `logits`, and the calibrated `probabilities` of a text that is one window.',
+    ],
+    cautions: [
+      `model.onnx reads one window. Ask it through classify.py, or do as that does: ${outsideOfModel(trained).join('; ')}.`,
+    ],
+  };
+}

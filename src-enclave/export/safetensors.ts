@@ -1,0 +1,179 @@
+// A merged model as a folder that transformers and vLLM load by themselves: one that writes, or a classifier that transformers has
+// a class for.
+
+import { roundUp } from '../base/round-up.ts';
+import { publishedPooling } from '../model/adapters/stored-head.ts';
+import { isEncoder, type ModelConfig } from '../model/config.ts';
+import { gemma3TextFields } from '../model/families/gemma3.ts';
+import { isTokenHead } from '../model/model-definition.ts';
+import { isStoredTurned, turned } from '../model/weights/renamed-store.ts';
+import { baseJson, licenceFiles, tokenizerJson } from './base-files.ts';
+import { classifierFiles, labelsOf, outsideOfModel } from './classifier-files.ts';
+import {
+  cannotHold,
+  codeBlock,
+  fileOf,
+  jsonFile,
+  type Exported,
+  type ExportFile,
+  type ExportJob,
+  type Trained,
+} from './export-parts.ts';
+import { mergedWeights, type LazyTensor } from './merged-weights.ts';
+import { placeTensors, tensorFile, type StoredTensor } from './tensor-bytes.ts';
+import { trainedTemplate } from './trained-template.ts';
+
+const dtypes: Readonly<Record<string, string>> = { f32: 'float32', f16: 'float16', bf16: 'bfloat16' };
+
+/** How transformers begins the names of a family's classes, where that is not its type with a capital. */
+const classNames: Readonly<Record<string, string>> = {
+  'deberta-v2': 'DebertaV2',
+  distilbert: 'DistilBert',
+  gemma3: 'Gemma3Text',
+  gemma3_text: 'Gemma3Text',
+  gpt2: 'GPT2',
+  modernbert: 'ModernBert',
+  mpnet: 'MPNet',
+  'xlm-roberta': 'XLMRoberta',
+};
+
+function classOf({ modelType }: ModelConfig, task: string): string {
+  const name = `${classNames[modelType] ?? modelType.replace(/^./, (first) => first.toUpperCase())}For${task}`;
+  return { GPT2ForCausalLM: 'GPT2LMHeadModel', Gemma3TextForCausalLM: 'Gemma3ForCausalLM' }[name] ?? name;
+}
+
+export function safetensorsFile(file: string, tensors: readonly StoredTensor[]): ExportFile {
+  const placed = placeTensors(tensors, 1);
+  const entries = placed.map(({ name, shape, precision, offset, byteLength }) => [
+    name,
+    { dtype: precision.toUpperCase(), shape, data_offsets: [offset, offset + byteLength] },
+  ]);
+  const json = JSON.stringify({ __metadata__: { format: 'pt' }, ...Object.fromEntries(entries) });
+  const header = Buffer.alloc(8 + roundUp(json.length, 8), ' ');
+  header.writeBigUInt64LE(BigInt(header.length - 8));
+  header.write(json, 8);
+  return tensorFile(file, header, placed, 1);
+}
+
+type Kind = Omit<Exported, 'files'> & {
+  readonly tensors: readonly LazyTensor[];
+  readonly fields: Readonly<Record<string, unknown>>;
+  readonly files: readonly ExportFile[];
+  readonly template?: string;
+};
+
+function writer(trained: Trained): Kind {
+  const { config } = trained.definition;
+  const { jinja, endIds } = trainedTemplate(trained);
+  const tensors = mergedWeights(trained);
+  const isTied = !tensors.some(({ name }) => name === 'lm_head.weight');
+  return {
+    tensors,
+    fields: { architectures: [classOf(config, 'CausalLM')], tie_word_embeddings: isTied },
+    template: jinja,
+    files: [
+      fileOf('chat_template.jinja', jinja),
+      jsonFile('generation_config.json', { eos_token_id: endIds, do_sample: false }),
+    ],
+    loading: [
+      'The folder has the chat template that the model was trained with. In it, with transformers:',
+      ...codeBlock(
+        'python',
+        'from transformers import pipeline',
+        'pipeline("text-generation", ".")([{"role": "user", "content": "…"}], max_new_tokens=256, do_sample=False)',
+      ),
+      'With vLLM, on this computer only:',
+      ...codeBlock('sh', 'vllm serve . --host 127.0.0.1'),
+    ],
+    cautions: [],
+  };
+}
+
+function classifier(trained: Trained): Kind {
+  const { definition, parameters } = trained;
+  const { config, head } = definition;
+  const instead = isEncoder(config) ? 'onnx' : null;
+  if (definition.words !== null) throw cannotHold('safetensors', 'the word counts that are part of this head', instead);
+  const isByToken = isTokenHead(head);
+  // ModernBERT's token classifier has a layer of its own in front.
+  if (
+    head.kind !== 'classification' ||
+    (isByToken ? config.architecture !== 'encoder' : head.pooling !== publishedPooling(config))
+  )
+    throw cannotHold('safetensors', 'a head that transformers has no class for', instead);
+  const own = [...parameters]
+    .filter(([name]) => definition.headParameterNames.has(name))
+    .map(([name, { shape, values }]) => ({ name: name.replace('base_model.model.', ''), shape, read: () => values }));
+  const isUsed = ({ name }: LazyTensor): boolean =>
+    name.startsWith(config.weightPrefix) && (head.pooling === 'pooler' || !name.includes('.pooler.'));
+  const labels = isByToken
+    ? ['O', ...labelsOf(trained).flatMap((label) => [`B-${label}`, `I-${label}`])]
+    : labelsOf(trained);
+  const outside = outsideOfModel(trained);
+  return {
+    tensors: [...mergedWeights(trained).filter(isUsed), ...own],
+    fields: {
+      architectures: [classOf(config, isByToken ? 'TokenClassification' : 'SequenceClassification')],
+      id2label: Object.fromEntries(labels.entries()),
+      label2id: Object.fromEntries(labels.map((label, id) => [label, id])),
+      problem_type: 'single_label_classification',
+    },
+    files: classifierFiles(trained),
+    loading: [
+      'In this folder, with transformers:',
+      ...codeBlock(
+        'python',
+        'from transformers import pipeline',
+        `pipeline("${isByToken ? 'token' : 'text'}-classification", ".")("…")`,
+      ),
+    ],
+    cautions:
+      outside.length === 0
+        ? []
+        : [
+            `transformers gives the logits of one window. For Cloister’s answers, add what it does not know of: ${outside.join('; ')}. ` +
+              `docs/adapter-format.md has the Python${instead === null ? '' : ', and the format onnx comes with it'}.`,
+          ],
+  };
+}
+
+/** @throws Failure option-invalid for what the format cannot hold. */
+export function mergedSafetensors({ trained, precision }: ExportJob): Exported {
+  const { checkpoint, definition } = trained;
+  const { config } = definition;
+  const isWriter = definition.head.kind === 'languageModel';
+  if (checkpoint.kind === 'gguf')
+    throw cannotHold(
+      'safetensors',
+      'a model that came as a GGUF file, without the files of transformers',
+      isWriter ? 'gguf' : null,
+    );
+  const { tensors, fields, files, template, ...said } = isWriter ? writer(trained) : classifier(trained);
+  const asStored = ({ name, shape, read }: LazyTensor): StoredTensor => {
+    const [rows = 0, columns = 0] = shape;
+    return isStoredTurned(config, name)
+      ? { name, precision, shape: [columns, rows], read: () => turned(read(), rows, columns, false) }
+      : { name, precision, shape, read };
+  };
+  const published = baseJson(checkpoint, 'config.json');
+  const text = config.modelType === 'gemma3' ? gemma3TextFields(published, 'config.json') : published;
+  // Neither the code that a publisher's folder had, nor its way to store weights, is in this one.
+  const gone = { auto_map: undefined, quantization: undefined, num_labels: undefined, _name_or_path: undefined };
+  const dtype = { dtype: dtypes[precision], torch_dtype: dtypes[precision] };
+  const tokenizerConfig = {
+    ...baseJson(checkpoint, 'tokenizer_config.json'),
+    auto_map: undefined,
+    ...(template && { chat_template: template }),
+  };
+  return {
+    ...said,
+    files: [
+      safetensorsFile('model.safetensors', tensors.map(asStored)),
+      jsonFile('config.json', { ...text, ...gone, ...dtype, ...fields }),
+      fileOf('tokenizer.json', JSON.stringify(tokenizerJson(checkpoint))),
+      jsonFile('tokenizer_config.json', tokenizerConfig),
+      ...files,
+      ...licenceFiles(checkpoint),
+    ],
+  };
+}

@@ -1,0 +1,101 @@
+// The files of an export are there whole or not at all: written in a hidden folder beside their place, synced, then renamed. Nothing
+// that is there already is replaced.
+
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { mkdir, mkdtemp, open, rename, rm, rmdir } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+
+import { syncFolder } from '../base/atomic-file.ts';
+import { expectRoom, type FreeBytes } from '../base/disk-space.ts';
+import { asFailure, Failure, hasCode, throwIfCancelled } from '../base/failure.ts';
+import type { ExportFile } from './export-parts.ts';
+
+export type WrittenFile = { readonly name: string; readonly sizeBytes: number; readonly sha256: string };
+
+export type WriteControls = {
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: (doneBytes: number, totalBytes: number) => void;
+  /** All is written, and nothing is in its place yet. Where it throws, nothing will be. */
+  readonly beforeShown?: (files: readonly WrittenFile[]) => Promise<unknown>;
+  readonly freeBytes?: FreeBytes;
+};
+
+/** A new or empty `folder` for the files; or, with `isShared`, one that has other things too. */
+type Place = { readonly folder: string; readonly isShared: boolean };
+
+function expectFree({ folder, isShared }: Place, files: readonly ExportFile[]): void {
+  const isEmpty = (path: string): boolean =>
+    !isShared && statSync(path).isDirectory() && readdirSync(path).length === 0;
+  const paths = isShared ? files.map(({ name }) => join(folder, name)) : [folder];
+  const taken = paths.find((path) => existsSync(path) && !isEmpty(path));
+  if (taken !== undefined) throw new Failure('run-exists', `${taken} is there already. Give a new name.`);
+}
+
+/** @throws Failure run-exists, disk-full, no-permission, option-invalid, cancelled, and those of the files' pieces. */
+export async function writeFiles(
+  place: Place,
+  files: readonly ExportFile[],
+  controls: WriteControls,
+): Promise<readonly WrittenFile[]> {
+  const { folder, isShared } = place;
+  const parent = isShared ? folder : dirname(folder);
+  const totalBytes = files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  const made: string[] = [];
+  try {
+    expectFree(place, files);
+    await expectRoom(parent, totalBytes, 'The export', controls.freeBytes);
+    await mkdir(parent, { recursive: true });
+    const hidden = await mkdtemp(join(parent, '.cloister-export-'));
+    made.push(hidden);
+    let doneBytes = 0;
+    const written: WrittenFile[] = [];
+    for (const file of files) {
+      const sha256 = await writeOne(join(hidden, file.name), file, (bytes) => {
+        throwIfCancelled(controls.signal);
+        controls.onProgress?.((doneBytes += bytes), totalBytes);
+      });
+      written.push({ name: file.name, sizeBytes: file.sizeBytes, sha256 });
+    }
+    expectFree(place, files);
+    await controls.beforeShown?.(written);
+    if (isShared) {
+      // The weights last: where they are, all is.
+      for (const { name } of files.toReversed()) {
+        await rename(join(hidden, name), join(folder, name));
+        made.push(join(folder, name));
+      }
+      await rmdir(hidden);
+    } else {
+      if (existsSync(folder)) await rmdir(folder);
+      await rename(hidden, folder);
+    }
+    await syncFolder(parent);
+    return written;
+  } catch (error) {
+    for (const path of made) await rm(path, { recursive: true, force: true });
+    if (hasCode(error, 'ENOTDIR', 'EEXIST'))
+      throw new Failure('option-invalid', `${basename(parent)} is no folder. Name another place.`, { cause: error });
+    if (hasCode(error, 'EFBIG'))
+      throw new Failure('disk-full', 'This disk takes no file of that size; nothing was kept. Choose another disk.', {
+        cause: error,
+      });
+    throw asFailure(error, 'exporting; nothing of it was kept', 'export it again');
+  }
+}
+
+async function writeOne(path: string, { pieces }: ExportFile, onBytes: (bytes: number) => void): Promise<string> {
+  const hash = createHash('sha256');
+  const file = await open(path, 'wx', 0o600);
+  try {
+    for (const piece of pieces()) {
+      await file.writeFile(piece);
+      hash.update(piece);
+      onBytes(piece.length);
+    }
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  return hash.digest('hex');
+}

@@ -1,0 +1,134 @@
+// What does not leave, what a format cannot hold, and that nothing is ever half there.
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { dataFolders } from '../../src-enclave/base/data-root.ts';
+import { sha256OfFile } from '../../src-enclave/base/digest.ts';
+import { fileOf } from '../../src-enclave/export/export-parts.ts';
+import { placeTensors, tensorFile } from '../../src-enclave/export/tensor-bytes.ts';
+import { writeFiles } from '../../src-enclave/export/write-files.ts';
+import type { ExportFormat } from '../../src-enclave/protocol/results/export-formats.ts';
+import { cliHere } from '../support/cli-here.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { exported, lora, trainedModel, type Training } from './trained-models.ts';
+
+const failing = (code: string, message: RegExp): unknown =>
+  expect.objectContaining({ code, message: expect.stringMatching(message) });
+const prefix = { kind: 'prefix', virtualTokens: 3, projectionSize: null } as const;
+const words = {
+  terms: Float32Array.of(7),
+  idf: Float32Array.of(1),
+  weight: Float32Array.of(1, 2),
+  bias: Float32Array.of(0, 1),
+};
+
+it.each<[ExportFormat, RegExp, string, Training]>([
+  ['gguf-lora', /DoRA.*as gguf\./, 'qwen2', { adapter: { ...lora, trainsLengths: true } }],
+  ['gguf-lora', /biases.*as gguf\./, 'qwen2', { adapter: { ...lora, trainsBiases: true } }],
+  ['gguf-lora', /embeddings.*as gguf\./, 'qwen2', { adapter: { ...lora, targets: ['embed_tokens'] } }],
+  ['gguf-lora', /SPF.*as gguf\./, 'qwen2', { sparse: new Map([['model.layers.1.self_attn.q_proj', [0]]]) }],
+  ['gguf', /prefix.*with PEFT/, 'qwen2', { adapter: prefix }],
+  ['gguf', /classifier.*as safetensors\./, 'qwen2', { pooling: 'last' }],
+  ['gguf', /encoder.*as onnx\./, 'bert', { pooling: 'mean' }],
+  ['onnx', /decoder.*as gguf\./, 'qwen2', {}],
+  ['onnx', /prompt.*with PEFT/, 'bert', { pooling: 'mean', adapter: { kind: 'prompt', virtualTokens: 3 } }],
+  ['safetensors', /prefix.*as onnx\./, 'bert', { pooling: 'pooler', adapter: prefix }],
+  ['safetensors', /no class for.*as onnx\./, 'bert', { pooling: 'mean' }],
+  ['safetensors', /word counts.*as onnx\./, 'bert', { pooling: 'pooler', words }],
+])('%s refuses %s', async (format, message, family, training) => {
+  await expect(exported(await trainedModel(family, training), { format })).rejects.toEqual(
+    failing('option-invalid', message),
+  );
+});
+
+it('a model that its server keeps, and a trial, do not leave', async () => {
+  const study = temporaryFolder();
+  writeFileSync(join(study, 'study.json'), '{}');
+  await expect(exported(study, { format: 'gguf' })).rejects.toThrow(/its server keeps the model/);
+  const trial = await trainedModel('qwen2');
+  writeFileSync(join(trial, 'app-run.json'), JSON.stringify({ choice: { trial: { fileName: 'letters.csv' } } }));
+  await expect(exported(trial, { format: 'gguf' })).rejects.toEqual(failing('not-permitted', /A trial stays/));
+});
+
+it('the card says what the files alone do not do, and what they give away', async () => {
+  const sidecar = { window: 32, masking: { style: 'words' }, simulated: true } as const;
+  const adapter = await trainedModel('bert', { pooling: 'mean', words, sidecar });
+  const card = readFileSync(
+    join(await exported(adapter, { format: 'onnx', origin: { privacy: null } }), 'README.md'),
+    'utf8',
+  );
+  for (const said of [
+    'SIMULATED',
+    'more than 32 tokens',
+    'word counts',
+    'mask them first',
+    'Trained without noise',
+    'which words occur',
+  ])
+    expect(card).toContain(said);
+});
+
+describe.each([false, true])('where the folder has other things too: %s', (isShared) => {
+  const placeIn = (parent: string) => ({ folder: isShared ? parent : join(parent, 'out'), isShared });
+
+  it.each([
+    ['ENOSPC', /disk is full while exporting; nothing of it was kept/],
+    ['EFBIG', /no file of that size/],
+  ])('%s half way leaves nothing', async (code, message) => {
+    const parent = temporaryFolder();
+    function* pieces(): Generator<Uint8Array> {
+      yield new Uint8Array(10);
+      throw Object.assign(new Error('full'), { code });
+    }
+    const files = [fileOf('first', 'whole'), { name: 'second', sizeBytes: 20, pieces }];
+    await expect(writeFiles(placeIn(parent), files, {})).rejects.toEqual(failing('disk-full', message));
+    expect(readdirSync(parent)).toEqual([]);
+  });
+
+  it.each([
+    ['too little room', { freeBytes: async () => 1000 }, /needs 5 B and the disk has 1.0 kB free/],
+    ['an interrupt', { signal: AbortSignal.abort() }, /Stopped/],
+    ['a log that cannot be written', { beforeShown: async () => await Promise.reject(new Error('no log')) }, /no log/],
+  ])('%s leaves nothing', async (_, controls, message) => {
+    const parent = temporaryFolder();
+    await expect(writeFiles(placeIn(parent), [fileOf('first', 'whole')], controls)).rejects.toThrow(message);
+    expect(readdirSync(parent)).toEqual([]);
+  });
+
+  it('nothing is replaced', async () => {
+    const place = placeIn(temporaryFolder());
+    mkdirSync(place.folder, { recursive: true });
+    await writeFiles(place, [fileOf('first', 'old')], {});
+    await expect(writeFiles(place, [fileOf('first', 'new')], {})).rejects.toEqual(
+      failing('run-exists', /there already/),
+    );
+    expect(readFileSync(join(place.folder, 'first'), 'utf8')).toBe('old');
+  });
+});
+
+it.each([
+  [Number.NaN, 'f32', /no numbers/],
+  [70_000, 'f16', /Export it in f32/],
+] as const)('%d is not written as %s', (value, precision, message) => {
+  const tensors = placeTensors([{ name: 'w', shape: [2], precision, read: () => Float32Array.of(1, value) }], 1);
+  expect(() => [...tensorFile('file', new Uint8Array(), tensors, 1).pieces()]).toThrow(message);
+});
+
+it('the command writes a named GGUF file with its companions, and its digest in the audit log', async () => {
+  const [folder, home, adapter] = [temporaryFolder(), temporaryFolder(), await trainedModel('qwen2')];
+  const refused = await cliHere(['export', adapter, '--format', 'pickle', '--out', 'notes'], folder, home);
+  expect([refused.exitCode, refused.lines.at(-1)]).toEqual([
+    2,
+    expect.stringContaining('--format must be one of gguf,'),
+  ]);
+  expect(existsSync(dataFolders(home).ledger)).toBe(false);
+  expect((await cliHere(['export', adapter, '--format', 'gguf', '--out', 'notes.gguf'], folder, home)).exitCode).toBe(
+    0,
+  );
+  expect(readdirSync(folder).toSorted()).toEqual(['notes.Modelfile', 'notes.README.md', 'notes.gguf']);
+  expect(readFileSync(join(folder, 'notes.Modelfile'), 'utf8')).toMatch(/^FROM "\.\/notes\.gguf"\nTEMPLATE /);
+  const log = (await cliHere(['audit', 'show'], folder, home)).lines.join();
+  expect(log).toContain('adapter.exported');
+  expect(log).toContain(await sha256OfFile(join(folder, 'notes.gguf')));
+});
