@@ -8,6 +8,7 @@ import type { AuditAction, AuditEvent } from '../protocol/datasets/audit-event.t
 import type { Handlers } from '../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
+import type { ExportChoice } from '../protocol/results/export-formats.ts';
 
 type NoteActivity = (
   action: AuditAction,
@@ -56,8 +57,10 @@ type Noting<Request, Result> = (request: Request, result: Result) => Promise<voi
 /** The same calls; those that others will ask about are written down. */
 export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActivity): Handlers<EnclaveContract> {
   const { runs, models, studies, pads, audit } = handlers;
-  const exported = (kind: string) => async (request: { readonly id: string }) =>
-    await note('adapter.exported', kind, request.id);
+  const exported =
+    (kind: string) =>
+    async ({ id, as }: { readonly id: string; readonly as?: ExportChoice | undefined }) =>
+      await note('adapter.exported', kind, id, as && { ids: { format: as.format } });
   return {
     ...handlers,
     runs: { ...runs, exportAdapter: thenNoted(runs.exportAdapter, exported('run')) },

@@ -64,7 +64,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       stop: async ({ id }) => await runs.stop(id),
       rename: async ({ id, name }) => await runs.rename(id, name),
       remove: async ({ id }) => await runs.remove(id),
-      exportAdapter: async ({ id, folder }) => await exports.adapter(id, folder),
+      exportAdapter: async ({ id, folder, as }) => await exports.adapter(id, folder, as),
       report: async ({ id, language }) => ({ html: await exports.report(id, language) }),
       page: async ({ id, ...asked }) => ({
         html: pageOfRun(await runs.record(id), await hospital.certificates(), asked, Date.now()),

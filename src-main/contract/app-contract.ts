@@ -47,6 +47,7 @@ import { proxyLoginSchema, settingsChangeSchema, settingsViewSchema } from './se
 import { predictionCalls } from './predictions.ts';
 import { officeCalls, studyCalls } from './study-calls.ts';
 import { updatesSchema } from './updates.ts';
+import { exportedAs } from '../../src-enclave/protocol/results/export-formats.ts';
 
 const count = z.int().nonnegative();
 const id = z.object({ id: runIdSchema });
@@ -202,7 +203,7 @@ export const appContract = {
     startSample: invoke(z.void(), id),
     remove: invoke(id, z.void()),
     /** Asks where to (Electron), or saves under the app's exports folder (browser). Null: the person changed their mind. */
-    exportAdapter: invoke(id, savedSchema.nullable()),
+    exportAdapter: invoke(id.extend(exportedAs), savedSchema.nullable()),
     exportReport: invoke(id.extend({ ...format, ...reportRequestSchema.shape }), savedSchema.nullable()),
     /** The page for colleagues and the ethics board. */
     exportPage: invoke(id.extend({ ...format, ...pageRequestSchema.shape }), savedSchema.nullable()),

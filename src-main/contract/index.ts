@@ -71,6 +71,7 @@ export {
   sourceKindNames,
 } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
+export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
 export { trainsWords, type Recipe } from '../../src-enclave/protocol/study/study.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';

@@ -21,6 +21,7 @@ import {
 } from '../../src-enclave/protocol/study/study-record.ts';
 import { pageRequestSchema } from '../../src-enclave/protocol/results/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
+import { exportedAs } from '../../src-enclave/protocol/results/export-formats.ts';
 
 const study = z.object({ id: studyIdSchema });
 const office = z.object({ id: officeIdSchema });
@@ -68,7 +69,7 @@ export const studyCalls = {
   compare: invoke(study, z.void()),
   stopAsking: invoke(study, z.void()),
   answering: notify(study.extend({ answer: studyAnswerSchema })),
-  exportAdapter: invoke(study, savedSchema.nullable()),
+  exportAdapter: invoke(study.extend(exportedAs), savedSchema.nullable()),
   exportPage: invoke(study.extend({ ...format, ...pageRequestSchema.shape }), savedSchema.nullable()),
   /** Raw evidence, collateral, policy, verdict and time: can be verified again without a network. */
   saveEvidence: invoke(study, savedSchema.nullable()),

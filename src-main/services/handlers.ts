@@ -158,11 +158,11 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       start: startRun,
       startSample: () => startRun(sampleSimulation),
       remove: (input) => recorded('run-removed', input.id, enclave.runs.remove(input)),
-      exportAdapter: ({ id }) =>
+      exportAdapter: ({ id, as }) =>
         recorded(
           'adapter-exported',
           id,
-          inSaveFolder((folder) => enclave.runs.exportAdapter({ id, folder })),
+          inSaveFolder((folder) => enclave.runs.exportAdapter({ id, folder, as })),
         ),
       exportReport: ({ id, format, language }) =>
         recorded(
@@ -245,11 +245,11 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       ask: ({ id, ...asks }) => studies.ask(id, asks, (answer) => emit('studies.answering', { id, answer })),
       compare: ({ id }) => studies.compare(id),
       stopAsking: ({ id }) => studies.stopErrand(id),
-      exportAdapter: ({ id }) =>
+      exportAdapter: ({ id, as }) =>
         recorded(
           'adapter-exported',
           id,
-          inSaveFolder((folder) => enclave.studies.exportAdapter({ id, folder })),
+          inSaveFolder((folder) => enclave.studies.exportAdapter({ id, folder, as })),
         ),
       exportPage: ({ format, ...asked }) =>
         recorded(

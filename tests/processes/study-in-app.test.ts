@@ -106,6 +106,8 @@ describe('a study in the app', () => {
     const adapter = await app.api.studies.exportAdapter({ id: agreed.id });
     expect(await readdir(join(app.exportsFolder, adapter?.fileName ?? ''))).toContain('adapter_model.safetensors');
     expect(adapter?.fileName).toMatch(/^SIMULATED-/);
+    const onnx = await app.api.studies.exportAdapter({ id: agreed.id, as: { format: 'onnx' } });
+    expect(await readdir(join(app.exportsFolder, onnx?.fileName ?? ''))).toContain('model.onnx');
     const saved = await app.api.studies.saveEvidence({ id: agreed.id });
     const folder = join(app.exportsFolder, saved?.fileName ?? '');
     const record: unknown = JSON.parse(await readFile(join(folder, 'accepted.json'), 'utf8'));

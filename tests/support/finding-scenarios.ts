@@ -116,6 +116,12 @@ export const findingScenarios: readonly Scenario[] = [
     press: 'Read some answers',
   },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
+  {
+    name: 'run-export',
+    place: `#/runs/${id}`,
+    press: 'Export adapter…',
+    state: () => withRun(rareFindingEvents(), 'finished'),
+  },
   { name: 'run-says-no-so-far', place: `#/runs/${id}`, state: () => withRun(stoppedEarly(), 'stopped') },
   { name: 'study-says-no', place: `#/studies/${finishedStudy().id}`, state: studyThatSaysNo },
 ];

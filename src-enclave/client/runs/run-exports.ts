@@ -26,14 +26,18 @@ import { savingFailure, underFreeName } from '../save-place.ts';
 import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
 import type { RunFiles } from './run-files.ts';
 import type { RunManager } from './run-manager.ts';
+import { exportAs } from '../export-as.ts';
+import { originOfRun } from '../../export/export-card.ts';
+import type { ExportChoice } from '../../protocol/results/export-formats.ts';
 
 export type RunExports = {
   /**
    * Saves the adapter in a new folder inside `folder`; of a run that is not finished, that of its last combined round.
+   * @param as A format of other programs; else PEFT's.
    * @throws Failure run-missing, run-busy, run-nothing-to-export, option-invalid, no-permission, disk-full and those of
    * opening a model.
    */
-  adapter(id: string, folder: string): Promise<Saved>;
+  adapter(id: string, folder: string, as?: ExportChoice): Promise<Saved>;
   /** The report as HTML. @throws Failure run-missing, run-nothing-to-export. */
   report(id: string, language?: ResultLanguage): Promise<string>;
 };
@@ -76,7 +80,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
         throw new Failure('run-nothing-to-export', 'This run has not begun yet, so there is nothing to report.');
       return renderReport(events, language);
     },
-    async adapter(id, folder) {
+    async adapter(id, folder, as) {
       const choice = runs.expectIdle(id);
       if (choice.trial !== undefined)
         throw new Failure(
@@ -88,6 +92,23 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
       const stored = await openStoredRun(own, optionsOf(choice, own, surroundings));
       try {
         const name = `${choice.kind === 'simulate' ? 'SIMULATED-' : ''}${stored.plan.model.name}-${id}`;
+        if (as !== undefined) {
+          const base = {
+            ...as,
+            model: stored.checkpoint.path,
+            storeRoot: surroundings.modelsFolder,
+            origin: await originOfRun(own),
+          };
+          if (choice.kind === 'train') return await exportAs(folder, name, { ...base, adapter: own });
+          // The last combined round is in the journal only.
+          const adapter = join(own, 'exporting');
+          try {
+            await saveRunAdapter(adapter, stored, stored.parameters, stored.decision);
+            return await exportAs(folder, name, { ...base, adapter });
+          } finally {
+            await rm(adapter, { recursive: true, force: true });
+          }
+        }
         const saved = await underFreeName(folder, [name, ''], async (path) => await mkdir(path, { mode: 0o700 }));
         const made = join(folder, saved.fileName);
         try {

@@ -28,6 +28,7 @@ import { savingFailure, underFreeName } from '../save-place.ts';
 import { studyDataHandlers } from './study-data.ts';
 import { ownPrivacy, StudyFolder, studyFolder, type Agreement } from './study-folder.ts';
 import { readStudyRows } from './study-rows.ts';
+import { exportAs } from '../export-as.ts';
 
 type Calls = Handlers<EnclaveContract>['studies'];
 type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string }>;
@@ -71,7 +72,11 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
     const { terms, agreement } = await recordOf(id);
     const folder = adapterFolderIn(studyFolder(dataRoot, id), terms.isSimulated);
     if (existsSync(folder)) return { folder, isMasked: agreement !== null && agreement.registered !== null };
-    throw new Failure('run-nothing-to-export', 'No round of this study is combined yet, so there is no adapter.');
+    const isKept = terms.recipe.split?.keepsModel === true;
+    const why = isKept
+      ? 'The terms of this study keep its model at the server'
+      : 'No round of this study is combined yet';
+    throw new Failure('run-nothing-to-export', `${why}, so there is no adapter.`);
   };
 
   const uses = studyDataHandlers(openDataset, async (id) => {
@@ -217,15 +222,19 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       return (await events(id)).filter(({ event }) => event.kind !== 'step');
     },
 
-    async exportAdapter({ id, folder: target }) {
+    async exportAdapter({ id, folder: target, as }) {
       const { terms, hospital } = await recordOf(id);
-      const mark = terms.isSimulated ? 'SIMULATED-' : '';
+      const name = `${terms.isSimulated ? 'SIMULATED-' : ''}${terms.id}-${hospital}`;
       const { folder: source } = await adapter(id);
-      return await inNewFolder(
-        target,
-        `${mark}${terms.id}-${hospital}`,
-        async (path) => await cp(source, path, { recursive: true }),
-      );
+      if (as === undefined)
+        return await inNewFolder(target, name, async (path) => await cp(source, path, { recursive: true }));
+      const base = { model: terms.model.name, storeRoot: dataFolders(dataRoot).models };
+      return await exportAs(target, name, {
+        ...as,
+        ...base,
+        adapter: source,
+        origin: { privacy: terms.recipe.privacy ?? null },
+      });
     },
 
     async saveEvidence({ id, folder: target }) {

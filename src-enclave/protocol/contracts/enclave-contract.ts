@@ -56,6 +56,7 @@ import {
 import { pageRequestSchema, reportRequestSchema, triedModelSchema, tryingCalls } from '../results/tried-models.ts';
 import { hidingEpsilonSchema, learningSchema } from '../dp/dp-plan.ts';
 import { formRanges } from '../options/table.ts';
+import { exportedAs } from '../results/export-formats.ts';
 
 const id = z.object({ id: runIdSchema });
 const study = z.object({ id: studyIdSchema });
@@ -176,7 +177,7 @@ export const enclaveContract = {
     ...runCalls,
     remove: invoke(id, z.void()),
     /** `folder` is one the person chose; a new folder is made inside it. Loads what it wrote and measures it again. */
-    exportAdapter: invoke(z.object({ id: runIdSchema, folder: path }), savedSchema),
+    exportAdapter: invoke(z.object({ id: runIdSchema, folder: path, ...exportedAs }), savedSchema),
     /** The report as HTML, for the print path. */
     report: invoke(id.extend(reportRequestSchema.shape), z.object({ html: z.string() })),
     /** The page for colleagues and the ethics board. */
@@ -252,7 +253,7 @@ export const enclaveContract = {
     /** What happened so far, without the steps. */
     events: invoke(study, z.array(timedEventSchema)),
     page: invoke(study.extend(pageRequestSchema.shape), z.object({ html: z.string() })),
-    exportAdapter: invoke(z.object({ id: studyIdSchema, folder: path }), savedSchema),
+    exportAdapter: invoke(z.object({ id: studyIdSchema, folder: path, ...exportedAs }), savedSchema),
     saveEvidence: invoke(z.object({ id: studyIdSchema, folder: path }), savedSchema),
   },
   data: {

@@ -7,10 +7,10 @@ import { go, usePlace, type Place } from '../../app/places.ts';
 import { canExportAdapter, canPause, canResume, canStop, liveRun } from '../../app/run-facts.ts';
 import { chosenStudy } from '../../app/study-facts.ts';
 import { appStore } from '../../app/use-app.ts';
-import { exportAdapter, exportReport, pauseRun, resumeRun, startSample } from './run-commands.ts';
+import { exportReport, pauseRun, resumeRun, startSample } from './run-commands.ts';
 import { openSearch } from './search-dialog.tsx';
 import { checkServer, chooseInvitation, closeGate, saveEvidence } from '../studies/study-commands.ts';
-import { askToStop, askWhichToExport } from './run-dialogs.tsx';
+import { askHowToExport, askToStop, askWhichToExport } from './run-dialogs.tsx';
 
 /** The run that the menus mean: the one on screen, else the one under way, else the newest. */
 function chosenRun(place: Place, runs: readonly RunSummary[]): RunSummary | null {
@@ -85,7 +85,7 @@ async function exportFrom(
       what,
       able.map(({ id }) => id),
     );
-  return what === 'export-adapter' ? await exportAdapter(only.id) : await exportReport(only.id, 'html');
+  return what === 'export-adapter' ? askHowToExport('runs', only.id) : await exportReport(only.id, 'html');
 }
 
 /** Items that only lead somewhere. */

@@ -1,13 +1,11 @@
 // What can be done with a run, whoever asks: buttons, menus, keys. Each says its success or its failure in a message.
 
 import i18next from 'i18next';
-import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { tellSaved } from '../../app/tell-saved.ts';
 import { languageOf } from '../../i18n/locale.ts';
-import { formatFor } from '../../i18n/use-texts.ts';
 
 /** Starts the simulation of two clicks and goes to watch it. False when it could not be started. */
 export async function startSample(): Promise<boolean> {
@@ -23,21 +21,6 @@ export async function pauseRun(id: string): Promise<void> {
 
 export async function resumeRun(id: string): Promise<void> {
   await attempt(api.runs.resume({ id }));
-}
-
-/** Saves the adapter where the person says, and tells that it was read back. */
-export async function exportAdapter(id: string): Promise<void> {
-  const saved = await attempt(api.runs.exportAdapter({ id }));
-  if (saved === undefined || saved === null) return;
-  const { folderName, checkedAccuracy } = saved;
-  const message =
-    checkedAccuracy === null
-      ? i18next.t('runs.exported.adapterPlain', { folder: folderName })
-      : i18next.t('runs.exported.adapter', {
-          folder: folderName,
-          accuracy: formatFor(i18next.language).percent(checkedAccuracy),
-        });
-  toasts.show({ message });
 }
 
 /** The page for colleagues and the ethics board, in the app's language. */

@@ -17,12 +17,14 @@ import { go, usePlace } from '../../app/places.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { appStore, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { exportAdapter, exportReport } from './run-commands.ts';
+import { ExportFormatDialog, type Exportable } from './export-dialog.tsx';
+import { exportReport } from './run-commands.ts';
 import { undoable } from './undoable.ts';
 
 type ExportedThing = 'export-adapter' | 'export-report';
 type Question =
   | { readonly kind: 'stop' | 'delete' | 'rename'; readonly id: string }
+  | ({ readonly kind: 'format' } & Exportable)
   | { readonly kind: 'export'; readonly what: ExportedThing; readonly ids: readonly string[] };
 
 const useQuestion = create<{ readonly question: Question | null }>(() => ({ question: null }));
@@ -43,6 +45,10 @@ export function askWhichToExport(what: ExportedThing, ids: readonly string[]): v
   useQuestion.setState({ question: { kind: 'export', what, ids } });
 }
 
+export function askHowToExport(from: Exportable['from'], id: string): void {
+  useQuestion.setState({ question: { kind: 'format', from, id } });
+}
+
 const closeQuestion = (): void => useQuestion.setState({ question: null });
 
 export function RunDialogs(): ReactElement | null {
@@ -55,6 +61,11 @@ export function RunDialogs(): ReactElement | null {
       return <DeleteDialog id={question.id} />;
     case 'rename':
       return <RenameDialog id={question.id} />;
+    case 'format': {
+      // An export may end while another question is asked.
+      const close = (): void => (useQuestion.getState().question === question ? closeQuestion() : undefined);
+      return <ExportFormatDialog from={question.from} id={question.id} onClose={close} />;
+    }
     case 'export':
       return <ExportDialog what={question.what} ids={question.ids} />;
   }
@@ -108,7 +119,8 @@ function ExportDialog({ what, ids }: { readonly what: ExportedThing; readonly id
   const save = async (): Promise<void> => {
     closeQuestion();
     if (chosen === null) return;
-    await (what === 'export-adapter' ? exportAdapter(chosen) : exportReport(chosen, 'html'));
+    if (what === 'export-adapter') askHowToExport('runs', chosen);
+    else await exportReport(chosen, 'html');
   };
   return (
     <Dialog

@@ -10,8 +10,8 @@ import { formatPlace, go } from '../../app/places.ts';
 import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { exportAdapter } from '../frame/run-commands.ts';
 import { isTraining } from './model-facts.ts';
+import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 type AdaptersTableProps = {
   readonly rows: readonly RunSummary[];
@@ -107,7 +107,7 @@ export function AdaptersTable({ rows, runs }: AdaptersTableProps): ReactElement 
                 <Button
                   size="sm"
                   label={t('models.adapters.exportLabel', { run: words.name(run) })}
-                  onPress={() => void exportAdapter(run.id)}
+                  onPress={() => askHowToExport('runs', run.id)}
                 >
                   {t('common.exportAdapter')}
                 </Button>

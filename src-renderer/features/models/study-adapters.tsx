@@ -9,9 +9,9 @@ import { Link } from '../../components/link.tsx';
 import { SimulatedTag } from '../../components/tag.tsx';
 import { formatPlace, go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { exportStudyAdapter } from '../studies/study-commands.ts';
 import { roundsDone } from '../studies/study-numbers.ts';
 import { hasOwnAdapter } from './tried-choice.ts';
+import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 const studyKey = ({ id }: StudyView): string => id;
 
@@ -32,7 +32,7 @@ export function StudyAdapters({ studies }: { readonly studies: readonly StudyVie
         <Button
           size="sm"
           label={t('models.adapters.exportLabel', { run: terms.title })}
-          onPress={() => void exportStudyAdapter(id)}
+          onPress={() => askHowToExport('studies', id)}
         >
           {t('common.exportAdapter')}
         </Button>

@@ -9,8 +9,8 @@ import { canDelete, canExportAdapter, canResume } from '../../app/run-facts.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { exportAdapter, exportPage, exportReport, resumeRun } from '../frame/run-commands.ts';
-import { askToDelete, askToRename } from '../frame/run-dialogs.tsx';
+import { exportPage, exportReport, resumeRun } from '../frame/run-commands.ts';
+import { askHowToExport, askToDelete, askToRename } from '../frame/run-dialogs.tsx';
 import { runsToTry } from '../models/model-facts.ts';
 
 export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElement {
@@ -51,7 +51,7 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
               : t(run.kind === 'train' ? 'runs.detail.notFinished' : 'runs.detail.nothingToExport')
           }
           reasonPlacement="hidden"
-          onPress={() => void exportAdapter(id)}
+          onPress={() => askHowToExport('runs', id)}
         >
           {t('common.exportAdapter')}
         </Button>

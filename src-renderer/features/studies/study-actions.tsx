@@ -8,8 +8,9 @@ import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { hasOwnAdapter } from '../models/tried-choice.ts';
-import { exportStudyAdapter, exportStudyPage, pauseStudy, removeStudy, resumeStudy } from './study-commands.ts';
+import { exportStudyPage, pauseStudy, removeStudy, resumeStudy } from './study-commands.ts';
 import { roundsDone } from './study-numbers.ts';
+import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 /** What these need is asked for on the page itself. */
 const hasOwnDoor: ReadonlySet<string> = new Set(['vault-locked', 'people-withdrawn']);
@@ -37,7 +38,7 @@ export function StudyActions({ study }: { readonly study: StudyView }): ReactEle
       ) : null}
       {hasOwnAdapter(study) ? (
         <>
-          <Button icon="download" onPress={() => void exportStudyAdapter(id)}>
+          <Button icon="download" onPress={() => askHowToExport('studies', id)}>
             {t('common.exportAdapter')}
           </Button>
           <Button

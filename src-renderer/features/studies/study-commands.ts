@@ -63,10 +63,6 @@ export async function checkServer({ id, terms }: StudyView): Promise<void> {
     toasts.show({ message: i18next.t('trust.server.asked', { title: terms.title }) });
 }
 
-export async function exportStudyAdapter(id: string): Promise<void> {
-  tellSaved(await attempt(api.studies.exportAdapter({ id })), 'common.savedTo');
-}
-
 /** The page for colleagues and the ethics board, in the app's language. */
 export async function exportStudyPage({ id, terms }: StudyView, format: 'html' | 'pdf'): Promise<void> {
   const asked = { id, title: terms.title, language: languageOf(i18next.language), format };

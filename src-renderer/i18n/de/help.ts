@@ -53,7 +53,7 @@ export const help: Texts<typeof english> = {
     exports: {
       title: 'Exporte',
       adapter:
-        '„Adapter exportieren …“ schreibt einen Ordner in der Form von PEFT: adapter_model.safetensors, adapter_config.json und eine Modellkarte. Das Geschriebene wird zurückgelesen, bevor Cloister sagt, dass es gespeichert ist.',
+        '„Adapter exportieren …“ schreibt einen Ordner in der Form von PEFT: adapter_model.safetensors, adapter_config.json und eine Modellkarte. Das Geschriebene wird zurückgelesen, bevor Cloister sagt, dass es gespeichert ist. Es kann auch das ganze Modell für Ollama, llama.cpp, transformers oder ONNX Runtime schreiben.',
       report:
         '„Für Kollegen …“ schreibt eine Seite für Kolleginnen und Kollegen und die Ethikkommission: was gelernt wurde, mit wessen Daten, wie gut es ist, was hinausging, wer herausgenommen wurde und was nicht bewiesen ist. Eine andere Seite hat alle Zahlen, auf Englisch. Die Desktop-App kann beide auch als PDF schreiben; im Browser öffnen und drucken Sie die Seite.',
       where:

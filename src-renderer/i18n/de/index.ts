@@ -7,6 +7,7 @@ import { errors } from './errors.ts';
 import { joining } from './joining.ts';
 import { menu } from './menu.ts';
 import { app } from './app.ts';
+import { exporting } from './exporting.ts';
 import { governance } from './governance.ts';
 import { help } from './help.ts';
 import { importing } from './importing.ts';
@@ -33,6 +34,7 @@ export const de = {
   errors,
   menu,
   app,
+  exporting,
   governance,
   help,
   importProblems: catalogues.de.importProblems,

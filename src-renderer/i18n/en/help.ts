@@ -53,7 +53,7 @@ export const help = defineTexts({
     exports: {
       title: 'Exports',
       adapter:
-        '“Export adapter…” writes a folder in PEFT’s layout: adapter_model.safetensors, adapter_config.json and a model card. What was written is read back before Cloister says that it was saved.',
+        '“Export adapter…” writes a folder in PEFT’s layout: adapter_model.safetensors, adapter_config.json and a model card. What was written is read back before Cloister says that it was saved. It can also write the whole model for Ollama, llama.cpp, transformers or ONNX Runtime.',
       report:
         '“For colleagues…” writes one page for colleagues and the ethics board: what was learned, on whose data, how good it is, what left, who was withdrawn and what is not proved. Another page has all numbers. The desktop app can write both as PDF; in a browser, open the page and print it.',
       where: 'The desktop app asks where to. In a browser both go to the exports folder in Cloister’s data folder.',

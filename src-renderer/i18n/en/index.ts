@@ -6,6 +6,7 @@ import { activity } from './activity.ts';
 import { common } from './common.ts';
 import { components } from './components.ts';
 import { errors } from './errors.ts';
+import { exporting } from './exporting.ts';
 import { governance } from './governance.ts';
 import { help } from './help.ts';
 import { importing } from './importing.ts';
@@ -33,6 +34,7 @@ export const en = {
   components,
   app,
   errors,
+  exporting,
   governance,
   help,
   importProblems: catalogues.en.importProblems,

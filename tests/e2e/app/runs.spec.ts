@@ -134,7 +134,12 @@ test('two runs are compared, and an adapter is exported and loaded again', { tag
         await expect(page.getByText('P-tuning v2', { exact: false }).first()).toBeVisible();
 
         await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), first.id);
-        const press = (): Promise<void> => page.getByRole('button', { name: /^Export adapter/ }).click();
+        await page.getByRole('button', { name: /^Export adapter/ }).click();
+        const press = (): Promise<void> =>
+          page
+            .getByRole('dialog')
+            .getByRole('button', { name: /^Export/ })
+            .click();
         if (app.electron === null) await press();
         else await app.pick(exports, press);
         await expect(page.getByText(/Checked: it loads/).first()).toBeVisible({ timeout: 60_000 });
@@ -144,6 +149,12 @@ test('two runs are compared, and an adapter is exported and loaded again', { tag
           expect.arrayContaining(['adapter_config.json', 'adapter_model.safetensors', 'README.md']),
         );
         expect(await readFile(join(folder, 'README.md'), 'utf8')).toContain('SIMULATED');
+
+        await page.getByRole('button', { name: /^Export adapter/ }).click();
+        await page.getByRole('dialog').getByText('ONNX Runtime', { exact: true }).click();
+        await (app.electron === null ? press() : app.pick(exports, press));
+        await expect(page.getByText(/^Saved .*-onnx/).first()).toBeVisible({ timeout: 60_000 });
+        expect(await readFile(`${folder}-onnx/README.md`, 'utf8')).toMatch(/SIMULATED[^]*Measured by its run/);
       },
       { prepare: addTinyModel },
     );

@@ -95,7 +95,8 @@ test('an invitation is read, agreed to, trained to the end; the adapter and the 
         const name = (await readdir(target)).find((one) => one.startsWith(prefix));
         return join(target, name ?? '');
       };
-      const exportAdapter = page.getByRole('button', { name: 'Export adapter…' }).first();
+      await page.getByRole('button', { name: 'Export adapter…' }).first().click();
+      const exportAdapter = page.getByRole('dialog').getByRole('button', { name: /^Export/ });
       const adapter = await saved(async () => await exportAdapter.click(), 'SIMULATED-small-ash');
       expect(await readdir(adapter)).toContain('adapter_model.safetensors');
       await page.evaluate(() => (window.location.hash = '#/trust/server'));

@@ -1,0 +1,82 @@
+// In which form a trained model is taken along: as the adapter that it is, or for another program.
+
+import type { ReactElement } from 'react';
+import { useState } from 'react';
+import { writes, type ExportChoice } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { RadioGroup } from '../../components/radio-group.tsx';
+import { toasts } from '../../components/toast.tsx';
+import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
+import { tellSaved } from '../../app/tell-saved.ts';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+export type Exportable = { readonly from: 'runs' | 'studies'; readonly id: string };
+
+const choices = {
+  adapter: {},
+  gguf: { as: { format: 'gguf', precision: 'f16' } },
+  smallGguf: { as: { format: 'gguf', precision: 'q8_0' } },
+  ggufLora: { as: { format: 'gguf-lora' } },
+  safetensors: { as: { format: 'safetensors' } },
+  onnx: { as: { format: 'onnx' } },
+  classifier: { as: { format: 'safetensors' } },
+} as const satisfies Record<string, { as?: ExportChoice }>;
+type Choice = keyof typeof choices;
+
+const forWriting: readonly Choice[] = ['adapter', 'gguf', 'smallGguf', 'ggufLora', 'safetensors'];
+const forLabels: readonly Choice[] = ['adapter', 'onnx', 'classifier'];
+
+export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonly onClose: () => void }): ReactElement {
+  const { t, format } = useTexts();
+  const task = useApp(({ runs, studies }) =>
+    from === 'runs'
+      ? runs?.find((run) => run.id === id)?.task
+      : studies?.find((study) => study.id === id)?.terms.recipe.task,
+  );
+  const [choice, setChoice] = useState<Choice>('adapter');
+  const [isPending, setPending] = useState(false);
+  const save = async (): Promise<void> => {
+    setPending(true);
+    const saved = await attempt(api[from].exportAdapter({ id, ...choices[choice] }));
+    onClose();
+    if (!saved || from === 'studies' || choice !== 'adapter') return tellSaved(saved, 'common.savedTo');
+    const { folderName: folder, checkedAccuracy } = saved;
+    toasts.show({
+      message:
+        checkedAccuracy === null
+          ? t('runs.exported.adapterPlain', { folder })
+          : t('runs.exported.adapter', { folder, accuracy: format.percent(checkedAccuracy) }),
+    });
+  };
+  return (
+    <Dialog
+      title={t('exporting.title')}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onPress={onClose}>{t(isPending ? 'common.close' : 'common.cancel')}</Button>
+          <Button variant="primary" isPending={isPending} onPress={() => void save()}>
+            {t('runs.which.export')}
+          </Button>
+        </>
+      }
+    >
+      <RadioGroup
+        label={t('exporting.label')}
+        isLabelHidden
+        layout="list"
+        value={choice}
+        onChange={setChoice}
+        options={(task && writes(task) ? forWriting : forLabels).map((own) => ({
+          id: own,
+          title: t(`exporting.${own}.title`),
+          help: t(`exporting.${own}.help`),
+        }))}
+        help={t('exporting.caution')}
+      />
+    </Dialog>
+  );
+}
