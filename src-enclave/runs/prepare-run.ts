@@ -23,7 +23,7 @@ import type { ModelSession } from '../training/model-session.ts';
 import { maxGradientNorm, warmupFraction } from '../training/recipe.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
-import { writes, expectSupport } from '../protocol/tasks/index.ts';
+import { writes, expectSupport, supports } from '../protocol/tasks/index.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import { evaluatorOf } from '../tasks/index.ts';
 import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
@@ -292,8 +292,9 @@ async function prepareWith(
   const texts = { train: train.texts, validation: validation.texts, test: test.texts };
   const fingerprint = await inputsSha256(texts, parts, controls.signal);
   const engine = await openEngine(checkpoint, { ...options, computing });
-  // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk.
-  const kept = command === 'train' && recipe.headFirst === undefined ? 0 : (cut ?? 0);
+  // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk, as a split model's server does.
+  const isOnDisk = command === 'train' && recipe.headFirst === undefined && supports(dataset.task, 'split');
+  const kept = isOnDisk ? 0 : (cut ?? 0);
   const session = openSession(definition, engine.executor, kept, Object.values(texts));
   try {
     if (from === null) await startPrefix(session, tokenizer, initial);

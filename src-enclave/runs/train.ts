@@ -29,6 +29,7 @@ import { RunContext, type RunHandles } from './run-context.ts';
 import type { Trained } from './evaluation/run-judge.ts';
 import { beginAgain, watchTraining } from './watch-training.ts';
 import { plannedRecipe } from '../protocol/results/run-events.ts';
+import { supports } from '../protocol/tasks/index.ts';
 
 const name = 'train';
 
@@ -91,7 +92,7 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
     const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
     try {
       let rows: Rows = { texts, session };
-      if (options.cut !== null && session.states === null) {
+      if (options.cut !== null && session.states === null && supports(plan.data.task, 'split')) {
         const split = { cut: options.cut, format: 'fp32', noise: 0 } as const;
         const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
         rows = { texts: computed.texts, session: new ModelSession(definition, executor, computed.states) };

@@ -299,8 +299,9 @@ export class ModelSession {
     signal?: AbortSignal,
   ): Promise<OwnPrediction> {
     const [{ words, head }, classes] = [this.definition, this.#classes];
-    if (isTokenHead(head))
-      return await predictTokens(texts, classes, (batch) => this.#evaluate(batch, windowsAtOnce, parameters, signal));
+    const atOnce = isTokenHead(head) ? windowsAtOnce : Math.min(batchSize, fittingTexts(this.definition, texts));
+    const evaluate = (batch: readonly EncodedText[]) => this.#evaluate(batch, atOnce, parameters, signal);
+    if (this.#addsUp) return await predictTokens(texts, { classes, atOnce }, evaluate);
     if (words === null && !texts.some(hasWindows)) {
       const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
       const logits = outputs.get('logits') ?? new Float32Array();

@@ -7,7 +7,14 @@ import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';
-import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers, writePassphrase } from '../support/steward.ts';
+import {
+  importFile,
+  openStewardData,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+  writePassphrase,
+} from '../support/steward.ts';
 import { first, last, writeChats } from '../support/tiny-chats.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -75,18 +82,32 @@ it.each([
 it.each([
   ['chat', { conversation: 'text', completion: 'answer' }, /Dr\. \[NAME\] saw bed \d+\.\nassistant\nRest\.\nuser/],
   ['pretraining', { text: 'text' }, /^Bed \d+/],
-] as const)('learns %s from a registered dataset, and writes down that answers were read', async (task, columns, input) => {
-  const { folder } = await setUp();
-  const data = await openStewardData(join(folder, 'store'));
-  for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
-  const named = { task, dataset: 'rows', title: 'Rows', noun: 'row', description: '', licence: 'CC BY 4.0' } as const;
-  await importFile(data, join(folder, 'rows.jsonl'), questionAnswers({ task: named, fields: { columns } }));
-  data.close();
-  const rows = `--dataset rows --study pilot --passphrase-file ${writePassphrase(folder)} --answers 1 ${computing}`;
-  resultOf(await runHere(`train ${rows} --model tiny --epochs 1 --out one`.split(' '), folder));
-  const { shown } = resultOf(await runHere(`evaluate ${rows} --adapter one --show 1`.split(' '), folder));
-  expect(shown?.[0]?.input).toMatch(input);
-  const ledger = dataFolders(join(folder, 'store')).ledger;
-  const entries = await openAuditLog(ledger, () => Date.now()).use(async (chain) => await chain.entries({ from: 1 }));
-  expect(entries.map(({ event }) => event)).toContainEqual(expect.objectContaining({ action: 'rows.shown', counts: { rows: 1 } }));
+] as const)(
+  'learns %s from a registered dataset, and writes down that answers were read',
+  async (task, columns, input) => {
+    const { folder } = await setUp();
+    const data = await openStewardData(join(folder, 'store'));
+    for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
+    const named = { task, dataset: 'rows', title: 'Rows', noun: 'row', description: '', licence: 'CC BY 4.0' } as const;
+    await importFile(data, join(folder, 'rows.jsonl'), questionAnswers({ task: named, fields: { columns } }));
+    data.close();
+    const rows = `--dataset rows --study pilot --passphrase-file ${writePassphrase(folder)} --answers 1 ${computing}`;
+    resultOf(await runHere(`train ${rows} --model tiny --epochs 1 --out one`.split(' '), folder));
+    const { shown } = resultOf(await runHere(`evaluate ${rows} --adapter one --show 1`.split(' '), folder));
+    expect(shown?.[0]?.input).toMatch(input);
+    const ledger = dataFolders(join(folder, 'store')).ledger;
+    const entries = await openAuditLog(ledger, () => Date.now()).use(async (chain) => await chain.entries({ from: 1 }));
+    expect(entries.map(({ event }) => event)).toContainEqual(
+      expect.objectContaining({ action: 'rows.shown', counts: { rows: 1 } }),
+    );
+  },
+);
+
+it.each(['chat', 'pretraining --max-tokens 24'])('counts the same tokens of %s behind a cut', async (task) => {
+  const { run } = await setUp();
+  const firstLoss = async (flags: string) => {
+    const { events } = await run(`train --task ${task} --model tiny --epochs 1 --batch 24 --answers 0 ${flags}`);
+    return events.find((event) => event.kind === 'step')?.loss ?? Number.NaN;
+  };
+  expect(await firstLoss('--cut 1 --out cut')).toBeCloseTo(await firstLoss('--out whole'), 2);
 });

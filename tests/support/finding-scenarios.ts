@@ -113,7 +113,6 @@ export const findingScenarios: readonly Scenario[] = [
     name: 'run-writes',
     place: `#/runs/${id}`,
     state: () => withRun(writingEvents(), 'finished'),
-    press: 'Read some answers',
   },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   {

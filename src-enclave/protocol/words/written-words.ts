@@ -20,7 +20,7 @@ const en = {
   of: 'of',
   figures: {
     exactMatch: 'Exactly as wanted',
-    answers: 'Answers that add to their input',
+    answers: 'Answers with additions',
     numbers: 'Numbers not in the input',
     doses: 'Doses not in the input',
     names: 'Names not in the input',

@@ -28,6 +28,7 @@ export async function flagsOfAdapter(
   if (made.kind !== 'lora') return { model: baseModel, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
   return {
     model: baseModel,
+    adapter: made.kind,
     rank: String(made.rank),
     alpha: String(made.alpha),
     targets: made.targets === 'all-linear' ? 'all' : [made.targets].flat().join(','),

@@ -36,17 +36,17 @@ export async function overWindows(
 
 type Evaluated = { readonly batch: BatchInputs; readonly outputs: ReadonlyMap<string, Float32Array> };
 
-/** Of a token head: logits and a loss for each token that has a tag, in the order of the texts. */
+/** A loss for each token that counts, in the order of the texts; of a token head also its logits. */
 export async function predictTokens(
   texts: readonly EncodedText[],
-  classes: number,
+  { classes, atOnce }: { readonly classes: number; readonly atOnce: number },
   evaluate: (batch: readonly EncodedText[]) => Promise<Evaluated>,
 ) {
   const windows = texts.flatMap(windowsOf);
   const [logits, losses]: [Float32Array[], Float32Array[]] = [[], []];
   while (windows.length > 0) {
-    const { batch, outputs } = await evaluate(windows.splice(0, windowsAtOnce));
-    logits.push(expectDefined(outputs.get('logits'), 'logits').slice(0, batch.labelled * classes));
+    const { batch, outputs } = await evaluate(windows.splice(0, atOnce));
+    if (classes > 0) logits.push(expectDefined(outputs.get('logits'), 'logits').slice(0, batch.labelled * classes));
     losses.push(expectDefined(outputs.get('rowLosses'), 'rowLosses').slice(0, batch.labelled));
   }
   const rowLosses = joined(losses);

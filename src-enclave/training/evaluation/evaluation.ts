@@ -5,7 +5,6 @@ import { Failure } from '../../base/failure.ts';
 import { briefly } from '../../protocol/results/case-figures.ts';
 import type { Confusion, Metrics } from '../../protocol/results/metrics.ts';
 import { fittingTexts, planByMemory } from '../batching/step-memory.ts';
-import { windowsOf } from '../batching/windows.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
@@ -99,11 +98,9 @@ export async function judgeModel(
   const all: Float32Array[] = texts.map(() => new Float32Array(0));
   let [totalLoss, counted] = [0, 0];
   const { definition } = session;
-  // The losses of a language model's windows add up.
-  const sequences = definition.head.kind === 'languageModel' ? texts.flatMap(windowsOf) : texts;
-  for (const indices of planByMemory(definition, sequences, batchSize)) {
+  for (const indices of planByMemory(definition, texts, batchSize)) {
     if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
-    const batchTexts = indices.map((index) => expectDefined(sequences[index], 'text'));
+    const batchTexts = indices.map((index) => expectDefined(texts[index], 'text'));
     const atOnce = Math.min(batchSize, fittingTexts(definition, batchTexts));
     const { logits, rowLosses, batch } = await session.predict(batchTexts, atOnce, parameters, signal);
     for (let row = 0; row < batch.labelled; row++) totalLoss += expectDefined(rowLosses[row], 'loss');

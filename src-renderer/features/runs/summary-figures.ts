@@ -98,6 +98,11 @@ function qualityFigure(
 function gainFigure(run: RunSummary, t: TFunction, results: ResultWords): KeyFigure {
   const comparison = compareWithAlone(mainMetrics(run), run.localOnly);
   const label = t('runs.figures.gain');
+  const [shared, own] = [mainMetrics(run)?.rouge1, run.localOnly?.rouge1];
+  if (shared !== undefined && own !== undefined) {
+    const detail = t('runs.figures.gainWritten', { alone: results.percent(own), together: results.percent(shared) });
+    return { id: 'gain', label, figure: results.points(shared - own), unit: t('runs.figures.points'), detail };
+  }
   if (comparison === null)
     return run.state === 'finished'
       ? { id: 'gain', label, figure: t('runs.notMeasured'), detail: t('runs.figures.gainNoneDetail') }

@@ -66,6 +66,7 @@ export const runs: Texts<typeof english> = {
     gainDetail: '{{alone}} allein → {{together}} gemeinsam · 95-%-Intervall {{between}}',
     points: 'Punkte',
     gainUnclear: 'unklar',
+    gainWritten: 'ROUGE-1 {{alone}} allein, {{together}} gemeinsam; kein Intervall',
     gainNoneDetail: 'in diesem Lauf trainierte kein Krankenhaus allein',
     leftBytes: '0 Byte',
     leftHere: 'es wurde hier trainiert',

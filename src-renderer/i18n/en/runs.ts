@@ -65,6 +65,7 @@ export const runs = defineTexts({
     gainDetail: '{{alone}} alone → {{together}} together · 95% interval {{between}}',
     points: 'points',
     gainUnclear: 'unclear',
+    gainWritten: 'ROUGE-1 {{alone}} alone, {{together}} together; no interval',
     gainNoneDetail: 'this run did not train each hospital alone',
     leftBytes: '0 bytes',
     leftHere: 'it was trained here',
