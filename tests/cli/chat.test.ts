@@ -2,8 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
+import { mistakesOf } from '../../src-enclave/client/models/mistakes.ts';
+import { loadDataset } from '../../src-enclave/data/task-data.ts';
+import { openPredictor } from '../../src-enclave/runs/predict/predictor.ts';
 import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { refusalOf, resultOf } from '../support/cli-process.ts';
@@ -25,6 +28,26 @@ async function setUp() {
   await writeChats(folder);
   const words = (line: string): readonly string[] => `${line} --data rows.jsonl ${computing}`.split(' ');
   return { folder, run: (line: string) => runHere(words(line), folder), words };
+}
+
+/** What the app gets for “Read some answers” of the run `one`. */
+async function readInApp(folder: string) {
+  const [storeRoot, path] = [join(folder, 'store'), join(folder, 'rows.jsonl')];
+  const where = { adapter: join(folder, 'one'), model: join(folder, 'tiny'), weights: 'stored', storeRoot } as const;
+  const model = await openPredictor({ ...where, engine: 'onnx', arithmetic: 'float32', threads: 1 });
+  onTestFinished(model.dispose);
+  const dataset = await loadDataset({
+    path,
+    task: 'chat',
+    text: 'conversation',
+    answer: 'completion',
+    split: '80/10/10',
+    seed: 1,
+  });
+  const readRows = () => Promise.resolve({ dataset, registered: null, isPublic: false, study: null });
+  const log = openAuditLog(dataFolders(storeRoot).ledger, () => Date.now());
+  const opened = { ...model, initial: model.parameters, run: null };
+  return await mistakesOf(opened, { id: 'one', from: 'run' }, { readRows, log }, new AbortController().signal);
 }
 
 it('learns every answer of a conversation, says what it adds, and goes on from there', async () => {
@@ -51,6 +74,8 @@ it('learns every answer of a conversation, says what it adds, and goes on from t
   const { shown } = resultOf(await run('evaluate --task chat --adapter one --answers 0 --show 1'));
   expect(shown).toMatchObject([{ wanted: last, written: last, unsupported: [{ kind: 'dose' }] }]);
   expect(shown?.[0]?.input).toMatch(/^system\nBriefly\.\nuser\nDr\. \[NAME\] saw bed/);
+
+  expect(await readInApp(folder)).toMatchObject({ written: Array.from({ length: 3 }, () => ({ written: last })) });
 
   const again = resultOf(await run('train --task chat --from one --system Briefly. --epochs 1 --out two'));
   expect(again.test?.untrained?.rouge1).toBe(1);
