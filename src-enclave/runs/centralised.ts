@@ -6,12 +6,13 @@ import { bytesOfStates } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { learnHeadFirst, type Learned, type Tune } from '../training/head-first/head-first.ts';
 import type { TrainingNumbers } from '../training/recipe.ts';
-import { Trainer, type TrainingStep } from '../training/trainer.ts';
+import { Trainer } from '../training/trainer.ts';
 import { briefly } from '../protocol/results/case-figures.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { RunContext } from './run-context.ts';
 import { trainerOptions } from './plan/trainer-options.ts';
 import { plannedRecipe } from '../protocol/results/run-events.ts';
+import type { TimedStep } from '../training/resumable-training.ts';
 
 /** Windows that are read between two signs of progress. */
 const windowsInPiece = 128;
@@ -47,7 +48,7 @@ type Training = {
   readonly stream: number;
   readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers;
   /** Null: the step is not shown. */
-  readonly toEvent: (step: TrainingStep, seconds: number) => RunEvent | null;
+  readonly toEvent: (step: TimedStep) => RunEvent | null;
 };
 
 /** All its passes, with nobody watching. */

@@ -10,7 +10,7 @@ import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import type { Evaluation } from '../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
-import { Trainer, type TrainerOptions, type TrainingStep } from '../training/trainer.ts';
+import { Trainer, type TrainerOptions, type TrainerSnapshot, type TrainingStep } from '../training/trainer.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { writes } from '../protocol/tasks/index.ts';
 import type { Decision } from '../protocol/results/decision.ts';
@@ -33,6 +33,7 @@ import {
   type RunWarning,
 } from './plan/run-warnings.ts';
 import { seenWarnings } from './plan/seen-rows.ts';
+import { trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
 
 /** Steps between two journal entries: what a crash may cost is this much work, never a different result. */
 export const journalEvery = 10;
@@ -40,10 +41,7 @@ export const journalEvery = 10;
 type Options = SimulateOptions | TrainOptions;
 
 /** Work that belongs to a step, and what comes next: on, on once this is journalled, or no further. */
-export type AfterStep = (
-  trainer: Trainer,
-  step: TrainingStep,
-) => AsyncGenerator<RunEvent, 'continue' | 'journal' | 'stop', void>;
+export type AfterStep = (trainer: Trainer, step: TrainingStep) => AsyncGenerator<RunEvent, Next, void>;
 
 /** Awaited wherever a run may stand still: everything so far is journalled. Resolves when it is to go on. */
 export type PausePoint = () => Promise<void>;
@@ -233,7 +231,7 @@ export class RunContext {
     texts: readonly EncodedText[],
     options: TrainerOptions,
     start: ConstructorParameters<typeof Trainer>[3],
-    toEvent: (step: TrainingStep, seconds: number) => RunEvent | null,
+    toEvent: (step: TimedStep) => RunEvent | null,
     afterStep?: AfterStep,
   ): AsyncGenerator<RunEvent, Trainer, void> {
     const { registered } = this.prepared;
@@ -249,23 +247,20 @@ export class RunContext {
     };
     // What was begun before a crash is paid.
     await spend(0);
-    let last = performance.now();
-    for await (const step of trainer.run(this.signal)) {
-      await spend(step.step);
-      const now = performance.now();
-      const event = toEvent(step, (now - last) / 1000);
-      if (event) yield* this.emit(event);
-      const next = afterStep ? yield* afterStep(trainer, step) : 'continue';
-      last = performance.now();
-      if (next === 'continue' && step.step % journalEvery !== 0) continue;
-      this.state.progress = { party: training.name, snapshot: trainer.snapshot() };
+    const write = async (snapshot: TrainerSnapshot, next: Next): Promise<void> => {
+      this.state.progress = { party: training.name, snapshot };
       await this.journal();
       registered?.expectPermitted();
-      if (next === 'stop') break;
-      if (training.isRound) continue;
-      await this.pausePoint();
-      last = performance.now();
-    }
+      if (next !== 'stop' && !training.isRound) await this.pausePoint();
+    };
+    const emit = this.emit.bind(this);
+    const tell = async function* (step: TimedStep): AsyncGenerator<RunEvent, Next, void> {
+      await spend(step.step);
+      const event = toEvent(step);
+      if (event) yield* emit(event);
+      return afterStep ? yield* afterStep(trainer, step) : 'continue';
+    };
+    yield* trainResumably(trainer, { every: journalEvery, write }, tell, this.signal);
     return trainer;
   }
 

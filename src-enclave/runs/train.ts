@@ -73,7 +73,7 @@ async function* trainToEnd(
         texts,
         gentler,
         { initial: start },
-        (step, seconds) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step, seconds }),
+        (step) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step }),
         watchTraining(context, options),
       );
       if (state.watch.restarts === restarts) return trainer;

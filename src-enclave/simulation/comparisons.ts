@@ -14,10 +14,11 @@ import type { EncodedText } from '../training/batching/encode.ts';
 import { evenlySpread } from '../training/evaluation/evaluation.ts';
 import { besideShared } from '../training/evaluation/paired.ts';
 import { trainingRecipe, type TrainingNumbers } from '../training/recipe.ts';
-import { Trainer, type TrainingStep } from '../training/trainer.ts';
+import { Trainer } from '../training/trainer.ts';
 import { areLong } from '../training/batching/windows.ts';
 import { measured } from './measured.ts';
 import { isTuningChosen } from '../runs/plan/trainer-options.ts';
+import type { TimedStep } from '../training/resumable-training.ts';
 
 type Party = {
   readonly setting: Setting;
@@ -38,8 +39,8 @@ async function* tried(
 ): AsyncGenerator<RunEvent, Judged, void> {
   const { plan, initial, texts } = context.prepared;
   const name = hospital === null ? setting : `${setting} ${hospital}`;
-  const toEvent = (step: TrainingStep, seconds: number): RunEvent | null =>
-    step.step <= toldSteps ? null : { kind: 'step', setting, hospital, round: null, ...step, seconds };
+  const toEvent = (step: TimedStep): RunEvent | null =>
+    step.step <= toldSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   if (plan.training.headFirst === undefined) {
     const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });

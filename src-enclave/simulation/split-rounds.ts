@@ -59,8 +59,8 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
         texts,
         { ...options, epochs: round * epochs, ...upToNow },
         { initial: start },
-        (step, seconds) => {
-          const position = { ...step, steps: rounds * steps, seconds };
+        (step) => {
+          const position = { ...step, steps: rounds * steps };
           return { kind: 'step', setting: 'federated', hospital: null, round, ...position };
         },
       );

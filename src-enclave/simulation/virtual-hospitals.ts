@@ -73,7 +73,7 @@ async function* trainRound(
     texts,
     options,
     { initial: start },
-    (step, seconds) => ({
+    (step) => ({
       kind: 'step',
       setting: 'federated',
       hospital: id,
@@ -81,7 +81,6 @@ async function* trainRound(
       ...step,
       step: (round - 1) * perRound + step.step,
       steps: rounds * perRound,
-      seconds,
     }),
   );
   state.progress = null;

@@ -10,7 +10,8 @@ import type { Train, TrainingResult } from '../../federation/participant.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { readTrainingPosition, writeTrainingPosition } from '../../training/training-position.ts';
-import { Trainer, type TrainerOptions, type TrainingStep } from '../../training/trainer.ts';
+import { Trainer, type TrainerOptions, type TrainerSnapshot } from '../../training/trainer.ts';
+import { trainResumably, type Next, type TimedStep } from '../../training/resumable-training.ts';
 
 export type RoundTrainingOptions = {
   readonly layout: ParameterLayout;
@@ -30,8 +31,6 @@ export type RoundTrainingOptions = {
     work: (session: ModelSession) => AsyncGenerator<T, TrainingResult, void>,
   ) => AsyncGenerator<T, TrainingResult, void>;
 };
-
-type TimedStep = TrainingStep & { readonly seconds: number };
 
 /**
  * ε counts one answer to each round. True where a round was answered on other rows, as before a withdrawal: it teaches nothing more.
@@ -72,15 +71,13 @@ export function journalledTraining<Event>(
     if (chosen.privacy && !isSame && wasAnswered(found, { round, base, steps: chosen.privacy.steps })) return unchanged;
     return yield* withSession(async function* (session) {
       const trainer = new Trainer(session, texts, chosen, isSame ? { snapshot: found.snapshot } : { initial });
-      let last = performance.now();
-      for await (const step of trainer.run(signal)) {
-        const now = performance.now();
-        // Told first: what a crash in between costs is that one step is told twice.
-        yield events.step(round, { ...step, seconds: (now - last) / 1000 });
-        last = now;
-        const position = writeTrainingPosition({ round, base, inputs: inputsSha256 }, trainer.snapshot());
-        await journal.write([position]);
-      }
+      const write = (snapshot: TrainerSnapshot) =>
+        journal.write([writeTrainingPosition({ round, base, inputs: inputsSha256 }, snapshot)]);
+      const tell = function* (step: TimedStep): Generator<Event, Next, void> {
+        yield events.step(round, step);
+        return 'continue';
+      };
+      yield* trainResumably(trainer, { every: 1, write }, tell, signal);
       yield* events.after(round, session, trainer.parameters);
       return {
         adapter: splitParameters(layout, trainer.parameters),

@@ -24,6 +24,7 @@ import { trainerOptions } from '../plan/trainer-options.ts';
 import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
+import { trainResumably, type Next, type TimedStep } from '../../training/resumable-training.ts';
 
 const journalEvery = 20;
 
@@ -105,21 +106,16 @@ export async function openServerLayers(
       const position = { round, base: terms.initialAdapter, inputs };
       let losses = 0;
       let trained = 0;
-      let last = performance.now();
+      const write = (snapshot: TrainerSnapshot) =>
+        journal.write([writeTrainingPosition(position, { ...snapshot, ...(noise && { lossSum: 0 }) })]);
+      const tell = function* (step: TimedStep): Generator<TimedStep, Next, void> {
+        losses += step.loss;
+        trained++;
+        yield { ...step, step: step.step - before, steps, ...untold };
+        return step.step === before + steps ? 'stop' : 'continue';
+      };
       if (trainer.snapshot().step < before + steps)
-        for await (const { step, steps: _, loss, ...numbers } of trainer.run(signal)) {
-          const now = performance.now();
-          losses += loss;
-          trained++;
-          yield { step: step - before, steps, loss, ...numbers, ...untold, seconds: (now - last) / 1000 };
-          last = now;
-          const isLast = step === before + steps;
-          if (isLast || step % journalEvery === 0)
-            await journal.write([
-              writeTrainingPosition(position, { ...trainer.snapshot(), ...(noise && { lossSum: 0 }) }),
-            ]);
-          if (isLast) break;
-        }
+        yield* trainResumably(trainer, { every: journalEvery, write }, tell, signal);
       return {
         adapter: splitParameters(layout, trainer.parameters),
         examples: examples.texts.length,
