@@ -19,7 +19,7 @@ import type { ServerState } from './server-state.ts';
 import { trimmedMean } from './trimmed-mean.ts';
 
 /** A contribution that stands out, and what it did. Counts and proportions only. */
-export type Standout = {
+export type Outlier = {
   readonly participant: string;
   /**
    * `large`: it changed `times` as much as is usual for as many rows, and was cut back. `huge`: so much that it did not count.
@@ -33,7 +33,7 @@ export type CombinedRound = {
   readonly adapter: NamedTensors;
   /** Null without a server optimiser. */
   readonly state: ServerState | null;
-  readonly standouts: readonly Standout[];
+  readonly standouts: readonly Outlier[];
 };
 
 const momentum = 0.9;
@@ -100,7 +100,7 @@ function usualNorms(ordered: readonly Contribution[], norms: readonly number[]):
 }
 
 /** Null for a contribution that does not stand out. */
-function kindOf(norm: number, times: number, clip: number): Standout['kind'] | null {
+function kindOf(norm: number, times: number, clip: number): Outlier['kind'] | null {
   if (norm === 0) return 'unchanged';
   if (times <= clip) return null;
   return times > hopeless * clip ? 'huge' : 'large';

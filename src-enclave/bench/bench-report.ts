@@ -1,6 +1,6 @@
 // What the benchmark found, and how its numbers are summed up.
 
-import type { GpuProvider } from '../engine/graphics-answer.ts';
+import type { GpuProvider } from '../engine/gpu-probe-result.ts';
 import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/results/run-events.ts';
 
 export type WayResult = {
@@ -13,7 +13,7 @@ export type WayResult = {
   readonly peakBytes: number;
 };
 
-/** In float32 on the processor, and `others`. */
+/** In float32 on the CPU, and `others`. */
 export type CaseResult = WayResult & {
   readonly name: string;
   readonly peerSeconds: number | null;
@@ -24,7 +24,7 @@ export type CaseResult = WayResult & {
   readonly others: readonly (WayResult & { readonly way: Way })[];
 };
 
-/** Frozen layers in integers, or all on a graphics processor. */
+/** Frozen layers in integers, or all on a GPU. */
 export type Way = Integers | GpuProvider;
 
 export const isOnProcessor = (way: 'float32' | Way): way is Arithmetic => arithmeticSchema.safeParse(way).success;

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
 import { createRandom } from '../base/random.ts';
-import { gpuProviderSchema } from '../engine/graphics-answer.ts';
+import { gpuProviderSchema } from '../engine/gpu-probe-result.ts';
 import { noWeights } from '../engine/self-test.ts';
 import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { layOutParameters, sharedFloats } from '../engine/parameter-layout.ts';

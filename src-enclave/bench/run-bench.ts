@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { sourceOptions } from '../base/source-program.ts';
-import type { GpuProvider } from '../engine/graphics-answer.ts';
+import type { GpuProvider } from '../engine/gpu-probe-result.ts';
 import type { MemorySetting } from '../engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../engine/onnx/runtime-version.ts';
 import { arithmeticSchema } from '../protocol/results/run-events.ts';

@@ -1,5 +1,5 @@
 // How two sides come to one secret that nobody who listens has: X25519 (RFC 7748), and beside it ML-KEM-768 (FIPS 203), so that
-// traffic which is recorded today stays closed to a quantum computer. An attacker has to break both.
+// traffic which is recorded today stays closed to a quantum computer (post-quantum). An attacker has to break both.
 
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { ml_kem768 as mlKem } from '@noble/post-quantum/ml-kem.js';

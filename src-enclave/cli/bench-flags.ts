@@ -10,7 +10,7 @@ export const benchFlags: readonly FlagGroup[] = [
     ['--runs <n>', 'timed steps of each', '9'],
     ['--threads <n>', 'processor threads of each side', '2'],
     ['--memory <setting>', 'low or speed', 'as in training'],
-    ['--gpu', 'also on the graphics processor'],
+    ['--gpu', 'also on the GPU'],
     ['--accuracy', 'also train the embedded sample in each way'],
     ['--case <text>', 'only cases whose name holds this', 'all'],
   ],

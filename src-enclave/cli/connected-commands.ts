@@ -22,10 +22,10 @@ async function findWhatIsFast({
   threads,
 }: SimulateOptions | TrainOptions): Promise<void> {
   if (engine !== 'auto' || arithmetic !== 'auto') return;
-  const { tryGraphics, tryIntegersApart } = await import('../host/trials.ts');
+  const { probeGpu, tryIntegersApart } = await import('../host/trials.ts');
   const { areIntegersTried } = await import('../engine/choose-arithmetic.ts');
   if (!(await areIntegersTried(storeRoot))) await tryIntegersApart(storeRoot);
-  await tryGraphics(storeRoot, threads);
+  await probeGpu(storeRoot, threads);
 }
 
 /** That rows of a registered dataset were read, without their text. */

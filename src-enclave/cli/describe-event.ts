@@ -14,7 +14,7 @@ import {
 import { rareFinding } from '../protocol/results/case-figures.ts';
 import { sayCases } from '../protocol/words/case-words.ts';
 import { areTooFewToTell } from '../protocol/results/certainty.ts';
-import { combiningNames } from '../protocol/wire/aggregation-rule.ts';
+import { aggregationNames } from '../protocol/wire/aggregation-rule.ts';
 import { findingOf, isGuessing, onlyLabelOf } from '../protocol/results/run-finding.ts';
 import { writtenFigures } from '../protocol/words/written-words.ts';
 import { formatCount, formatDuration, formatPercent, formatPerplexity, formatScore, plural } from '../report/format.ts';
@@ -143,7 +143,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
       `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of steps together' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
   else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
-  if (federation && combiningNames(federation.aggregation) !== 'mean')
+  if (federation && aggregationNames(federation.aggregation) !== 'mean')
     lines.push(`         combined: ${inWords(aggregationClauses(federation.aggregation, federation.together))}`);
   return lines.map(printable).join('\n');
 }

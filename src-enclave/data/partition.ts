@@ -1,4 +1,4 @@
-// Divides training examples among virtual hospitals: evenly, or skewed by label as in Hsu et al., arXiv 1909.06335.
+// Divides training examples among virtual hospitals: IID, or non-IID (skewed by label) as in Hsu et al., arXiv 1909.06335.
 // Pure: labels in, indices out, randomness injected. Every example goes to exactly one hospital.
 
 import { groupBy } from '../base/group-by.ts';

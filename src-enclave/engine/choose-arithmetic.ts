@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { integersSchema, type Integers } from '../protocol/results/run-events.ts';
-import { tryIntegers, type IntegerTrial } from './integer-trial.ts';
+import { tryIntegers, type IntegerTrial } from './integer-probe.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 
 /** Less gained than this is not worth the rounding: beside float32, and for 8 bits beside 16, which round a hundred times finer. */

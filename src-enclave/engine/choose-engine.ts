@@ -1,5 +1,5 @@
-// Which engine computes: ONNX Runtime, on the graphics processor where that was found to be right and faster, else on the processor;
-// TensorFlow.js where it cannot be loaded or computes wrongly. A person may name one, or ask for the first graphics processor that
+// Which engine computes: ONNX Runtime, on the GPU where that was found to be right and faster, else on the CPU;
+// TensorFlow.js where it cannot be loaded or computes wrongly. A person may name one, or ask for the first GPU that
 // computes right. It loads the engines: import it only where that is meant.
 
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { Failure } from '../base/failure.ts';
 import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
-import { gpuProviderSchema, knownGpu, type GpuProvider } from './graphics-answer.ts';
+import { gpuProviderSchema, knownGpu, type GpuProvider } from './gpu-probe-result.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { processorExecutor } from './processor-executor.ts';
@@ -55,14 +55,14 @@ export type ComputingChoice = {
 
 /**
  * The engine and the arithmetic that are named, or what suits this computer.
- * @param suiting What `auto` means on the processor, which depends on the model.
+ * @param suiting What `auto` means on the CPU, which depends on the model.
  * @throws Failure engine-failed, option-invalid.
  */
 export async function resolveComputing(
   { engine: asked, arithmetic, storeRoot }: ComputingChoice,
   suiting: () => Promise<Arithmetic> = async () => 'float32',
 ): Promise<Computing> {
-  // Whoever names an arithmetic means the processor; so does a run that goes on as it began there.
+  // Whoever names an arithmetic means the CPU; so does a run that goes on as it began there.
   const graphics = asked === 'auto' && arithmetic === 'auto' ? await knownGpu(storeRoot) : null;
   if (graphics) return { engine: graphics, arithmetic: 'float32' };
   const engine = await resolveEngine(asked, storeRoot);
@@ -75,7 +75,7 @@ export async function resolveComputing(
   return { engine, arithmetic: 'float32' };
 }
 
-/** The named engine, with `auto` the chosen one, with `gpu` a graphics processor. @throws Failure engine-failed when none is right. */
+/** The named engine, with `auto` the chosen one, with `gpu` a GPU. @throws Failure engine-failed when none is right. */
 export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRoot: string): Promise<EngineKind> {
   if (choice === 'gpu') return await chooseGpu();
   return choice === 'auto' ? await chooseEngineOnce(storeRoot) : choice;
@@ -93,7 +93,7 @@ export async function chooseEngineOnce(storeRoot: string, test: typeof trial = t
   return engine;
 }
 
-/** The first graphics processor that the runtime knows and that computes right. `test` stands in for the self-test. */
+/** The first GPU that the runtime knows and that computes right. `test` stands in for the self-test. */
 export async function chooseGpu(test: typeof trial = trial): Promise<GpuProvider> {
   const { listSupportedBackends } = await import('onnxruntime-node');
   const known = new Set(listSupportedBackends().map(({ name }) => name));

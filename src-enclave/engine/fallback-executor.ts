@@ -1,4 +1,4 @@
-// An executor that may fail: a graphics processor goes away when the computer sleeps or its driver gives up, and a batch may be too large
+// An executor that may fail: a GPU goes away when the computer sleeps or its driver gives up, and a batch may be too large
 // for the memory of int16. Another one takes over from the very call that failed, so that a run goes on.
 
 import { Failure } from '../base/failure.ts';

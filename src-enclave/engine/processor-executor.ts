@@ -1,4 +1,4 @@
-// The executor that has an arithmetic on the processor.
+// The executor that has an arithmetic on the CPU.
 
 import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';

@@ -5,7 +5,7 @@ import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-grad
 import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { hopeless } from '../protocol/wire/aggregation-rule.ts';
-import type { Standout } from './coordinator-snapshot.ts';
+import type { Outlier } from './coordinator-snapshot.ts';
 import { weightOf, withPart, type Share } from './shares.ts';
 
 export type Gradient = { readonly examples: number; readonly loss: number; readonly tensors: NamedTensors };
@@ -52,9 +52,9 @@ export function combineStep(
 }
 
 /** Whose gradients are too large, or nothing but zeros, at the end of a round. */
-export function standoutsOf(shares: readonly Share[], round: number, clip: number | undefined): Standout[] {
+export function outliersOf(shares: readonly Share[], round: number, clip: number | undefined): Outlier[] {
   if (clip === undefined) return [];
-  return shares.flatMap((share): Standout[] => {
+  return shares.flatMap((share): Outlier[] => {
     const { participant, meanSquare } = share;
     const times = suspicionOf(share, shares);
     if (meanSquare === 0) return [{ participant, round, what: 'unchanged', times }];

@@ -7,10 +7,10 @@ import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import type { FederationMessage, RefusalCode } from '../protocol/wire/federation-messages.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
-import type { CompletedRound, CoordinatorSnapshot, CoordinatorState, Standout } from './coordinator-snapshot.ts';
+import type { CompletedRound, CoordinatorSnapshot, CoordinatorState, Outlier } from './coordinator-snapshot.ts';
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
-import { withStandout } from './outliers.ts';
+import { withOutlier } from './outliers.ts';
 import { openedAt, steered, type SteeringOrder } from './steering.ts';
 import { copyOf } from './tensor-checks.ts';
 
@@ -112,8 +112,8 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     this.outbox.refuse(participant, code, round);
   }
 
-  protected standOut(found: Standout): void {
-    this.state = { ...this.state, standouts: withStandout(this.state.standouts, found) };
+  protected noteOutlier(found: Outlier): void {
+    this.state = { ...this.state, standouts: withOutlier(this.state.standouts, found) };
     this.outbox.tell({ kind: 'contribution-stands-out', ...found });
   }
 

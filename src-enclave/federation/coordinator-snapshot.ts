@@ -40,7 +40,7 @@ const receiptSchema = z.object({
 export type Receipt = z.infer<typeof receiptSchema>;
 
 /** A hospital whose contribution stood out, and what it did: counts and proportions, never content. */
-const standoutSchema = z.object({
+const outlierSchema = z.object({
   participant: z.string(),
   round: z.int().positive(),
   /**
@@ -50,7 +50,7 @@ const standoutSchema = z.object({
   what: z.enum(['large', 'huge', 'unchanged', 'not-finite']),
   times: z.number().nonnegative(),
 });
-export type Standout = z.infer<typeof standoutSchema>;
+export type Outlier = z.infer<typeof outlierSchema>;
 
 const completedRoundSchema = z.object({
   round: z.int().positive(),
@@ -152,7 +152,7 @@ export const coordinatorStateSchema = z.object({
   exchange: z.array(exchangeSchema),
   previous: completedRoundSchema.nullable(),
   /** The last of each participant. */
-  standouts: z.array(standoutSchema).default([]),
+  standouts: z.array(outlierSchema).default([]),
   labels: labelsSchema.default({ of: {}, all: null }),
   steering: steeringSchema.default(unsteered),
   /** Absent where hospitals train by themselves and meet at the end of a round. */

@@ -2,7 +2,7 @@
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { RefusalCode } from '../protocol/wire/federation-messages.ts';
-import type { Exchange, Standout } from './coordinator-snapshot.ts';
+import type { Exchange, Outlier } from './coordinator-snapshot.ts';
 
 export type CoordinatorEvent =
   | {
@@ -39,7 +39,7 @@ export type CoordinatorEvent =
       readonly reason: string;
     }
   /** A contribution that was cut back or did not count. */
-  | ({ readonly kind: 'contribution-stands-out' } & Standout)
+  | ({ readonly kind: 'contribution-stands-out' } & Outlier)
   /** For good. `remaining`: how many are still part of it. */
   | {
       readonly kind: 'participant-left';

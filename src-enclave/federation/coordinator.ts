@@ -24,7 +24,7 @@ import { initialState } from './initial-state.ts';
 import { nextLabels, withLabels, withoutLabels } from './known-labels.ts';
 import { announcementOf, publicationOf } from './outbox.ts';
 import { readSent } from './read-sent.ts';
-import { describeStandouts } from './outliers.ts';
+import { describeOutliers } from './outliers.ts';
 import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './steering.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 
@@ -74,7 +74,7 @@ export class Coordinator extends CommonCoordinator {
   }
 
   status(): string {
-    return `${describeRounds(this.state, this.clock.now())}${describeStandouts(this.state)}`;
+    return `${describeRounds(this.state, this.clock.now())}${describeOutliers(this.state)}`;
   }
 
   protected missing(): readonly string[] {
@@ -153,7 +153,7 @@ export class Coordinator extends CommonCoordinator {
     if (message.round > round || !isStarted) return this.refuse(participant, 'wrong-round', message.round);
     if (!hasShapes(tensors, this.#shapes)) return this.refuse(participant, 'malformed');
     if (!hasOnlyFiniteValues(tensors)) {
-      this.standOut({ participant, round, what: 'not-finite', times: 0 });
+      this.noteOutlier({ participant, round, what: 'not-finite', times: 0 });
       return this.refuse(participant, 'not-finite');
     }
     if (this.#contributions.has(participant)) {
@@ -195,7 +195,7 @@ export class Coordinator extends CommonCoordinator {
     const examples = receipts.reduce((sum, receipt) => sum + receipt.examples, 0);
     const loss = receipts.reduce((sum, receipt) => sum + receipt.loss * (receipt.examples / examples), 0);
     this.#memory = state === null ? new Map() : memoryOf(state);
-    for (const { participant, kind: what, times } of standouts) this.standOut({ participant, round, what, times });
+    for (const { participant, kind: what, times } of standouts) this.noteOutlier({ participant, round, what, times });
     this.#contributions.clear();
     const outcome = { hospitals: receipts.length, examples, loss, receipts };
     const isGoingOn = this.endRound(adapter, outcome, { receipts: [], labels: nextLabels(this.state.labels) });

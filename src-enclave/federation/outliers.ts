@@ -1,25 +1,25 @@
 // Hospitals whose contributions stood out, for whoever runs the study: remembered with the state, and said in words.
 
 import { assertNever } from '../base/expect.ts';
-import type { CoordinatorState, Standout } from './coordinator-snapshot.ts';
+import type { CoordinatorState, Outlier } from './coordinator-snapshot.ts';
 
 /** The newest of each participant, in the order of ids. */
-export function withStandout(known: readonly Standout[], found: Standout): Standout[] {
+export function withOutlier(known: readonly Outlier[], found: Outlier): Outlier[] {
   return [...known.filter(({ participant }) => participant !== found.participant), found].toSorted((left, right) =>
     left.participant < right.participant ? -1 : 1,
   );
 }
 
 /** What happened in the open round and the one before; empty when nobody stood out. */
-export function describeStandouts({ standouts, round }: Pick<CoordinatorState, 'standouts' | 'round'>): string {
+export function describeOutliers({ standouts, round }: Pick<CoordinatorState, 'standouts' | 'round'>): string {
   return standouts
     .filter((found) => found.round >= round - 1)
-    .map((found) => ` ${describeStandout(found)}`)
+    .map((found) => ` ${describeOutlier(found)}`)
     .join('');
 }
 
 /** One sentence. */
-export function describeStandout({ participant, round, what, times }: Standout): string {
+export function describeOutlier({ participant, round, what, times }: Outlier): string {
   const far = `moved the adapter ${times < 10 ? times.toFixed(1) : Math.round(times)} times as far as is usual for its rows`;
   switch (what) {
     case 'large':

@@ -4,11 +4,11 @@
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { mostHeadRows } from '../protocol/study/study.ts';
-import { combineStep, standoutsOf, type Gradient } from './combine-step.ts';
+import { combineStep, outliersOf, type Gradient } from './combine-step.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { describeSteps } from './coordinator-status.ts';
 import { combineHeadStep, isHeadStep } from './head-steps.ts';
-import { describeStandouts } from './outliers.ts';
+import { describeOutliers } from './outliers.ts';
 import { readSent } from './read-sent.ts';
 import { beginShares, fewestInStep, nextTurn, withRows } from './shares.ts';
 import { heardFrom, openedAt } from './steering.ts';
@@ -22,7 +22,7 @@ export class StepCoordinator extends SteppingCoordinator {
 
   status(): string {
     const sentence = describeSteps(this.state, (id) => this.hasAnswered(id), this.clock.now());
-    return `${sentence}${describeStandouts(this.state)}`;
+    return `${sentence}${describeOutliers(this.state)}`;
   }
 
   protected hasAnswered(participant: string): boolean {
@@ -82,7 +82,7 @@ export class StepCoordinator extends SteppingCoordinator {
     if (!hasOnlyFiniteValues(tensors)) {
       // Nobody waits for it until it is heard of again.
       this.#setAway([participant], true);
-      this.standOut({ participant, round, what: 'not-finite', times: 0 });
+      this.noteOutlier({ participant, round, what: 'not-finite', times: 0 });
       return this.refuse(participant, 'not-finite');
     }
     // Asked again after a lost connection, it answers with the same bits.
@@ -123,7 +123,7 @@ export class StepCoordinator extends SteppingCoordinator {
       const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);
       this.outbox.tell({ kind: 'contribution-accepted', participant, ...own, bytesUp, bytesDown });
     }
-    for (const found of standoutsOf(stepping.shares, round, this.combining?.clip)) this.standOut(found);
+    for (const found of outliersOf(stepping.shares, round, this.combining?.clip)) this.noteOutlier(found);
     this.change({ shares: stepping.shares.map((share) => ({ ...share, examples: 0, lossSum: 0 })) });
     return { hospitals: counted.length, examples, loss };
   }

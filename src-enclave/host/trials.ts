@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { ownModule } from '../base/source-program.ts';
-import { gpuProviderSchema, keepGpu, knownGpu } from '../engine/graphics-answer.ts';
+import { gpuProviderSchema, keepGpu, knownGpu } from '../engine/gpu-probe-result.ts';
 import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
@@ -48,8 +48,8 @@ async function answerOf(
   return answer;
 }
 
-/** Once for each driver (engine/graphics-answer.ts); no answer is a no. Does nothing where there is no such device. */
-export async function tryGraphics(storeRoot: string, threads: number, trial: Trial = {}): Promise<void> {
+/** Once for each driver (engine/gpu-probe-result.ts); no answer is a no. Does nothing where there is no such device. */
+export async function probeGpu(storeRoot: string, threads: number, trial: Trial = {}): Promise<void> {
   if ((await knownGpu(storeRoot)) !== undefined) return;
   const answer = await answerOf(['graphics', storeRoot, String(threads)], trial);
   await keepGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);

@@ -2,7 +2,7 @@
 
 import { Failure } from '../base/failure.ts';
 import { measureOf, scoreBy } from '../protocol/results/case-figures.ts';
-import { combiningNames } from '../protocol/wire/aggregation-rule.ts';
+import { aggregationNames } from '../protocol/wire/aggregation-rule.ts';
 import type { Measure } from '../protocol/results/metrics.ts';
 import { formatIn, type Format } from '../protocol/words/number-format.ts';
 import type { ResultLanguage } from '../protocol/words/result-numbers.ts';
@@ -111,7 +111,7 @@ export function combinedBy({ plan, say }: Pick<RunView, 'plan' | 'say'>): string
   if (plan.federation === null) return null;
   const sent = sentIn({ plan });
   if (sent !== 'adapters') return sent === 'gradients' ? say.plan.steps : say.plan.states;
-  const names = combiningNames(plan.federation.aggregation);
+  const names = aggregationNames(plan.federation.aggregation);
   return names === 'mean' ? say.plan.averages : names;
 }
 

@@ -1,4 +1,4 @@
-// Training where all rows are in one place: the run of `train`, a fold of its cross-validation, a virtual hospital by itself, or all
+// Centralised training, with all rows in one place: the run of `train`, a fold of its cross-validation, a virtual hospital by itself, or all
 // hospitals' rows together. They all go by the same recipe.
 
 import type { RunEvent } from '../protocol/results/run-events.ts';

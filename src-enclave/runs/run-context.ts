@@ -154,7 +154,7 @@ export class RunContext {
     const { registered, computing } = prepared;
     const dataset = registered === null ? {} : { dataset: registered.name, ...(run !== undefined && { run }) };
     const isFound = options.engine === 'auto' && computing.engine !== 'onnx' && computing.engine !== 'tfjs';
-    // A graphics processor may be gone by then.
+    // A GPU may be gone by then.
     // How long a written text may be followed from this computer's memory.
     const { task, maxTokens } = prepared.plan.data;
     const length = writes(task) ? { maxTokens } : {};

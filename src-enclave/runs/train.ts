@@ -21,7 +21,7 @@ import { withDpRecipe } from './plan/dp-options.ts';
 import { trainerOptions, isTuningChosen } from './plan/trainer-options.ts';
 import { withRecipe } from './plan/fitting-batch.ts';
 import { learnInOnePlace, readOnce } from './centralised.ts';
-import { hiding, learningUpTo, whose, withPersonalPrivacy } from './plan/plan-dp-sgd.ts';
+import { hiding, learningUpTo, whose, withDpSgd } from './plan/plan-dp-sgd.ts';
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
@@ -135,8 +135,7 @@ export async function* train(
 ): AsyncGenerator<RunEvent, void, void> {
   const { options: asked, resumed } = await chosenOptions(await withDpRecipe(given));
   const ready = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
-  const { prepared, options } =
-    asked.epsilon === null ? withRecipe(ready, asked) : await withPersonalPrivacy(ready, asked);
+  const { prepared, options } = asked.epsilon === null ? withRecipe(ready, asked) : await withDpSgd(ready, asked);
   if (options.patience > 0 && prepared.texts.validation.length === 0) {
     await prepared.dispose();
     throw new Failure(

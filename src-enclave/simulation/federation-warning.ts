@@ -2,7 +2,7 @@
 
 import type { CoordinatorEvent } from '../federation/coordinator-step.ts';
 import type { FederationEvent } from '../federation/local-federation.ts';
-import { describeStandout } from '../federation/outliers.ts';
+import { describeOutlier } from '../federation/outliers.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { beginsAgain, learnedNothing } from '../training/collapse-detection.ts';
 
@@ -19,7 +19,7 @@ export function federationWarning(event: Told): Extract<RunEvent, { kind: 'warni
       return { kind: 'warning', code, message: `The coordinator refused a message of ${participant}: ${reason}` };
     }
     case 'contribution-stands-out':
-      return { kind: 'warning', code: event.kind, message: describeStandout(event) };
+      return { kind: 'warning', code: event.kind, message: describeOutlier(event) };
     case 'begun-again':
       return { kind: 'warning', code: event.kind, message: `${learnedNothing(event.steps)} ${beginsAgain}` };
   }

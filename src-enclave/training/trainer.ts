@@ -12,7 +12,7 @@ import { labelledCount } from './batching/collate.ts';
 import { clipByGlobalNorm } from './optimizer/clip.ts';
 import type { EncodedText } from './batching/encode.ts';
 import type { ModelSession } from './model-session.ts';
-import { PersonalGradients, type PersonalPrivacy } from './dp/dp-sgd.ts';
+import { DpSgdGradients, type DpSgdOptions } from './dp/dp-sgd.ts';
 import { scheduleFactor, type Schedule } from './optimizer/schedule.ts';
 import { tensorRates } from './optimizer/tensor-rates.ts';
 
@@ -34,7 +34,7 @@ export type TrainerOptions = {
   readonly schedule: Schedule;
   readonly roundRules?: RoundRules;
   /** Steps and their batches are then drawn person by person, and noise hides each of them. */
-  readonly privacy?: PersonalPrivacy;
+  readonly privacy?: DpSgdOptions;
 };
 
 /** What combining asks of a hospital's training beside its own loss. */
@@ -88,7 +88,7 @@ export class Trainer {
   readonly #adam: AdamWState;
   readonly #lengths: readonly number[];
   readonly #sum: Float32Array;
-  readonly #personal: PersonalGradients | null;
+  readonly #personal: DpSgdGradients | null;
   #lossSum = 0;
 
   /** Starts from `initial` parameters, or goes on from a snapshot of a trainer with the same texts and options. */
@@ -107,7 +107,7 @@ export class Trainer {
     const { length } = session.definition.layout;
     this.parameters = sharedFloats(length);
     this.#sum = new Float32Array(length);
-    this.#personal = options.privacy ? new PersonalGradients(texts, options.privacy) : null;
+    this.#personal = options.privacy ? new DpSgdGradients(texts, options.privacy) : null;
     this.#adam = initAdamW(length);
     if ('initial' in start) {
       this.parameters.set(start.initial);
@@ -153,7 +153,7 @@ export class Trainer {
   }
 
   /** As #batch, of people who are drawn for this step. */
-  async #people(personal: PersonalGradients, step: number, signal?: AbortSignal) {
+  async #people(personal: DpSgdGradients, step: number, signal?: AbortSignal) {
     const { stream, firstEpoch } = this.#options;
     const result = await personal.of(this.#session, `${stream} ${firstEpoch} ${step}`, this.parameters, signal);
     this.#sum.set(result.gradients);

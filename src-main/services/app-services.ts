@@ -28,7 +28,7 @@ import { boundReports } from './bounded-reports.ts';
 import { describeFailure } from './described-failures.ts';
 import { EgressMeter } from './egress-meter.ts';
 import { EnclaveSupervisor } from './enclave-supervisor.ts';
-import { graphicsTrial } from './graphics-trial.ts';
+import { gpuProbe } from './gpu-probe.ts';
 import { createHandlers } from './handlers.ts';
 import { ModelJobs } from './model-jobs.ts';
 import { Predictions } from './predictions.ts';
@@ -241,7 +241,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     studies,
     offices,
     updates,
-    tryGraphics: graphicsTrial(shell, folders.models),
+    probeGpu: gpuProbe(shell, folders.models),
     emit,
     startedAtMs,
   });

@@ -35,7 +35,7 @@ export type Parts = {
   readonly offices: OfficeRuns;
   /** Null where the shell replaces no program. */
   readonly updates: AppUpdates | null;
-  readonly tryGraphics: () => Promise<void>;
+  readonly probeGpu: () => Promise<void>;
   readonly emit: Emit<AppContract>;
   readonly startedAtMs: number;
 };
@@ -78,7 +78,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     }
   };
   const startRun: typeof enclave.runs.start = async (choice) => {
-    await parts.tryGraphics();
+    await parts.probeGpu();
     return await enclave.runs.start(choice);
   };
   /** Saves a page of our own making where the person says. */

@@ -12,7 +12,7 @@ export type Shell = {
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
-  /** Without one, no graphics processor is tried. */
+  /** Without one, no GPU is tried. */
   readonly trialModule?: string;
   /** Address of the proxy that the system names for a server; empty for none. Null: what the environment names. */
   readonly proxyOf: ((server: string) => Promise<string>) | null;

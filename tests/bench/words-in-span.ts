@@ -17,7 +17,7 @@ import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
 import { initialParameters } from '../../src-enclave/runs/run-model.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { PersonalGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
+import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import { maskedView } from '../secagg/summing.ts';
@@ -100,7 +100,7 @@ const hiddenChangeOf: View = async (session, own, start) => {
 const noisy: View = async (session, own, start) => {
   const noise = planNoise({ sampleRate: 0.05, steps: 200 }, 8, 1e-5);
   const privacy = { ...noise, sampleRate: 1, clipNorm: 1, key: randomBytes(32) };
-  const personal = new PersonalGradients(own, privacy);
+  const personal = new DpSgdGradients(own, privacy);
   return (await personal.of(session, '1', start)).gradients.slice();
 };
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../src-enclave/engine/choose-engine.ts';
-import { tryIntegers } from '../../src-enclave/engine/integer-trial.ts';
+import { tryIntegers } from '../../src-enclave/engine/integer-probe.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const answer =

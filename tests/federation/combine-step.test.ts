@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { combineStep, standoutsOf } from '../../src-enclave/federation/combine-step.ts';
+import { combineStep, outliersOf } from '../../src-enclave/federation/combine-step.ts';
 import { withRows, type Share } from '../../src-enclave/federation/shares.ts';
 
 const names = ['ash', 'birch', 'cedar'];
@@ -21,7 +21,7 @@ function after(steps: number, gradientOf: (name: string, step: number) => number
     shares = combined.shares;
     mean = combined.mean.get('w')?.values[0] ?? 0;
   }
-  return { mean, outliers: standoutsOf(shares, 1, clip) };
+  return { mean, outliers: outliersOf(shares, 1, clip) };
 }
 
 it('does not report the hospital that has the last rows to learn, and lets it count', () => {

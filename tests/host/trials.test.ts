@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { knownGpu } from '../../src-enclave/engine/graphics-answer.ts';
+import { knownGpu } from '../../src-enclave/engine/gpu-probe-result.ts';
 import { areIntegersTried } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../src-enclave/engine/choose-engine.ts';
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
-import { tryGraphics, tryIntegersApart } from '../../src-enclave/host/trials.ts';
+import { probeGpu, tryIntegersApart } from '../../src-enclave/host/trials.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** A process that says this at once, or ends without a word, or says nothing. */
@@ -36,7 +36,7 @@ const trial = { modulePath: '', milliseconds: 10 };
 it('asks once for each driver, and runs take what was found', async () => {
   withDriver('/drivers/one');
   const [folder, { fork, started }] = [temporaryFolder(), process({ graphics: 'webgpu' })];
-  for (let time = 0; time < 2; time++) await tryGraphics(folder, 1, { ...trial, fork });
+  for (let time = 0; time < 2; time++) await probeGpu(folder, 1, { ...trial, fork });
   expect(started()).toBe(1);
   const choice = { engine: 'auto', arithmetic: 'auto', storeRoot: folder } as const;
   expect(await resolveComputing(choice)).toEqual({ engine: 'webgpu', arithmetic: 'float32' });
@@ -54,7 +54,7 @@ it.each(['ends', 'hangs', { graphics: null }, { graphics: 'abacus' }])(
   async (answer) => {
     withDriver('/drivers/one');
     const folder = temporaryFolder();
-    await tryGraphics(folder, 1, { ...trial, fork: process(answer).fork });
+    await probeGpu(folder, 1, { ...trial, fork: process(answer).fork });
     expect(await knownGpu(folder)).toBeNull();
   },
 );

@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 
 import {
-  combiningNames,
-  combiningProblem,
+  aggregationNames,
+  aggregationProblem,
   combiningSchema,
-  combiningText,
+  aggregationText,
   defaultCombining,
 } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 
@@ -23,16 +23,16 @@ describe('combining, as a person writes it', () => {
     ['secure,fedadam', { rule: 'mean', clip: 2, secure: true, server: { kind: 'fedadam', rate: 0.01 } }],
     ['median,adjusted,ffa-lora', { rule: 'median', clip: 2, adjustsLosses: true, factors: 'b' }],
   ] as const)('%s', (text, wanted) => {
-    expect(combiningText.parse(text)).toEqual(wanted);
+    expect(aggregationText.parse(text)).toEqual(wanted);
     expect(combiningSchema.parse(wanted)).toEqual(wanted);
-    expect(combiningText.parse(combiningNames(wanted))).toEqual(wanted);
+    expect(aggregationText.parse(aggregationNames(wanted))).toEqual(wanted);
   });
 
   it('is written again without what everybody has who chooses nothing', () => {
     expect(
-      ['fedavg', 'krum,fedadam:0.02', 'median,unclipped'].map((text) => combiningNames(combiningText.parse(text))),
+      ['fedavg', 'krum,fedadam:0.02', 'median,unclipped'].map((text) => aggregationNames(aggregationText.parse(text))),
     ).toEqual(['mean', 'krum:1, fedadam:0.02', 'median, unclipped']);
-    expect(combiningNames('fedavg')).toBe('mean');
+    expect(aggregationNames('fedavg')).toBe('mean');
   });
 
   it.each([
@@ -48,7 +48,7 @@ describe('combining, as a person writes it', () => {
     ['fedadam:-1', /a number that its method can use/],
     ['fedprox:1:2', /must be some of mean/],
   ])('refuses %j', (text, message) => {
-    const { error } = combiningText.safeParse(text);
+    const { error } = aggregationText.safeParse(text);
     expect(error?.issues[0]?.message).toMatch(message);
   });
 });
@@ -63,7 +63,7 @@ describe('a sum that hides its parts', () => {
     isSplit: false,
   };
   const problem = (text: string, change: Partial<typeof setting> = {}): string | null =>
-    combiningProblem(combiningText.parse(`${text},secure`), { ...setting, ...change });
+    aggregationProblem(aggregationText.parse(`${text},secure`), { ...setting, ...change });
 
   it.each(['mean', 'fedprox', 'fedyogi,most-rows:500', 'ffa-lora', 'rolora'])('goes with %s', (text) => {
     expect(problem(text)).toBeNull();

@@ -1,10 +1,10 @@
 // A lent engine whose borrower is reached as another process is: everything crosses as bytes.
 
 import { deserialize, serialize } from 'node:v8';
-import type { LentEngine } from '../../src-enclave/engine/remote/engine-lender.ts';
-import { LentExecutor } from '../../src-enclave/engine/remote/lent-executor.ts';
+import type { RemoteEngine } from '../../src-enclave/engine/remote/engine-lender.ts';
+import { RemoteExecutor } from '../../src-enclave/engine/remote/remote-executor.ts';
 
-export function borrow(engine: LentEngine): LentExecutor {
+export function borrow(engine: RemoteEngine): RemoteExecutor {
   const cross = (message: unknown): unknown => deserialize(serialize(message));
-  return new LentExecutor(async (request) => cross(await engine.answer(cross(request))));
+  return new RemoteExecutor(async (request) => cross(await engine.answer(cross(request))));
 }

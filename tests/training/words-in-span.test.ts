@@ -10,7 +10,7 @@ import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
 import { trainsWords } from '../../src-enclave/protocol/study/study.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { PersonalGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
+import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
 import { leastRows } from '../../src-enclave/training/federated/stepping-plan.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
@@ -117,7 +117,7 @@ describe('the words of four texts', () => {
       (session: ModelSession, parameters: Float32Array): View =>
       async (texts, _, place) => {
         const privacy = { ...planNoise({ sampleRate: 1, steps: 1 }, 8, 1e-5), clipNorm: 1, key: Buffer.alloc(32, 1) };
-        const personal = new PersonalGradients(texts, privacy);
+        const personal = new DpSgdGradients(texts, privacy);
         return (await personal.of(session, `${place}`, parameters)).gradients.slice();
       };
     expect(awayFromCoin(await attack(24, noisy))).toBeLessThan(4);

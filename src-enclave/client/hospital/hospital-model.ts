@@ -5,7 +5,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
-import { LentExecutor, type AskLender } from '../../engine/remote/lent-executor.ts';
+import { RemoteExecutor, type AskLender } from '../../engine/remote/remote-executor.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ExpectedShapes } from '../../federation/tensor-checks.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
@@ -78,7 +78,7 @@ async function executorsOf(
   weights: WeightSource,
   { storeRoot, threads, engine, arithmetic = 'float32', accelerators, lender }: Omit<ModelPlace, 'weights'>,
 ): Promise<() => Executor> {
-  if (lender !== undefined) return () => new LentExecutor(lender);
+  if (lender !== undefined) return () => new RemoteExecutor(lender);
   if (accelerators !== undefined) {
     const { createShieldedExecutor } = await import('../../runs/compute/shielded-engine.ts');
     return () => createShieldedExecutor(weights, { threads, addresses: accelerators });

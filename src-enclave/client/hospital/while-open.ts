@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { readInvitation } from '../../channel/invitation.ts';
 import { expectPrimitives } from '../../channel/self-test.ts';
-import type { AskLender } from '../../engine/remote/lent-executor.ts';
+import type { AskLender } from '../../engine/remote/remote-executor.ts';
 import type { HospitalJob, LocalData } from '../../protocol/study/hospital-job.ts';
 import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';

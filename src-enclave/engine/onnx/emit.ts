@@ -21,29 +21,26 @@ const fusedIntegerKinds: ReadonlySet<string> = new Set([...fusedInferenceKinds, 
  * For WebGPU, SimplifiedLayerNormalization gives the mean as its second output, where the gradient takes the inverse deviation from
  * (onnxruntime/core/providers/webgpu/nn/layer_norm.cc, 1.30).
  */
-const fusedGraphicsKinds: ReadonlySet<string> = new Set(['layerNorm', 'rope']);
+const fusedGpuKinds: ReadonlySet<string> = new Set(['layerNorm', 'rope']);
 
 export function fusedKindsOf(
   program: Program,
-  {
-    hasIntegers = false,
-    isOnGraphics = false,
-  }: { readonly hasIntegers?: boolean; readonly isOnGraphics?: boolean } = {},
+  { hasIntegers = false, isOnGpu = false }: { readonly hasIntegers?: boolean; readonly isOnGpu?: boolean } = {},
 ): ReadonlySet<string> {
   if (hasIntegers) return fusedIntegerKinds;
-  if (isOnGraphics) return fusedGraphicsKinds;
+  if (isOnGpu) return fusedGpuKinds;
   return program.gradients.length > 0 ? fusedKinds : fusedInferenceKinds;
 }
 
-/** Lowers, fuses and emits a program. `isOnGraphics`: for another provider than the processor. */
+/** Lowers, fuses and emits a program. `isOnGpu`: for another provider than the CPU. */
 export function emitOnnx(
   program: Program,
   placement: WeightPlacement,
-  { isOnGraphics = false, ...options }: EmitOptions & { readonly isOnGraphics?: boolean },
+  { isOnGpu = false, ...options }: EmitOptions & { readonly isOnGpu?: boolean },
 ): EmittedProgram {
   const named = [...program.outputs];
   const wanted = [...named.map(([, tensor]) => tensor), ...program.gradients];
-  const fused = fusedKindsOf(program, { hasIntegers: options.largestStep !== null, isOnGraphics });
+  const fused = fusedKindsOf(program, { hasIntegers: options.largestStep !== null, isOnGpu });
   const { graph, outputs } = lowerGraph(program.graph, wanted, fused);
   const nodes = reachableNodes(graph, outputs);
   const emitter = new Emitter(graph, placement, options);

@@ -5,7 +5,7 @@
 import type { ScaledRows } from './scaled-rows.ts';
 import type { NodeWriter } from './node-writer.ts';
 
-/** The largest whole number that an activation is rounded to: 63, or 127 where the processor adds such products up exactly. */
+/** The largest whole number that an activation is rounded to: 63, or 127 where the CPU adds such products up exactly. */
 export type LargestStep = 63 | 127;
 
 type Rounded = { readonly integers: string; readonly scale: string };

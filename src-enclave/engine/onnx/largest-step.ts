@@ -1,4 +1,4 @@
-// What the processor can add up. Without instructions made for it, two products of bytes are added in 16 bits, where those of the
+// What the CPU can add up. Without instructions made for it, two products of bytes are added in 16 bits, where those of the
 // largest ones end at 32767: activations are then rounded to 7 bits, so that no sum gets there. Which it is, a product tells.
 
 import { InferenceSession, Tensor } from 'onnxruntime-node';

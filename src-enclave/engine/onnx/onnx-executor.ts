@@ -37,9 +37,9 @@ export type OnnxExecutorOptions = {
    * at each step a hospital waits for the others, and making a session again takes a good part of a small step.
    */
   readonly restsAfterMs?: number;
-  /** The processor when it is not given. */
+  /** The CPU when it is not given. */
   readonly provider?: Provider;
-  /** How frozen matrices are multiplied: float32 when it is not given. Integers are for the processor. */
+  /** How frozen matrices are multiplied: float32 when it is not given. Integers are for the CPU. */
   readonly arithmetic?: Exclude<Arithmetic, 'int16'>;
 };
 
@@ -155,10 +155,10 @@ export class OnnxExecutor implements Executor {
         ({ operation }) => operation.kind === 'weight' && this.#weights.region(operation.name) === null,
       );
     const multiplied = this.#arithmetic === 'int8' ? multipliedWeights(program.graph) : new Set<string>();
-    // Without an arena the runtime has to know which results can share memory; graphics processors compile for sizes.
-    const isOnGraphics = this.#provider !== 'cpu';
-    const hasFixedSizes = memory === 'low' || isOnGraphics;
-    const lookedUp = isFromMemory && !isOnGraphics ? lookedUpWeights(program.graph) : new Set<string>();
+    // Without an arena the runtime has to know which results can share memory; GPUs compile for sizes.
+    const isOnGpu = this.#provider !== 'cpu';
+    const hasFixedSizes = memory === 'low' || isOnGpu;
+    const lookedUp = isFromMemory && !isOnGpu ? lookedUpWeights(program.graph) : new Set<string>();
     const placement: WeightPlacement = (name, shape) => {
       if (multiplied.has(name)) return this.#integerForm(name, shape);
       if (lookedUp.has(name) && this.#heldForm(name, shape) === 'int8 rows') return 'int8 rows';
@@ -177,7 +177,7 @@ export class OnnxExecutor implements Executor {
     const emitted = emitOnnx(program, placement, {
       hasFixedSizes,
       largestStep,
-      isOnGraphics,
+      isOnGpu,
       hasOwnIntegers: isFromMemory,
     });
     const constantWeights = emitted.model.initializers.flatMap(({ data }) =>

@@ -63,14 +63,14 @@ export class ScaledTensors {
   }
 
   /** The curve at x + bias. */
-  #curve(x: string, bias: string, approximation: 'none' | 'tanh', output: string): void {
+  #gelu(x: string, bias: string, approximation: 'none' | 'tanh', output: string): void {
     this.#writer.add(approximation === 'none' ? 'BiasGelu' : 'FastGelu', [x, bias], [output], {}, 'com.microsoft');
   }
 
   gelu(x: Tensor, { approximation }: OperationOf<'gelu'>, output: string): void {
     this.#curves.set(x, output);
     const late = this.#late.get(x);
-    if (late && late.bias !== null) this.#curve(this.#scaled(late), late.bias, approximation, output);
+    if (late && late.bias !== null) this.#gelu(this.#scaled(late), late.bias, approximation, output);
     else this.#writer.add('Gelu', [this.#writer.name(x)], [output], { approximate: approximation });
   }
 
@@ -85,7 +85,7 @@ export class ScaledTensors {
     const bias = `${output}_bias`;
     if (hasBias) add('Add', [expectDefined(late.bias ?? undefined, 'bias'), float(aside)], [bias]);
     else add('Expand', [float(aside), integers([expectDefined(x.shape[1], 'width')])], [bias]);
-    this.#curve(rows, bias, approximation, `${output}_beside`);
+    this.#gelu(rows, bias, approximation, `${output}_beside`);
     add('Sub', [`${output}_beside`, here], [`${output}_slope`]);
     const given = this.rowsOf(dy);
     const steep = float(1 / aside);

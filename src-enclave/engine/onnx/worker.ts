@@ -92,7 +92,7 @@ async function createSession(request: CompileRequest): Promise<InferenceSession>
     return { path, data: new Uint8Array(buffer, byteOffset, byteLength) };
   });
   return await InferenceSession.create(request.model, {
-    // The processor takes what the other has no operator for.
+    // The CPU takes what the other has no operator for.
     executionProviders: options.provider === 'cpu' ? ['cpu'] : [options.provider, 'cpu'],
     intraOpNumThreads: options.threads,
     interOpNumThreads: 1,

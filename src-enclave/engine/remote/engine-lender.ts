@@ -7,7 +7,7 @@ import type { CompiledProgram, Executor, RunInputs } from '../executor.ts';
 import { engineRequestSchema, readProgram, type EngineAnswer } from './messages.ts';
 
 /** For one borrower. */
-export type LentEngine = {
+export type RemoteEngine = {
   /** @throws what the engine throws; ZodError and RangeError for what is no request. */
   readonly answer: (request: unknown) => Promise<EngineAnswer>;
   /** Gives back what was compiled for it. */
@@ -24,7 +24,7 @@ export class EngineLender {
     this.#executor = executor;
   }
 
-  lend(): LentEngine {
+  lend(): RemoteEngine {
     const programs = new Map<number, CompiledProgram>();
     let next = 0;
     return {

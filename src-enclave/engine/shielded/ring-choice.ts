@@ -1,4 +1,4 @@
-// Finds what multiplies integers exactly on this computer, and takes the fastest of it. Some do not: processors without dot-product
+// Finds what multiplies integers exactly on this computer, and takes the fastest of it. Some do not: CPUs without dot-product
 // instructions (VNNI) saturate where bytes are multiplied. So everything is tried with the extremes before it is timed.
 
 import { env, listSupportedBackends } from 'onnxruntime-node';

@@ -1,6 +1,6 @@
 // Products X·W mod 2³² of int32 rows and int8 matrices, by ONNX Runtime, in one of two forms: the four bytes of X multiplied as rows
-// of their own and put together, or whole numbers in float64. Which form is exact, and which is fastest, differs from processor to
-// processor: ring-choice.ts finds out. All works on pieces that a processor's cache holds, in memory that is used again.
+// of their own and put together, or whole numbers in float64. Which form is exact, and which is fastest, differs from CPU to
+// CPU: ring-choice.ts finds out. All works on pieces that a processor's cache holds, in memory that is used again.
 
 import { expectDefined } from '../../base/expect.ts';
 import { onnxRuntimeVersion } from '../onnx/runtime-version.ts';
@@ -63,9 +63,9 @@ export class RingProduct implements Ring {
       logSeverityLevel: isProcessor ? 3 : 4,
       extra: {
         session: {
-          // Whoever waits for an answer needs the processor that a waiting thread would spin on.
+          // Whoever waits for an answer needs the CPU that a waiting thread would spin on.
           intra_op: { allow_spinning: '0' },
-          // What a graphics card cannot do is not done on the processor under its name.
+          // What a graphics card cannot do is not done on the CPU under its name.
           ...(isProcessor ? {} : { disable_cpu_ep_fallback: '1' }),
         },
       },

@@ -47,6 +47,6 @@ function addSquares(values: Float32Array, factor: number, sums: Float64Array): v
 }
 
 function roundRow(matrix: Float32Array, factor: number, integers: Int16Array, start: number, end: number): void {
-  // Math.round has a branch that the processor guesses wrong half of the time.
+  // Math.round has a branch that the CPU guesses wrong half of the time.
   for (let i = start; i < end; i++) integers[i] = Math.floor((matrix[i] ?? 0) * factor + 0.5);
 }

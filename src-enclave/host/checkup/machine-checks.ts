@@ -1,4 +1,4 @@
-// Can this computer do the work: processor, memory, the primitives of cryptography and the engine, each by the smallest
+// Can this computer do the work: CPU, memory, the primitives of cryptography and the engine, each by the smallest
 // thing that shows it. The engine is taken as an argument: what loads it is heavy, and must be loaded on purpose.
 
 import { describeBytes } from '../../base/disk-space.ts';

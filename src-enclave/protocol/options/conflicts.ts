@@ -1,7 +1,7 @@
 // What does not go together, for train, simulate and study alike. It is told before anything is read.
 
 import type { z } from 'zod';
-import { combiningProblem, defaultCombining, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
+import { aggregationProblem, defaultCombining, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
@@ -51,7 +51,7 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
       'aggregate',
       'hospitals' in choices &&
         typeof choices.hospitals === 'number' &&
-        combiningProblem(ruleOf(choices) ?? 'fedavg', {
+        aggregationProblem(ruleOf(choices) ?? 'fedavg', {
           contributions: choices.hospitals,
           adapter,
           hasDora: choices.dora,

@@ -9,13 +9,13 @@ import { recordIdSchema } from '../datasets/records.ts';
 import { sampleNames } from '../datasets/samples.ts';
 import { encodings, hiddenRowsChoices } from '../datasets/source-kinds.ts';
 import { taskSchema } from '../results/run-events.ts';
-import { combiningText } from '../wire/aggregation-rule.ts';
+import { aggregationText } from '../wire/aggregation-rule.ts';
 import { acceleratorsSchema } from './accelerator-options.ts';
 import { faults } from './fault-options.ts';
 
 const parsers = {
   accelerators: acceleratorsSchema,
-  aggregate: combiningText,
+  aggregate: aggregationText,
   dataset: datasetNameSchema,
   deadline,
   encoding: oneOf(encodings),

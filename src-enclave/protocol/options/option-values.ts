@@ -42,8 +42,10 @@ export type DataSplit =
   | { readonly kind: 'file'; readonly path: string }
   | { readonly kind: 'ratio'; readonly train: number; readonly validation: number; readonly test: number };
 
-/** How rows are dealt to virtual hospitals: alike, or with label shares drawn from a Dirichlet distribution. */
-/** `hospital`: as the rows of the sample letters name them. */
+/**
+ * How rows are dealt to virtual hospitals: IID, or non-IID with label shares drawn from a Dirichlet distribution. `hospital`: as the
+ * rows of the sample letters name them.
+ */
 export type PartitionChoice =
   { readonly kind: 'iid' | 'hospital' } | { readonly kind: 'dirichlet'; readonly alpha: number };
 

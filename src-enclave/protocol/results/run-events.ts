@@ -65,7 +65,7 @@ export type Split = z.infer<typeof splitSchema>;
 export const maskModeSchema = z.enum(acceleratorOptions.masks.values);
 export type MaskMode = z.infer<typeof maskModeSchema>;
 
-/** What goes through frozen matrices is rounded to 16 bits, or to 8 (7 where the processor asks for it). */
+/** What goes through frozen matrices is rounded to 16 bits, or to 8 (7 where the CPU asks for it). */
 export const integersSchema = z.enum(['int8', 'int16']);
 export type Integers = z.infer<typeof integersSchema>;
 export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16: 16 };

@@ -11,7 +11,7 @@ type SuggestedModel = {
   readonly downloadBytes: number;
   /** At the peak of a training. */
   readonly memoryBytes: number;
-  /** Of one processor core, for one pass over 1,000 texts of 64 tokens. */
+  /** Of one CPU core, for one pass over 1,000 texts of 64 tokens. */
   readonly secondsPerThousand: number;
 };
 

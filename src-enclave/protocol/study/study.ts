@@ -2,7 +2,7 @@
 // data, never code; a hospital approves the hash of all of them, so whatever changes has to be approved again.
 
 import { z } from 'zod';
-import { aggregationSchema, combiningProblem, isSecure } from '../wire/aggregation-rule.ts';
+import { aggregationSchema, aggregationProblem, isSecure } from '../wire/aggregation-rule.ts';
 import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
@@ -147,7 +147,7 @@ export const termsSchema = z
     'a server that adds noise needs dpSgd, and fits no head first',
   )
   .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
-    const message = combiningProblem(aggregation, {
+    const message = aggregationProblem(aggregation, {
       contributions: minimumHospitals,
       adapter: recipe.adapter,
       hasDora: recipe.dora === true,

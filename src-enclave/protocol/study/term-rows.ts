@@ -34,7 +34,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
     ['leaves', leaves(terms, privacy !== undefined)],
     ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
-    ...(split ? ofSplit(terms, split) : ofCombining(terms)),
+    ...(split ? ofSplit(terms, split) : ofAggregation(terms)),
     [
       'office',
       !flower &&
@@ -118,7 +118,7 @@ function leaves({ recipe: { split }, steps, adapterBytes, aggregation }: StudyTe
   );
 }
 
-function ofCombining({
+function ofAggregation({
   steps,
   flower,
   aggregation,

@@ -6,7 +6,7 @@ import { refuse } from '../options/option-values.ts';
 
 /** Rules that weigh by examples: what a hospital sends counts as much as it has rows. */
 const meanRules = ['mean', 'lora-product'] as const;
-/** Rules that bear hostile hospitals by leaving values or whole contributions out. */
+/** Byzantine-robust rules: they leave values or whole contributions out. */
 const robustRules = ['median', 'trimmed-mean', 'krum', 'multi-krum', 'bulyan'] as const;
 const serverKinds = ['fedavgm', 'fedadagrad', 'fedyogi', 'fedadam'] as const;
 
@@ -66,7 +66,7 @@ function fewestContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule'
 /** In a sum that hides its parts. */
 export const fewestInSum = 3;
 
-type CombiningSetting = {
+type AggregationSetting = {
   readonly contributions: number;
   readonly adapter: string;
   readonly hasDora: boolean;
@@ -76,7 +76,7 @@ type CombiningSetting = {
 };
 
 /** Why it does not go with the rest, as a sentence without a subject; null where it does. */
-export function combiningProblem(aggregation: Aggregation, setting: CombiningSetting): string | null {
+export function aggregationProblem(aggregation: Aggregation, setting: AggregationSetting): string | null {
   if (aggregation === 'fedavg') return null;
   const { rule, factors, adjustsLosses, secure } = aggregation;
   const isOfLora = rule === 'lora-product' || factors !== undefined;
@@ -157,7 +157,7 @@ function partOf(name: Name, number: number): Partial<AggregationRule> {
 }
 
 /** As a person writes it, without what everybody has who chooses nothing. */
-export function combiningNames(aggregation: Aggregation): string {
+export function aggregationNames(aggregation: Aggregation): string {
   if (aggregation === 'fedavg') return 'mean';
   const { rule, hostile, clip, mostRows, server, proximal, factors, adjustsLosses, secure } = aggregation;
   return [
@@ -176,7 +176,7 @@ export function combiningNames(aggregation: Aggregation): string {
  * What a person writes: names with commas between them, each with a number after a colon where it takes one, such as
  * `median,fedadam:0.01`. Issues are sentences without a subject, as those of options are.
  */
-export const combiningText = z.string().transform((text, context): AggregationRule => {
+export const aggregationText = z.string().transform((text, context): AggregationRule => {
   let [combining, isClipped]: [Partial<AggregationRule>, boolean] = [{}, true];
   for (const word of text.split(',')) {
     const [name = '', numberText, ...rest] = word.trim().split(':');

@@ -1,10 +1,10 @@
-// Whether a graphics processor trains the built-in model right, and faster than the processor does: by a step of it on both.
+// Whether a GPU trains the built-in model right, and faster than the CPU does: by a step of it on both.
 
 import { expectDefined } from '../../base/expect.ts';
 import { fasterIntegers } from '../../engine/choose-arithmetic.ts';
 import { chooseGpu } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
-import type { GpuProvider } from '../../engine/graphics-answer.ts';
+import type { GpuProvider } from '../../engine/gpu-probe-result.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import { processorExecutor } from '../../engine/processor-executor.ts';
 import { relativeDistance } from '../../engine/relative-distance.ts';

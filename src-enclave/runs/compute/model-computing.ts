@@ -68,7 +68,7 @@ function fitsInt16({ parameters, weights }: Checkpoint): boolean {
   return parameters <= mostInt16Values && [...weights.tensors.values()].every(({ format }) => format !== 'INT4_GROUPS');
 }
 
-/** On the processor: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */
+/** On the CPU: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */
 export async function suitingArithmetic(
   checkpoint: Checkpoint,
   { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },

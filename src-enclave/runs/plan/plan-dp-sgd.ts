@@ -10,7 +10,7 @@ import type { DpSchedule, Learning, NoisyTraining, PlannedPrivacy, WantedPrivacy
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
-import { textsByPerson, type PersonalPrivacy } from '../../training/dp/dp-sgd.ts';
+import { textsByPerson, type DpSgdOptions } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 
@@ -65,7 +65,7 @@ async function orDispose<Result>(prepared: Pick<PreparedRun, 'dispose'>, plan: (
 }
 
 /** The run with its noise. @throws Failure option-invalid. */
-export async function withPersonalPrivacy(
+export async function withDpSgd(
   prepared: PreparedRun,
   options: TrainOptions,
 ): Promise<{ readonly prepared: PreparedRun; readonly options: TrainOptions }> {
@@ -134,8 +134,8 @@ export async function withHiddenHospitals<Whole extends { prepared: PreparedRun;
 /** What a trainer needs for one of so many rounds. */
 export function hiding(
   { people: _people, steps, ...noise }: NoisyTraining,
-  { clipNorm, key, rounds = 1 }: Pick<PersonalPrivacy, 'clipNorm' | 'key'> & { readonly rounds?: number },
-): { readonly privacy: PersonalPrivacy } {
+  { clipNorm, key, rounds = 1 }: Pick<DpSgdOptions, 'clipNorm' | 'key'> & { readonly rounds?: number },
+): { readonly privacy: DpSgdOptions } {
   return { privacy: { ...noise, steps: steps / rounds, clipNorm, key } };
 }
 

@@ -3,7 +3,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Executor } from '../../engine/executor.ts';
-import { LentExecutor } from '../../engine/remote/lent-executor.ts';
+import { RemoteExecutor } from '../../engine/remote/remote-executor.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { gridLength } from '../batching/collate.ts';
 import type { CutStates } from './cut-states.ts';
@@ -82,7 +82,7 @@ export function openSession(
     .flat()
     .reduce((sum, text) => sum + text.ids.length * bytesPerToken(formatOf(text), hiddenSize), 0);
   if (kept === 0 || bytes > mostBytes) return new ModelSession(definition, executor);
-  if (executor instanceof LentExecutor) return new ModelSession(definition, executor, { cut: kept, read: null });
+  if (executor instanceof RemoteExecutor) return new ModelSession(definition, executor, { cut: kept, read: null });
   return new ModelSession(definition, executor, new KeptStates(new ModelSession(definition, executor), kept, parts));
 }
 

@@ -19,7 +19,7 @@ type Sampling = {
   readonly key: Uint8Array;
 };
 
-export type PersonalPrivacy = Sampling & {
+export type DpSgdOptions = Sampling & {
   /** Deviation of the noise as a multiple of `clipNorm`. */
   readonly noiseMultiplier: number;
   readonly steps: number;
@@ -148,11 +148,11 @@ export class ClippedSums {
 }
 
 /** Of whoever adds all the noise alone. */
-export class PersonalGradients {
+export class DpSgdGradients {
   readonly #sums: ClippedSums;
-  readonly #privacy: PersonalPrivacy;
+  readonly #privacy: DpSgdOptions;
 
-  constructor(texts: readonly EncodedText[], privacy: PersonalPrivacy) {
+  constructor(texts: readonly EncodedText[], privacy: DpSgdOptions) {
     this.#sums = new ClippedSums(texts, privacy);
     this.#privacy = privacy;
   }

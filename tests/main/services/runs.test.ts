@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { knownGpu } from '../../../src-enclave/engine/graphics-answer.ts';
+import { knownGpu } from '../../../src-enclave/engine/gpu-probe-result.ts';
 import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
 import { createClient, createListen } from '../../../src-enclave/protocol/contracts/contract.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';

@@ -11,7 +11,7 @@ export type KernelDesign = RowFormula | PanelProduct | PanelCopy;
 export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
 
 /**
- * Has V8 join halves of vectors where the processor has AVX2 (src/compiler/turboshaft/wasm-revec-reducer.cc), for the whole process.
+ * Has V8 join halves of vectors where the CPU has AVX2 (src/compiler/turboshaft/wasm-revec-reducer.cc), for the whole process.
  * That changes no bit of a result, and doubles the speed. The flag has one name in V8 13.6 and 14.6 and the other in 15.6. Versions
  * between are told both: V8 passes over an unknown one with a line on standard error.
  */

@@ -1,4 +1,4 @@
-// What was found out about the graphics processor of this computer: kept beside the models until a driver or the runtime changes. It is
+// What was found out about the GPU of this computer: kept beside the models until a driver or the runtime changes. It is
 // found out in a process of its own (host/trials.ts), since a driver can take its process with it; whoever computes reads it here.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
@@ -37,7 +37,7 @@ function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
 }
 
 /** Processor and driver in words that change when one of them does; null where there is none to be seen. */
-function graphicsDriver(environment: NodeJS.ProcessEnv = process.env): string | null {
+function gpuDriver(environment: NodeJS.ProcessEnv = process.env): string | null {
   const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()}`;
   if (process.platform === 'darwin') return system;
   const drivers = join(environment['SystemRoot'] ?? 'C:\\Windows', 'System32', 'DriverStore', 'FileRepository');
@@ -45,13 +45,13 @@ function graphicsDriver(environment: NodeJS.ProcessEnv = process.env): string | 
   return driver === null ? null : `${system}, ${driver}`;
 }
 
-/** What is to compute here beside the processor; null: nothing. Undefined where nobody has found out. */
+/** What is to compute here beside the CPU; null: nothing. Undefined where nobody has found out. */
 export async function knownGpu(folder: string): Promise<GpuProvider | null | undefined> {
-  const driver = graphicsDriver();
+  const driver = gpuDriver();
   if (driver === null) return null;
   return (await keptAnswer(join(folder, fileName), answerSchema, { driver }))?.graphics;
 }
 
 export async function keepGpu(folder: string, graphics: GpuProvider | null): Promise<void> {
-  await keepAnswer(join(folder, fileName), { graphics }, { driver: graphicsDriver() ?? '' });
+  await keepAnswer(join(folder, fileName), { graphics }, { driver: gpuDriver() ?? '' });
 }

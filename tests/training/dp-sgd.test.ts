@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
-import {
-  ClippedSums,
-  PersonalGradients,
-  textsByPerson,
-  type PersonalPrivacy,
-} from '../../src-enclave/training/dp/dp-sgd.ts';
+import { ClippedSums, DpSgdGradients, textsByPerson, type DpSgdOptions } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import type { ModelSession } from '../../src-enclave/training/model-session.ts';
@@ -25,7 +20,7 @@ import {
 const dropout = { seed: 1, step: 1 };
 const unbounded = { batchSize: 8, clipNorm: 1e9 };
 const key = new Uint8Array(32).fill(7);
-const privacy: PersonalPrivacy = { noiseMultiplier: 1, sampleRate: 0.5, steps: 3, clipNorm: 0.1, key };
+const privacy: DpSgdOptions = { noiseMultiplier: 1, sampleRate: 0.5, steps: 3, clipNorm: 0.1, key };
 
 const settings: readonly { readonly name: string; readonly model: TinyModel; readonly adapter: AdapterConfig }[] = [
   { name: 'LoRA on an encoder', model: 'bert', adapter: lora },
@@ -112,7 +107,7 @@ describe('a step that hides people', () => {
     const session = tinySession('bert', meanHead(), { kind: 'head' });
     const texts = tinyTexts(meanHead(), 12);
     const parameters = someParameters(session.definition);
-    const steps = new PersonalGradients(texts, privacy);
+    const steps = new DpSgdGradients(texts, privacy);
     const ask = async (name: string, values = parameters) => (await steps.of(session, name, values)).gradients.slice();
     const first = await ask('1');
     expect(await ask('1')).toEqual(first);
@@ -130,7 +125,7 @@ describe('a step that hides people', () => {
     const texts = tinyTexts(meanHead(), 10);
     const parameters = someParameters(session.definition);
     const rare = { ...privacy, sampleRate: 1e-9, clipNorm: 2, noiseMultiplier: 3 };
-    const steps = new PersonalGradients(texts, rare);
+    const steps = new DpSgdGradients(texts, rare);
     const { gradients } = await steps.of(session, '1', parameters);
     const deviation = gradientNorm(gradients) / Math.sqrt(gradients.length);
     // 6 on a sum that is divided by the expected number of people.

@@ -8,7 +8,7 @@ import { engineAnswerSchema, writeProgram, type EngineAnswer, type EngineRequest
 /** Carries a request to the lender and its answer back. @throws Failure engine-failed with what the engine said. */
 export type AskLender = (request: EngineRequest) => Promise<unknown>;
 
-export class LentExecutor implements Executor {
+export class RemoteExecutor implements Executor {
   readonly name = 'the engine of another process';
   readonly #askLender: AskLender;
   readonly #programs = new Set<number>();

@@ -1,12 +1,12 @@
-// The graphics processor is tried before the first simulation with its driver. The enclave, which starts no process, reads the answer.
+// The GPU is tried before the first simulation with its driver. The enclave, which starts no process, reads the answer.
 
 import { availableParallelism } from 'node:os';
 import { createInTurn } from '../../src-enclave/base/in-turn.ts';
-import { tryGraphics } from '../../src-enclave/host/trials.ts';
+import { probeGpu } from '../../src-enclave/host/trials.ts';
 import { usualThreads } from '../../src-enclave/protocol/options/run-options.ts';
 import type { Shell } from './shell.ts';
 
-export function graphicsTrial(
+export function gpuProbe(
   { fork, trialModule }: Pick<Shell, 'fork' | 'trialModule'>,
   storeRoot: string,
 ): () => Promise<void> {
@@ -14,6 +14,6 @@ export function graphicsTrial(
   const inTurn = createInTurn();
   return async () => {
     if (trialModule === undefined) return;
-    await inTurn(() => tryGraphics(storeRoot, usualThreads(availableParallelism()), { fork, modulePath: trialModule }));
+    await inTurn(() => probeGpu(storeRoot, usualThreads(availableParallelism()), { fork, modulePath: trialModule }));
   };
 }
