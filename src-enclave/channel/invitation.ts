@@ -13,6 +13,7 @@ import {
   type StudyTerms,
 } from '../protocol/study/study.ts';
 import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
+import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../base/json.ts';
 
 const largestFileBytes = 2_000_000;
@@ -58,7 +59,10 @@ function peersSecretOf(office: KeyObject, study: string): string {
   return Buffer.from(hkdfSync('sha256', key, new Uint8Array(), `cloister/1 hospitals ${study}`, 32)).toString('base64');
 }
 
-type NewInvitation = Omit<InvitationBody, 'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret'>;
+type NewInvitation = Omit<
+  InvitationBody,
+  'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership'
+>;
 
 export function makeInvitation(
   given: NewInvitation,
@@ -77,7 +81,10 @@ export function makeInvitation(
     issuedAt,
     nonce,
     enrolmentSecret,
-    ...(isSecure(terms.aggregation) ? { peersSecret: peersSecretOf(office, terms.id) } : {}),
+    ...(isSecure(terms.aggregation) &&
+      (terms.steps
+        ? { membership: membershipOf(office, hospital) }
+        : { peersSecret: peersSecretOf(office, terms.id) })),
   };
   const value = sign(null, Buffer.from(canonicalJson(invitation)), office).toString('base64');
   const key = Buffer.from(devicePublicBytes(createPublicKey(office))).toString('base64');

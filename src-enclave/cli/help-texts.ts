@@ -129,6 +129,8 @@ export const studyExamples = `
 Examples:
   $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --simulated
       a study to try out with two hospitals, the built-in model and the sample's labels
+  $ cloister study pilots/pairs … --hospitals ash,birch,cedar --together steps --secure-aggregation
+      the server sees only the sum of all gradients; with --epsilon the hospitals share one noise
   $ cloister study pilots/pairs … --server wss://study.example.org:7443 --policy policy.json
       also makes one file for each party, in pilots/pairs/send
 `;

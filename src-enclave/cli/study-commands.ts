@@ -24,6 +24,7 @@ import { choicesOf } from './study-choices.ts';
 import { describeTogether } from '../report/describe-together.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
+import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/time-step.ts';
 import { superLinkFlags } from './flower-flags.ts';
 
@@ -61,12 +62,22 @@ export async function makeStudy(path: string, { given, isJson, context, print }:
   print({ folder: path, termsHash: termsHash(terms), officeKey, terms, ...files }, [
     ...describeTerms(terms),
     ...reason,
+    ...withoutMasks(terms),
     '',
     `Hash of the terms   ${termsHash(terms)}`,
     `Key of the office   ${officeKey}`,
     `Made ${path}. It stays at the office: ${studyFiles.officeKey} and ${studyFiles.secret} in it are secrets.`,
     ...(files === null ? ['Next: cloister invite, for each hospital.'] : nextSteps(path, files)),
   ]);
+}
+
+/** What the server sees, where masks could hide it. */
+function withoutMasks({ steps, recipe, aggregation, hospitals, flower }: StudyTerms): readonly string[] {
+  if (isSecure(aggregation) || recipe.split !== undefined) return [];
+  const seen = `${flower ? 'Whoever runs the SuperLink' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
+  const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
+  const when = hospitals.length < fewestInSum ? `with ${fewestInSum} hospitals or more, ` : '';
+  return ['', `${seen}; ${when}${flags} lets it see only their sum.`];
 }
 
 async function proposalOf(

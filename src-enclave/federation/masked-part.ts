@@ -5,6 +5,7 @@
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
 import { sha256Hex, sha256OfJson } from '../base/digest.ts';
+import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import type { Journal } from '../base/journal.ts';
 import { parseJsonBytes } from '../base/json.ts';
@@ -16,7 +17,7 @@ import { secretDraws } from '../privacy/noise.ts';
 import { mostHeadRows, type StudyTerms } from '../protocol/study/study.ts';
 import { fewestInSum } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
-import { fewestRowsInSum, type Member, type StepSum } from '../protocol/wire/masked-steps.ts';
+import { fewestRowsInSum, type Member, type Membership, type StepSum } from '../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../secagg/step-masks.ts';
 import { noisyWords, wordsOfMean } from '../secagg/step-words.ts';
 import type { Draw, Sampling } from '../training/federated/step-gradients.ts';
@@ -44,8 +45,7 @@ export function stepsCharged({ steps }: Pick<SharedNoise, 'steps'>, part: number
 }
 
 export type MaskingOptions = {
-  /** Of the invitation; null where all are in one process. */
-  readonly peersSecret: string | null;
+  readonly membership: Membership;
   /** As the terms name them. */
   readonly hospitals: readonly string[];
   /** It helps with no sum of fewer. */
@@ -62,10 +62,16 @@ export function maskingOf(
     hospitals,
     minimumHospitals: fewest,
   }: Pick<StudyTerms, 'aggregation' | 'hospitals' | 'minimumHospitals'>,
-  { peersSecret, noise }: Pick<MaskingOptions, 'peersSecret' | 'noise'>,
+  { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: SharedNoise | null },
 ): MaskingOptions | undefined {
   if (aggregation === 'fedavg' || aggregation.secure !== true) return undefined;
-  return { peersSecret, hospitals, fewest, mostRows: aggregation.mostRows, noise };
+  return {
+    membership: expectDefined(membership, 'membership'),
+    hospitals,
+    fewest,
+    mostRows: aggregation.mostRows,
+    noise,
+  };
 }
 
 type Own = { readonly rows: number; readonly labels?: readonly number[] | undefined };
@@ -95,7 +101,6 @@ export class MaskedPart {
   readonly #sender: Sender;
   readonly #own: Own;
   readonly #layout: ParameterLayout;
-  readonly #peersSecret: Uint8Array;
   readonly #masks: StepMasks;
   /** Contexts whose masks are used. */
   readonly #used = new Set<string>();
@@ -107,8 +112,7 @@ export class MaskedPart {
     this.#sender = sender;
     this.#own = own;
     this.#layout = layoutOfSum(shapes);
-    this.#peersSecret = Buffer.from(options.peersSecret ?? '', 'base64');
-    const owner = { id: sender.participant, termsHash: sender.planHash, peersSecret: this.#peersSecret };
+    const owner = { id: sender.participant, termsHash: sender.planHash, membership: options.membership };
     // Under noise every person weighs alike, and nobody is told how many there are.
     this.#masks = new StepMasks(owner, options.noise === null ? Math.min(own.rows, options.mostRows ?? own.rows) : 0);
   }
@@ -155,17 +159,17 @@ export class MaskedPart {
     if (members.length < Math.max(fewestInSum, this.#options.fewest))
       throw unsafe('asked for a sum of fewer hospitals than the terms say');
     const rows = this.#masks.rowsOf(members);
-    if (rows === null) throw unsafe('named a key that no hospital of the study has made');
+    if (rows === null) throw unsafe('named a key that is not its hospital’s');
     return rows;
   }
 
   #work(question: Question, { name, place, rows }: Asked): Work {
-    const { noise, hospitals } = this.#options;
+    const { noise, hospitals, membership } = this.#options;
     const { part, batch, labelWeights, isHeadOnly, sum } = question;
     if (noise !== null) return this.#underNoise(question, name, noise);
     // There is only one set of all. In any other, rows are drawn in secret, anew for each question.
     const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
-    const secret = isOfAll ? null : createHmac('sha256', this.#peersSecret).update(name).digest('hex');
+    const secret = isOfAll ? null : createHmac('sha256', membership.own).update(name).digest('hex');
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
     if (batch < fewestRowsInSum) throw unsafe(`asked for a sum over fewer than ${fewestRowsInSum} rows`);
     const order = secret ?? sha256OfJson([batch, labelWeights ?? null, rows, isHeadOnly ? name : null]);
@@ -180,7 +184,7 @@ export class MaskedPart {
   #counts(rows: number, secret: string | null): Uint32Array {
     const counts = Uint32Array.from([rows, ...(this.#own.labels ?? [])]);
     if (secret === null) return counts;
-    const random = createRandom(0, secret, this.#sender.participant);
+    const random = createRandom(0, secret);
     return counts.map((count) => Array.from({ length: count }).filter(() => random.integer(2) === 0).length * 2);
   }
 

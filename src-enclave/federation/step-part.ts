@@ -39,14 +39,14 @@ type StepTask = {
 type Counted = { readonly round: number; readonly examples: number; readonly loss: number };
 
 export class StepPart {
-  readonly #stepping: Stepping<unknown>;
+  readonly #stepping: Omit<Stepping<never>, 'answer'>;
   readonly #sender: Sender;
   readonly #masked: MaskedPart | null;
   /** Under masks, where the server cannot count for it: by step of the open round. */
   readonly #answered = new Map<number, Counted>();
   #countedRound = 0;
 
-  constructor(stepping: Stepping<unknown>, sender: Sender, shapes: ExpectedShapes) {
+  constructor(stepping: Omit<Stepping<never>, 'answer'>, sender: Sender, shapes: ExpectedShapes) {
     this.#stepping = stepping;
     this.#sender = sender;
     this.#masked = stepping.masking ? new MaskedPart(stepping.masking, sender, stepping, shapes) : null;

@@ -4,7 +4,8 @@
 
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
-import type { Member, Members } from '../protocol/wire/masked-steps.ts';
+import { isProved, prove } from '../channel/membership.ts';
+import type { Member, Members, Membership } from '../protocol/wire/masked-steps.ts';
 import { applyMask } from './masks.ts';
 import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';
 
@@ -17,14 +18,14 @@ const rowsBytes = 4;
 type Owner = {
   readonly id: string;
   readonly termsHash: string;
-  /** What all hospitals have, and the server has not. */
-  readonly peersSecret: Uint8Array;
+  readonly membership: Membership;
 };
 
 type Peer = { readonly member: Member; readonly rows: number; pairKey?: Uint8Array };
 
 export class StepMasks {
   readonly #owner: Owner;
+  readonly #shared: Uint8Array;
   readonly #privateKey;
   /** By name, with the newest key. */
   readonly #peers = new Map<string, Peer>();
@@ -34,12 +35,13 @@ export class StepMasks {
     const seed = randomBytes(32);
     const key = publicKeyOf(seed);
     this.#owner = owner;
+    this.#shared = Buffer.from(owner.membership.shared, 'base64');
     this.#privateKey = privateKeyOf(seed);
     const plain = Buffer.alloc(rowsBytes);
     plain.writeUInt32LE(rows);
     const cipher = createCipheriv('aes-256-gcm', this.#boxKey(owner.id, key), nonce);
-    const box = Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
-    this.member = { key, box: box.toString('base64') };
+    const box = Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]).toString('base64');
+    this.member = { key, box, proof: prove(owner.membership, this.#statement(key, box)) };
   }
 
   /** Of each member; null where one is no hospital of the study. */
@@ -50,21 +52,22 @@ export class StepMasks {
 
   /** In place. @param members Genuine, this hospital among them. @param context Must never come again with other words. */
   hide(words: Uint32Array, members: Members, context: string): void {
-    const { id, termsHash, peersSecret } = this.#owner;
+    const { id, termsHash } = this.#owner;
     const own = members.findIndex((member) => member.id === id);
     for (const [place, member] of members.entries()) {
       const distance = Math.abs(place - own);
       if (distance === 0 || Math.min(distance, members.length - distance) > reach) continue;
       const peer = expectDefined(this.#peer(member), 'peer');
       // With the secret in it, who breaks X25519 one day has no mask yet.
-      peer.pairKey ??= hmac(peersSecret, pairSeed(this.#privateKey, member.key, `steps ${termsHash}`));
+      peer.pairKey ??= hmac(this.#shared, pairSeed(this.#privateKey, member.key, `steps ${termsHash}`));
       applyMask(words, { seed: hmac(peer.pairKey, context), sign: own < place ? 1 : -1 });
     }
   }
 
-  #peer({ id, key, box }: Members[number]): Peer | undefined {
+  #peer({ id, key, box, proof }: Members[number]): Peer | undefined {
     const known = this.#peers.get(id);
     if (known?.member.key === key && known.member.box === box) return known;
+    if (!isProved(this.#owner.membership, id, this.#statement(key, box), proof)) return undefined;
     const bytes = Buffer.from(box, 'base64');
     const decipher = createDecipheriv('aes-256-gcm', this.#boxKey(id, key), nonce);
     decipher.setAuthTag(bytes.subarray(rowsBytes));
@@ -74,13 +77,17 @@ export class StepMasks {
     } catch {
       return undefined;
     }
-    const peer = { member: { key, box }, rows: plain.readUInt32LE() };
+    const peer = { member: { key, box, proof }, rows: plain.readUInt32LE() };
     this.#peers.set(id, peer);
     return peer;
   }
 
+  #statement(key: string, box: string): string {
+    return JSON.stringify(['masks', this.#owner.termsHash, key, box]);
+  }
+
   #boxKey(id: string, key: string): Uint8Array {
-    return derive(this.#owner.peersSecret, JSON.stringify(['member', this.#owner.termsHash, id, key]));
+    return derive(this.#shared, JSON.stringify(['member', this.#owner.termsHash, id, key]));
   }
 }
 

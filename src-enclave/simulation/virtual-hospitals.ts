@@ -1,7 +1,9 @@
 // Virtual hospitals that train in this process, round by round or together step by step.
 
+import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
+import { membershipOf } from '../channel/membership.ts';
 import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
 import { maskingOf, stepsCharged } from '../federation/masked-part.ts';
 import type { TrainingResult } from '../federation/participant.ts';
@@ -31,13 +33,14 @@ type VirtualHospital = {
 
 export const roundsOfHospitals: RunRounds = async function* (context, options, followRound) {
   const hospitals = [...expectDefined(context.prepared.hospitals, 'hospitals')];
+  const office = generateKeyPairSync('ed25519').privateKey;
   const participants = hospitals
     .map(([id, texts], index) => ({ id, index, texts }))
     .map((hospital) => ({
       id: hospital.id,
       train:
         options.together === 'steps'
-          ? stepping(context, hospital)
+          ? stepping(context, hospital, office)
           : (round: number, _: number, adapter: NamedTensors, __?: AbortSignal, allLabels?: readonly number[]) =>
               trainRound(context, options, hospital, { round, adapter, allLabels: allLabels ?? null }),
     }));
@@ -97,7 +100,7 @@ async function* trainRound(
 }
 
 /** What a hospital does in each step: its event is in the run's folder before the answer is on its way. */
-function stepping(context: RunContext, { id, index, texts }: VirtualHospital): Stepping<RunEvent> {
+function stepping(context: RunContext, { id, index, texts }: VirtualHospital, office: KeyObject): Stepping<RunEvent> {
   const { session, plan, frozen, registered } = context.prepared;
   const read = frozen === null ? undefined : () => Promise.resolve(frozen);
   const source = new StepGradients({ texts, seed: plan.seed, stream: index, frozen: read });
@@ -109,7 +112,7 @@ function stepping(context: RunContext, { id, index, texts }: VirtualHospital): S
   let charged = 0;
   return {
     rows: texts.length,
-    masking: maskingOf(all, { peersSecret: null, noise }),
+    masking: maskingOf(all, { membership: membershipOf(office, id), noise }),
     ...(plan.training.restarts === undefined ? {} : { labels: countLabels(texts, plan.data.labels.length) }),
     answer: async function* (question, signal) {
       if (noisy && question.part >= charged) {

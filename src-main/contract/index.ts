@@ -42,7 +42,7 @@ export * from '../../src-enclave/protocol/words/case-words.ts';
 export type { CaseFigures, Measure } from '../../src-enclave/protocol/results/metrics.ts';
 export * from '../../src-enclave/protocol/results/certainty.ts';
 export { pointToFind, usualToFind } from '../../src-enclave/protocol/results/decision.ts';
-export { isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+export { fewestInSum, isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 export * from '../../src-enclave/protocol/words/finding-words.ts';
 export * from '../../src-enclave/protocol/words/hospital-names.ts';
 export * from '../../src-enclave/protocol/words/mistake-words.ts';

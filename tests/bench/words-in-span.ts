@@ -20,6 +20,7 @@ import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
+import { stepViews } from '../secagg/step-views.ts';
 import { maskedView } from '../secagg/summing.ts';
 import { judgeWords, WordFinder } from '../support/words-in-span.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
@@ -97,6 +98,16 @@ const hiddenChangeOf: View = async (session, own, start) => {
   const read = readTotals(from, maskedView(open, own[0]?.ids[1] ?? 0), 1, rounding);
   return flatParameters(layout, read.adapter).map((value, index) => value - (start[index] ?? 0));
 };
+/** Of four hospitals. With `isAmongThem`, the one whose words are held against this one's is in the sum too. */
+const maskedStep =
+  (what: 'message' | 'sum', isAmongThem = false): View =>
+  async (session, own, start) => {
+    const next = (texts.findIndex((text) => text === own[0]) + own.length) % (hospitals * own.length);
+    const others = [isAmongThem ? next : 500, 520, 540].map((first) => texts.slice(first, first + own.length));
+    const gradients = [];
+    for (const rows of [own, ...others]) gradients.push(await gradientOf(session, rows, start));
+    return stepViews(gradients)[what];
+  };
 const noisy: View = async (session, own, start) => {
   const noise = planNoise({ sampleRate: 0.05, steps: 200 }, 8, 1e-5);
   const privacy = { ...noise, sampleRate: 1, clipNorm: 1, key: randomBytes(32) };
@@ -111,6 +122,9 @@ const cases: readonly (readonly [string, View, number, number])[] = [
   ['gradient', gradientOf, 4, 8],
   ['gradient', gradientOf, 8, 8],
   ['gradient', gradientOf, 16, 8],
+  ['masked step: a hospital’s message', maskedStep('message'), 4, 8],
+  ['masked step: whose word it is, by the sum', maskedStep('sum', true), 4, 8],
+  ['masked step: whether a word is in the sum', maskedStep('sum'), 4, 8],
   ['change of a round', changeOf, 64, 8],
   ['change of a round, hidden for a sum', hiddenChangeOf, 64, 8],
   ['gradient with the noise of ε 8', noisy, 4, 8],

@@ -1,11 +1,14 @@
 // The questions of the project's own coordinator, changed on their way. What comes out is measured by its cosine with a hospital's
 // gradient: 1 is the gradient itself, the honest sum of four has 0.5, and noise less than 0.25.
 
+import { generateKeyPairSync } from 'node:crypto';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Members } from '../../src-enclave/protocol/wire/masked-steps.ts';
+import { membershipOf } from '../../src-enclave/channel/membership.ts';
+import type { Members, Membership } from '../../src-enclave/protocol/wire/masked-steps.ts';
 import { StepMasks } from '../../src-enclave/secagg/step-masks.ts';
-import { adapterOf, cosine, MaskedFederation, peersSecret, sumOf, width, type Question } from './masked-federation.ts';
+import { invited } from '../secagg/step-views.ts';
+import { adapterOf, cosine, MaskedFederation, sumOf, width, type Question } from './masked-federation.ts';
 import { planHash } from './toy-federation.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -91,10 +94,12 @@ describe('a server that says that a hospital is missing, and has its answer', ()
 });
 
 describe('a server that makes up the other hospitals', () => {
-  async function found(secret: string): Promise<number> {
+  async function found(membershipFor: (id: string) => Membership): Promise<number> {
     const { victim, members, of } = await atFirstStep();
-    const owner = { termsHash: planHash, peersSecret: Buffer.from(secret, 'base64') };
-    const made = ['h01', 'h02'].map((id) => ({ id, masks: new StepMasks({ ...owner, id }, 40) }));
+    const made = ['h01', 'h02'].map((id) => ({
+      id,
+      masks: new StepMasks({ id, termsHash: planHash, membership: membershipFor(id) }, 40),
+    }));
     const set = [...made.map(({ id, masks }) => ({ id, ...masks.member })), ...members.slice(3)];
     const hide = vi.spyOn(StepMasks.prototype, 'hide');
     const sent = sumOf([await victim.answer(of(set))]);
@@ -104,8 +109,14 @@ describe('a server that makes up the other hospitals', () => {
     return cosine(Float64Array.from(new Int32Array(words.buffer, 0, width)), victim.gradient);
   }
 
-  it('is refused', async () => await expect(found('')).rejects.toThrow(/a key that no hospital of the study has made/));
-  it('would get the part if it had their secret', async () => expect(await found(peersSecret)).toBeGreaterThan(0.999));
+  it('is refused, also with the invitation of one of them', async () => {
+    const ownOffice = generateKeyPairSync('ed25519').privateKey;
+    await expect(found((id) => membershipOf(ownOffice, id))).rejects.toThrow(/a key that is not its hospital’s/);
+    await expect(found(() => invited('h01'))).rejects.toThrow(/a key that is not its hospital’s/);
+  });
+
+  it('would get the part with the invitations of both', async () =>
+    expect(await found(invited)).toBeGreaterThan(0.999));
 });
 
 it('a hospital refuses small sets, small batches, steps without masks, and masks that it has used', async () => {

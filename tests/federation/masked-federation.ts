@@ -14,10 +14,10 @@ import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import { addTo } from '../../src-enclave/secagg/masks.ts';
 import type { Draw } from '../../src-enclave/training/federated/step-gradients.ts';
+import { invited } from '../secagg/step-views.ts';
 import { deliver, fakeClock, planHash } from './toy-federation.ts';
 
 export const width = 512;
-export const peersSecret = Buffer.alloc(32, 7).toString('base64');
 export const deadlineMs = 1000;
 
 export const adapterOf = (value: number): NamedTensors =>
@@ -46,14 +46,7 @@ export class ToyHospital {
 
   #connect(): StepPart {
     const rows = this.#rows;
-    const stepping = {
-      rows,
-      labels: [rows - 3, 3],
-      masking: this.#masking,
-      answer: () => {
-        throw new TypeError('the test computes');
-      },
-    };
+    const stepping = { rows, labels: [rows - 3, 3], masking: this.#masking };
     return new StepPart(stepping, { participant: this.id, planHash }, shapesOf(adapterOf(1)));
   }
 
@@ -88,9 +81,10 @@ export class MaskedFederation {
 
   constructor({ rows = [40, 40, 40, 40], noise }: Setting = {}) {
     const ids = rows.map((_, place) => `h${String(place).padStart(2, '0')}`);
-    const masking = { peersSecret, hospitals: ids, fewest: 3, mostRows: undefined };
+    const masking = { hospitals: ids, fewest: 3, mostRows: undefined };
     this.hospitals = ids.map(
-      (id, at) => new ToyHospital(id, rows[at] ?? 0, { ...masking, noise: noise?.(id) ?? null }),
+      (id, at) =>
+        new ToyHospital(id, rows[at] ?? 0, { ...masking, membership: invited(id), noise: noise?.(id) ?? null }),
     );
     this.#stepping = {
       lengthFor: () => ({ batch: 16, steps: 4, rateShare: 1 }),

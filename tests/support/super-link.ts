@@ -121,7 +121,7 @@ export class SuperLinkInMemory {
         const { run_id: run } = decodeFleet('GetRunRequest', z.object({ run_id: z.string() }), body);
         if (run === '9') return 'Run is finished.';
         return encodeFleet('GetRunResponse', {
-          run: { run_id: run, fab_hash: run === '7' ? this.app : 'f'.repeat(64) },
+          run: { run_id: run, fab_hash: run === '7' || run === '6' ? this.app : 'f'.repeat(64) },
         });
       }
       case 'get-fab':

@@ -14,6 +14,7 @@ import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
 import { leastRows } from '../../src-enclave/training/federated/stepping-plan.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';
+import { stepViews } from '../secagg/step-views.ts';
 import { maskedView } from '../secagg/summing.ts';
 import { judgeWords, WordFinder, type FoundWords } from '../support/words-in-span.ts';
 import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
@@ -110,6 +111,16 @@ describe('the words of four texts', () => {
       };
     expect((await attack(24, sumPart(false))).right).toBeGreaterThan(0.99);
     expect(awayFromCoin(await attack(24, sumPart(true)))).toBeLessThan(4);
+  });
+
+  it('do not come back from a masked step, but from its sum', async () => {
+    const seen = (what: 'message' | 'sum') => (): View => async (_, gradient) => {
+      const nothing = new Float32Array(gradient.length);
+      return stepViews([gradient, nothing, nothing])[what];
+    };
+    expect((await attack(24, seen('sum'))).right).toBeGreaterThan(0.99);
+    // Masks are random, and the standard error is 0.025.
+    expect((await attack(24, seen('message'))).right).toBeLessThan(0.65);
   });
 
   it('do not come back from gradients with the noise of ε 8', async () => {

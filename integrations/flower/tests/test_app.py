@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+from base64 import b64encode
 from collections.abc import Iterable
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
@@ -12,6 +14,7 @@ import pytest
 from cloister_flower.asking import PatientGrid
 from cloister_flower.averaging import CloisterAveraging, mean_over_rows
 from cloister_flower.client_app import read_rows
+from cloister_flower.steps import carry
 from cloister_flower.study import read_study
 from flwr.app import Array, ArrayRecord, ConfigRecord, Error, Message, Metadata, MetricRecord, RecordDict
 from safetensors.numpy import load_file, save_file
@@ -163,3 +166,34 @@ def test_the_first_round_asks_every_hospital_and_later_ones_who_is_there(
     grid.get_node_ids = lambda: [0, 1]
     strategy.configure_train(2, study.initial_arrays(), ConfigRecord(), grid)
     assert asked == [3, 2]
+
+
+def test_frames_of_steps_are_carried_bit_for_bit(monkeypatch: pytest.MonkeyPatch) -> None:
+    # Outside of a run Flower makes no message.
+    monkeypatch.setattr("cloister_flower.steps.Message", lambda content, **_: SimpleNamespace(content=content))
+    # As floats, the first word is a signalling NaN.
+    frames = b64encode(bytes([1, 0, 128, 127, 1, 2, 3, 4])).decode()
+    heard: list[dict[str, Any]] = []
+
+    class Echo:
+        sent: list[Message] = []
+
+        def get_node_ids(self) -> list[int]:
+            return [1]
+
+        def push_messages(self, messages: list[Message]) -> list[str]:
+            self.sent = messages
+            return ["to 1"]
+
+        def pull_messages(self, _: list[str]) -> list[Message]:
+            answer = reply(1, 0.0)
+            answer.content = self.sent[0].content
+            return [answer]
+
+    def exchange(news: dict[str, Any]) -> dict[str, Any]:
+        heard.append(news)
+        return {"messages": [{"node": "1", "frames": frames}], "status": "", "isOver": len(heard) == 2}
+
+    grid: Any = Echo()
+    carry(grid, exchange, 0)
+    assert heard[1] == {"online": ["1"], "answers": [{"node": "1", "frames": frames}]}

@@ -31,7 +31,7 @@ function noiseOf({ privacy, dpSgd }: Recipe, folder: Folder): SharedNoise | null
 /** @param data Null: the rows are no registered dataset's, and nobody has to be asked. */
 export function stepAnswers(
   { train, session, initial }: Pick<HospitalModel, 'train' | 'session' | 'initial'>,
-  { terms, hospital, peersSecret }: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>,
+  { terms, hospital, membership }: Pick<InvitationBody, 'terms' | 'hospital' | 'membership'>,
   folder: Folder,
   data: DataQuestions | null,
 ): Stepping<StepEvent> {
@@ -49,7 +49,7 @@ export function stepAnswers(
   const whose = { party: hospital, sharesPeople: isByPerson(train) };
   return {
     rows: train.length,
-    masking: maskingOf(terms, { peersSecret: peersSecret ?? null, noise }),
+    masking: maskingOf(terms, { membership, noise }),
     ...(plan?.restarts === undefined ? {} : { labels: countLabels(train, recipe.labels.length) }),
     answer: async function* (question, signal) {
       const since = performance.now();

@@ -13,6 +13,7 @@ import {
   trainSchema,
   type SimulateOptions,
 } from '../../protocol/options/run-options.ts';
+import { fewestInSum } from '../../protocol/wire/aggregation-rule.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;
@@ -68,8 +69,9 @@ export function optionsOf(
     return { ...resolveRunOptions(kind, choices, surroundings), foldsIfFew: usualFolds };
   }
   const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
-  const { kind: method, ...ofMethod } = chosen;
-  const federation = { ...ofMethod, method, partition: partitions[data], budget: budgetSeconds };
+  const { kind: method, isMasked, ...ofMethod } = { isMasked: false, ...chosen };
+  const masks = isMasked && same.hospitals >= fewestInSum && { together: 'steps', aggregate: 'secure' };
+  const federation = { ...ofMethod, ...masks, method, partition: partitions[data], budget: budgetSeconds };
   // The sample letters are different enough where each stays with its hospital.
   const given = data === 'different' ? named : [...named, 'partition'];
   return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), {

@@ -74,7 +74,11 @@ const within = ({ min, max }: { readonly min: number; readonly max: number }) =>
 
 /** How virtual hospitals train together, with what only one way of it asks for. */
 const trainingMethodSchema = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('federated') }),
+  z.strictObject({
+    kind: z.literal('federated'),
+    /** In steps under masks, where there are enough hospitals for them. */
+    isMasked: z.boolean().optional(),
+  }),
   z.strictObject({
     kind: z.literal('split'),
     /** Layers that stay at the hospitals; null is half of them. */

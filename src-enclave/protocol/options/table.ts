@@ -242,7 +242,7 @@ export const studyOptions = {
   },
   keepModel: toggle('the server keeps a split model and answers; no adapter leaves it'),
   secureAggregation: toggle(
-    'the server learns the sum of what hospitals have, and no part of it; as --aggregate secure',
+    'the server learns the sum of what hospitals have, and no part of it; as --aggregate secure. In rounds, unless --together steps is given',
   ),
   minimum: whole(1, 10_000, 'contributions that a round needs at its deadline', {
     otherwise: '2; 3 with --secure-aggregation',

@@ -6,6 +6,7 @@ import { aggregationSchema, aggregationProblem, isSecure } from '../wire/aggrega
 import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
+import { membershipSchema } from '../wire/masked-steps.ts';
 import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
 import { supports } from '../tasks/index.ts';
@@ -177,6 +178,8 @@ const invitationBodySchema = z.strictObject({
   enrolmentSecret: base64Of(32),
   /** All hospitals of a study have it, and its server does not: where that learns sums only, their keys are known by it. */
   peersSecret: base64Of(32).optional(),
+  /** In its place, where they train in steps. */
+  membership: membershipSchema.optional(),
   /** The attestation policy as a file: the text that both sides hash. */
   policy: z.string().min(2).max(1_000_000),
   /** PEM certificates of who signed a SuperLink's; left out: who this computer knows. */

@@ -111,7 +111,10 @@ function leaves({ recipe: { split }, steps, adapterBytes, aggregation }: StudyTe
   }
   // Gradients travel in half precision; under masks as 32-bit integers.
   const gradient = { size: masked ? adapterBytes : adapterBytes / 2, rows: steps.leastRows };
-  const step = sentence(hasNoise ? 'terms.leavesNoisyStep' : 'terms.leavesStep', gradient);
+  const step = sentence(
+    hasNoise ? 'terms.leavesNoisyStep' : masked ? 'terms.leavesMaskedStep' : 'terms.leavesStep',
+    gradient,
+  );
   return sentences(
     clauses(steps.restarts !== undefined && sentence('terms.labelCountsFirst'), step, masked),
     !hasNoise && sentence(masked ? 'terms.maskedGradients' : 'terms.gradients'),
@@ -175,7 +178,14 @@ function ofNoise(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
   const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });
   const isOneSum = steps !== undefined || recipe.split !== undefined;
   return [
-    ['people', sentence(recipe.split ? 'terms.serverNoise' : 'terms.noise', { right, epsilon, delta })],
+    [
+      'people',
+      sentence(recipe.split ? 'terms.serverNoise' : steps ? 'terms.sharedNoise' : 'terms.noise', {
+        right,
+        epsilon,
+        delta,
+      }),
+    ],
     ['caution', sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwo(epsilon, delta, isOneSum)) / 10 })],
     ['cost', costSentence(run, null)],
     ['caution', sizeSentence(run, null)],

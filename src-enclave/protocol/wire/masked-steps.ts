@@ -6,12 +6,25 @@ import { base64Of } from './secure-sum.ts';
 /** Rows of all hospitals behind one sum, on average. */
 export const fewestRowsInSum = 16;
 
+/** Of an invitation; the server has none of it (channel/membership.ts). */
+export const membershipSchema = z.strictObject({
+  /** A secret of all hospitals. */
+  shared: base64Of(32),
+  /** This hospital's Ed25519 key, the public one of the office, and the office's word that the first is this hospital's. */
+  own: base64Of(32),
+  office: base64Of(32),
+  certificate: base64Of(64),
+});
+export type Membership = z.infer<typeof membershipSchema>;
+
 /** What a hospital brings to each connection. */
 export const memberSchema = z.strictObject({
   /** X25519, new for the connection. */
   key: base64Of(32),
-  /** Its number of rows, sealed for the other hospitals: the server can neither read it nor make one for a key of its own. */
+  /** Its number of rows, sealed for the other hospitals. */
   box: base64Of(20),
+  /** That both are this hospital's. */
+  proof: base64Of(160),
 });
 export type Member = z.infer<typeof memberSchema>;
 

@@ -1,8 +1,9 @@
 // How hospitals train together, and what only one way of it asks for.
 
 import type { ReactElement } from 'react';
-import type { ModelRecord, SimulationChoice } from '../../../src-main/contract/index.ts';
+import { fewestInSum, type ModelRecord, type SimulationChoice } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
@@ -12,8 +13,8 @@ import { ShieldingCostNote } from './shielding-cost.tsx';
 type Method = SimulationChoice['method'];
 type SplitMethod = Extract<Method, { kind: 'split' }>;
 
-const chosenFirst: Readonly<Record<Method['kind'], Method>> = {
-  federated: { kind: 'federated' },
+export const chosenFirst: Readonly<Record<Method['kind'], Method>> = {
+  federated: { kind: 'federated', isMasked: true },
   split: { kind: 'split', cut: null, spf: null },
   shielded: { kind: 'shielded' },
 };
@@ -36,9 +37,10 @@ type MethodCardProps = {
   readonly onChange: (value: Method) => void;
   /** What is trained; null while the models are not read. */
   readonly model: CutModel;
+  readonly hospitals: number;
 };
 
-export function MethodCard({ value, onChange, model }: MethodCardProps): ReactElement {
+export function MethodCard({ value, onChange, model, hospitals }: MethodCardProps): ReactElement {
   const { t } = useTexts();
   return (
     <Card title={t('method.title')}>
@@ -59,6 +61,15 @@ export function MethodCard({ value, onChange, model }: MethodCardProps): ReactEl
             { id: 'shielded', title: t('shielding.method'), help: t('shielding.methodHelp') },
           ]}
         />
+        {value.kind === 'federated' && hospitals >= fewestInSum ? (
+          <Checkbox
+            isSelected={value.isMasked ?? false}
+            onChange={(isMasked) => onChange({ ...value, isMasked })}
+            help={t('method.masksHelp')}
+          >
+            {t('method.masks')}
+          </Checkbox>
+        ) : null}
         {value.kind === 'split' ? <SplitFields value={value} onChange={onChange} model={model} /> : null}
         {value.kind === 'shielded' ? <ShieldingCostNote /> : null}
       </div>

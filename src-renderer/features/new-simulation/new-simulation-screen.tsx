@@ -31,7 +31,7 @@ import { DataFields, useDataChoice, useDataRefusal, useRows } from './data-field
 import { FoldsChoice, useFolds } from './folds-choice.tsx';
 import { KindChoice, type RunKind } from './kind-choice.tsx';
 import { LengthField } from './length-field.tsx';
-import { MethodCard, useCutProblem } from './method-card.tsx';
+import { chosenFirst, MethodCard, useCutProblem } from './method-card.tsx';
 import { PeopleCard } from './people-card.tsx';
 import { TimeAhead } from './time-ahead.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
@@ -39,7 +39,7 @@ import './new-simulation.css';
 
 type NumberName = keyof typeof formRanges;
 
-const initial: SimulationChoice = simulationChoiceSchema.parse({});
+const initial: SimulationChoice = simulationChoiceSchema.parse({ method: chosenFirst.federated });
 
 type Fields = z.input<typeof simulationChoiceSchema>;
 type FormControl = Control<Fields, unknown, SimulationChoice>;
@@ -128,7 +128,12 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
           control={control}
           name="method"
           render={({ field }) => (
-            <MethodCard value={field.value ?? initial.method} onChange={field.onChange} model={model} />
+            <MethodCard
+              value={field.value ?? initial.method}
+              onChange={field.onChange}
+              model={model}
+              hospitals={fields.hospitals ?? initial.hospitals}
+            />
           )}
         />
       ) : null}

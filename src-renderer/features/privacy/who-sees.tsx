@@ -15,7 +15,14 @@ export function canWorkOutOthers({ minimumHospitals, recipe }: Terms): boolean {
 }
 
 type Seen = {
-  readonly server: 'serverSplit' | 'serverSteps' | 'serverSums' | 'serverNoise' | 'serverRounds';
+  readonly server:
+    | 'serverSplit'
+    | 'serverSteps'
+    | 'serverStepSums'
+    | 'serverNoisySums'
+    | 'serverSums'
+    | 'serverNoise'
+    | 'serverRounds';
   readonly operator: 'operatorAll' | 'operatorSealed';
   readonly others: 'othersKept' | 'othersSplit' | 'othersSteps' | 'othersRounds';
   /** Null: a SuperLink has no office of Cloister's. */
@@ -25,12 +32,13 @@ type Seen = {
 export function seenBy(terms: Terms, hasNoise: boolean): Seen {
   const { recipe, steps, isSimulated, flower } = terms;
   const keepsModel = recipe.split?.keepsModel === true;
+  const ofSteps = hasNoise ? 'serverNoisySums' : isSecure(terms.aggregation) ? 'serverStepSums' : 'serverSteps';
   return {
     server:
       recipe.split !== undefined
         ? 'serverSplit'
         : steps !== undefined
-          ? 'serverSteps'
+          ? ofSteps
           : isSecure(terms.aggregation)
             ? 'serverSums'
             : hasNoise

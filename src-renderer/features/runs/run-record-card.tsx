@@ -8,6 +8,7 @@ import {
   type RunRecord,
   aggregationClauses,
   inWords,
+  isSecure,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
@@ -33,10 +34,10 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
       term: t('runs.record.aggregation'),
       value:
         split === undefined
-          ? together === 'steps'
+          ? together === 'steps' && !isSecure(plan.federation.aggregation)
             ? t('runs.record.aggregationSteps')
             : t('runs.record.aggregationValue', {
-                how: inWords(aggregationClauses(plan.federation.aggregation), language),
+                how: inWords(aggregationClauses(plan.federation.aggregation, together), language),
               })
           : t('method.combinedSplit', { layers: format.count(split.cut) }),
     },

@@ -13,6 +13,14 @@ it('says of each way to train together what the server, whoever runs it and the 
   expect(of(keptStudy())).toEqual(['serverSplit', 'operatorAll', 'othersKept', 'officeKept']);
 });
 
+it('says that the server of masked steps sees sums', () => {
+  const terms = { ...noisyStudy().terms, steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
+  expect([false, true].map((hasNoise) => seenBy(terms, hasNoise).server)).toEqual([
+    'serverStepSums',
+    'serverNoisySums',
+  ]);
+});
+
 it('leaves less to guess with more noise', () => {
   const [loose = 0, strict = 0] = [8, 1].map(guessedOf);
   expect(strict).toBeGreaterThan(50);

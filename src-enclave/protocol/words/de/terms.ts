@@ -52,7 +52,10 @@ export const terms = {
   labelCountsFirst: 'anfangs, wie viele Ihrer Zeilen jedes Label haben, um zu sehen, ob etwas gelernt wird',
   leavesStep:
     'je Schritt: ein Gradient ({{size, bytes}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust',
-  leavesNoisyStep: 'je Schritt: ein Gradient ({{size, bytes}}) mit Rauschen, das jeden Menschen verbirgt',
+  leavesMaskedStep:
+    'je Schritt: ein Gradient ({{size, bytes}}) aus Ihrem Anteil an seinen Zeilen und ihr mittlerer Verlust',
+  leavesNoisyStep:
+    'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen, das jeden Menschen verbirgt',
   masked: 'alles maskiert: Der Server kann nur die Summe aller Krankenhäuser lesen',
   gradients:
     'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Die Enklave des Servers sieht Ihren, die anderen Krankenhäuser sehen, was das Mittel aller geändert hat',
@@ -105,6 +108,8 @@ export const terms = {
     'jedes Krankenhaus verbirgt die Menschen in seinen Daten mit Rauschen, bevor etwas hinausgeht. Wer sieht, was es sendet, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Beispiele hat kein Rauschen',
   serverNoise:
     'der Server fügt beim Training einmal Rauschen hinzu. Wer das Modell oder seine Antworten bekommt, auch andere Krankenhäuser und die Studienleitung, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Gegenüber der Enklave des Servers gilt das nicht: Sie bekommt Ihre Zustände und erfährt, welche zu einem Menschen gehören; Sie vertrauen ihrem Nachweis. Die Zahl der Beispiele hat kein Rauschen',
+  sharedNoise:
+    'alle Krankenhäuser verbergen die Menschen in ihren Daten gemeinsam mit einem Rauschen, das auch ohne einen der Anteile vollständig ist. Wer die Summen sieht, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
   unit: 'sagen Ihre Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile, und wer mehrere hat, ist weniger verborgen. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Menschen: Dann ist ε etwa {{epsilon, epsilon}}',
   restsOnEvidence: 'ruht auf Verschlüsselung, Isolation und dem Nachweis des Servers',
   restsOnMasks: 'ruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',

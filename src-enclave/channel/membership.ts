@@ -1,0 +1,50 @@
+// How hospitals know each other in masked steps, through a server that they do not trust: the office certifies a signing key for each
+// name, and hands it over in the invitation. So a server that has one invitation, as where a hospital runs it, can speak for that
+// hospital and for no other.
+
+import { createPrivateKey, createPublicKey, hkdfSync, sign, verify, type KeyObject } from 'node:crypto';
+import type { Membership } from '../protocol/wire/masked-steps.ts';
+import { devicePublicBytes, ed25519PublicKey, makeDeviceEvidence } from './device-evidence.ts';
+
+/** DER of an Ed25519 private key before its 32 bytes (RFC 8410). */
+const privatePrefix = Buffer.from('302e020100300506032b657004220420', 'hex');
+const [keyBytes, signatureBytes] = [32, 64];
+
+const signerOf = (seed: Uint8Array): KeyObject =>
+  createPrivateKey({ key: Buffer.concat([privatePrefix, seed]), format: 'der', type: 'pkcs8' });
+const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
+const certified = (hospital: string, signer: Uint8Array): Buffer =>
+  Buffer.from(`cloister/1 member ${JSON.stringify([hospital, base64(signer)])}`);
+
+/** It follows from the key of the office, which is one study's. */
+export function membershipOf(office: KeyObject, hospital: string): Membership {
+  const officeBytes = office.export({ format: 'der', type: 'pkcs8' });
+  const derive = (purpose: string): Uint8Array =>
+    new Uint8Array(hkdfSync('sha256', officeBytes, new Uint8Array(), `cloister/1 ${purpose}`, 32));
+  const seed = derive(`member ${hospital}`);
+  const signer = devicePublicBytes(createPublicKey(signerOf(seed)));
+  return {
+    shared: base64(derive('members')),
+    own: base64(seed),
+    office: base64(devicePublicBytes(createPublicKey(office))),
+    certificate: base64(sign(null, certified(hospital, signer), office)),
+  };
+}
+
+/** The signing key, its signature over the statement, and its certificate. */
+export function prove({ own, certificate }: Membership, statement: string): string {
+  const signer = signerOf(Buffer.from(own, 'base64'));
+  const signed = makeDeviceEvidence(signer, createPublicKey(signer), Buffer.from(statement));
+  return base64(Buffer.concat([signed, Buffer.from(certificate, 'base64')]));
+}
+
+/** Whether the hospital of this name, by the same office, has made the statement. */
+export function isProved({ office }: Membership, hospital: string, statement: string, proof: string): boolean {
+  const bytes = Buffer.from(proof, 'base64');
+  const signer = bytes.subarray(0, keyBytes);
+  const [signature, certificate] = [bytes.subarray(keyBytes, -signatureBytes), bytes.subarray(-signatureBytes)];
+  return (
+    verify(null, certified(hospital, signer), ed25519PublicKey(Buffer.from(office, 'base64')), certificate) &&
+    verify(null, Buffer.from(statement), ed25519PublicKey(signer), signature)
+  );
+}
