@@ -45,6 +45,10 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
         isTruncated,
       };
     }
+    case 'labels': {
+      const given = prediction.labels.map((label) => labels[label] ?? '');
+      return { kind: prediction.kind, labels: given, probabilities: byLabel(prediction.probabilities), isTruncated };
+    }
     case 'spans':
       return { kind: prediction.kind, spans: givenSpans(prediction), isTruncated };
     case 'written':

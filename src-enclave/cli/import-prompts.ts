@@ -1,12 +1,13 @@
 // The import on a terminal: each step as questions, with what Cloister would answer filled in. A step that is not right is asked
 // again; Ctrl-C leaves with everything kept.
 
+import { resolve } from 'node:path';
 import { duoTerms } from '../protocol/datasets/dataset.ts';
 import { importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
 import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
-import { hasPair, hasTarget, specOf } from '../protocol/tasks/index.ts';
+import { hasLabelSets, hasPair, hasTarget, specOf } from '../protocol/tasks/index.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
 import { describeProblem, describeReading, describeSplit, describeTraining } from './import-words.ts';
@@ -139,7 +140,7 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
   const given = (answers.fields ?? suggestions.fields)?.columns ?? {};
   const columns = (facts.source?.columns ?? []).map(({ name }) => name);
   const chosen: Record<string, string> = {};
-  const ask = async (use: string, message: string, isNeeded: boolean): Promise<void> => {
+  const ask = async (use: string, message: string, isNeeded: boolean): Promise<boolean> => {
     const free = columns.filter((name) => chosen[name] === undefined);
     const choices = free.map((name) => ({ name, value: name }));
     const before = free.find((name) => given[name] === use);
@@ -149,14 +150,26 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
       before ?? (isNeeded ? undefined : nobody),
     );
     if (answer !== nobody) chosen[answer] = use;
+    return answer !== nobody;
   };
   await ask('text', 'Text to learn from', true);
   if (hasPair(task)) await ask('pair', 'Second text', true);
-  if (hasTarget(task)) await ask('answer', 'Answer to predict', true);
+  const labelTable = hasLabelSets(task) ? await askLabelTable(columns, prompter) : undefined;
+  if (hasTarget(task) && labelTable === undefined) await ask('answer', 'Answer to predict', true);
+  let hasMore = hasLabelSets(task) && labelTable === undefined;
+  while (hasMore) hasMore = await ask('answer', 'Another column of labels', false);
   await ask('person', 'Key of the person (kept as a keyed hash; for the split and for withdrawal)', false);
   await ask('date', 'Date (only the year is kept)', false);
   await ask('group', 'Group for a fairness report', false);
-  return { columns: chosen };
+  return { columns: chosen, ...(labelTable && { labelTable }) };
+}
+
+async function askLabelTable(columns: readonly string[], prompter: Prompter) {
+  const path = (await prompter.input('Second table with the labels, if they are not in this one', '')).trim();
+  if (path === '') return undefined;
+  const choices = columns.map((name) => ({ name, value: name }));
+  const join = await prompter.select('Id that both tables have', choices, undefined);
+  return { path: resolve(path), join, label: await prompter.input('Column of the labels in that table', undefined) };
 }
 
 async function askMinimise({ answers, facts }: ImportView, prompter: Prompter): Promise<unknown> {

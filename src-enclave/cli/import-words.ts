@@ -9,6 +9,7 @@ import { wordsFor } from '../protocol/words/sentence.ts';
 /** What a terminal adds: how it is put right without the app's screens. */
 const hints: Partial<Record<ImportProblem['code'], string>> = {
   'too-many-answers': 'That is the task generation.',
+  'answer-lists': 'That is the task multi-label.',
   'answers-alike': 'With "ignoreCase": true under minimise they are one.',
   'sample-unread':
     'cloister import on a terminal shows them. No miss in 60 means that fewer than 5 in 100 texts have one.',

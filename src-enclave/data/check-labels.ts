@@ -2,7 +2,8 @@
 
 import { Failure } from '../base/failure.ts';
 import type { TargetSpec } from '../protocol/tasks/spec.ts';
-import { specOf } from '../protocol/tasks/index.ts';
+import { specOf, hasLabelSets } from '../protocol/tasks/index.ts';
+import { areLists } from '../protocol/tasks/multi-label/label-lists.ts';
 import type { Parts } from './split.ts';
 import type { RowOptions } from './task-rows.ts';
 
@@ -41,16 +42,22 @@ export async function checkLabels(
 ): Promise<void> {
   if (new Set(labels).size !== labels.length)
     throw new Failure('option-invalid', 'The list of labels names one twice. Name each label once.');
-  if (labels.length > maximumLabels)
-    throw new Failure(
-      'data-invalid',
-      `${path} has more than ${maximumLabels} different labels. Is --label the column you mean?`,
-    );
   const rows = Object.values(parts).flat();
   const { target } = specOf(task);
   const found = distinctLabels(rows, target);
+  if (!areGiven && target.kind === 'class' && areLists(found))
+    throw new Failure(
+      'data-invalid',
+      `The label column of ${path} holds lists of labels, and each list would become a class of its own. ` +
+        'Learn the labels one by one with --task multi-label. If each cell is one class after all, name the classes with --labels.',
+    );
+  if (labels.length > maximumLabels)
+    throw new Failure(
+      'data-invalid',
+      `${path} has more than ${maximumLabels} different labels. Is --label the column you mean?${hasLabelSets(task) ? ' Name those to learn with --labels, or shorten codes to their groups.' : ''}`,
+    );
   const answers = areGiven ? 0 : found.length;
-  if (answers > fewestUnique && 2 * answers > rows.length)
+  if (answers > fewestUnique && 2 * answers > rows.flatMap(({ outcome }) => target.labelsIn(outcome)).length)
     throw new Failure(
       'data-invalid',
       `The label column of ${path} has ${answers} different answers in ${rows.length} rows, so no answer could be learned. ` +

@@ -5,6 +5,7 @@ import { groupBy } from '../base/group-by.ts';
 import { expectDefined, expectPositiveInteger } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import type { Random } from '../base/random.ts';
+import type { RowTarget } from '../protocol/tasks/spec.ts';
 
 const maximumDraws = 2000;
 
@@ -54,6 +55,17 @@ export function partitionDirichlet(
     `With dirichlet:${alpha}, ${labels.length} examples could not be divided so that each of ${hospitals} hospitals has ` +
       `${minimum}. Take fewer hospitals, a larger ALPHA or more data.`,
   );
+}
+
+export const labelsOfRow = ({ label, annotations = [] }: RowTarget): readonly number[] =>
+  label === null ? [...new Set(annotations.map((one) => one.label))] : [label];
+
+/** What rows are dealt by: the label of each, of several the rarest; null where it has none. */
+export function rarestLabels(rows: readonly RowTarget[]): readonly (number | null)[] {
+  const all = rows.map(labelsOfRow);
+  const counts: number[] = [];
+  for (const labels of all) for (const label of labels) counts[label] = (counts[label] ?? 0) + 1;
+  return all.map((labels) => labels.toSorted((a, b) => (counts[a] ?? 0) - (counts[b] ?? 0))[0] ?? null);
 }
 
 /** Indices by label, in the order of the labels; null is a label of its own, first. */

@@ -12,7 +12,7 @@ import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../protocol/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../protocol/tasks/spec.ts';
-import { hasPair, hasTarget, writes, specOf } from '../protocol/tasks/index.ts';
+import { hasLabelSets, hasPair, hasTarget, writes, specOf } from '../protocol/tasks/index.ts';
 import { identifierCheckVersion } from './identifiers/identifier-class.ts';
 import { sha256OfSource } from './readers/source-digest.ts';
 import { readSplit, splitByPerson } from './split.ts';
@@ -27,6 +27,7 @@ import {
   type Watching,
 } from './task-rows.ts';
 import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
+import { amongLabels, rareLabels } from './label-counts.ts';
 
 export type Example = RowTarget & {
   /** Zero-based data row in the file. */
@@ -116,7 +117,8 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     target,
     options.study,
   );
-  const { raws, notes } = spellAlike(read, target, given, options.ignoresCase ?? false);
+  const spelt = spellAlike(read, target, given, options.ignoresCase ?? false);
+  const { raws, notes } = hasLabelSets(options.task) && given !== null ? amongLabels(spelt, given) : spelt;
   const drawn =
     split.kind === 'fixed'
       ? partsByRow(raws, split)
@@ -144,10 +146,13 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
       'data-empty',
       `${options.path} has no usable row to train on. Check the file, columns and split.`,
     );
-  const labels = given ?? distinctLabels(options.splitsByHash === true ? raws : parts.train, target);
+  const labels =
+    given ?? distinctLabels(options.splitsByHash === true || target.kind !== 'class' ? raws : parts.train, target);
   if (!writes(options.task)) await checkLabels(options, parts, labels, given !== null);
-  const only = options.study === undefined ? [] : distinctLabels(parts.train, target);
+  const only = options.study === undefined || target.kind !== 'class' ? [] : distinctLabels(parts.train, target);
   const caution = only.length === 1 && labels.length > 1 ? [await ofOneAnswer(only)] : [];
+  const isTrained = hasLabelSets(options.task) && options.isForEvaluation !== true;
+  const rare = isTrained ? await rareLabels(parts.train, labels) : [];
   const numbers = new Map(labels.map((label, number) => [label, number]));
   const examples = mapParts(parts, (part) =>
     part.map(({ row, first, second, outcome, person }): Example => ({
@@ -166,7 +171,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     examples,
     partitions: split.kind === 'fixed' ? partitionsByIndex(split, examples.train) : new Map(),
     rowsDropped: read.dropped,
-    notes: [...notes, ...caution, ...givenAway(raws)],
+    notes: [...notes, ...caution, ...rare, ...givenAway(raws)],
     ...(options.masks && { masking: { style: options.masks, version: identifierCheckVersion } }),
     ...(read.readAgain === null ? {} : { readAgain: read.readAgain }),
   };

@@ -9,7 +9,7 @@ import { formatIn } from '../protocol/words/number-format.ts';
 import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
-import { hasOffsets, writes, specOf } from '../protocol/tasks/index.ts';
+import { hasOffsets, writes, specOf, hasLabelSets } from '../protocol/tasks/index.ts';
 import type { Masked } from './identifiers/mask-text.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
@@ -18,6 +18,7 @@ import { RowDraw } from './row-draw.ts';
 import { RowOutcomes } from './row-outcomes.ts';
 import type { FixedSplit } from './split.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
+import { readLabelSets, type LabelTable } from './label-sets.ts';
 
 const { count } = formatIn('en');
 
@@ -40,6 +41,8 @@ export type RowOptions = {
   /** How it is read, where that is not to be found out. */
   readonly reading?: Pick<ReadOptions, 'encoding' | 'sheet' | 'hiddenRows'>;
   readonly task: Task;
+  /** Of a task with several labels for each row, where they are not beside the texts. */
+  readonly labelTable?: LabelTable | undefined;
   readonly seed: number;
   /** Names, dates and numbers of people are masked in this style, as an import masks them where nobody decides otherwise. */
   readonly masks?: MaskStyle | null;
@@ -134,7 +137,7 @@ export async function readRows(
 }
 
 async function* rawsOf(
-  { path, reading = {}, task }: RowOptions,
+  { path, reading = {}, task, labelTable: table }: RowOptions,
   columns: Columns,
   controls: Watching,
   notes: DataNote[],
@@ -144,7 +147,11 @@ async function* rawsOf(
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   const outcomes = new RowOutcomes(specOf(task).target);
   const options = { ...reading, named: asked, isVerbatim: hasOffsets(task) };
-  for await (const record of readRecords(path, options, { ...controls, onFinish })) {
+  const sets = { name: columns.outcome, columns: [columns.outcome], table };
+  const records = hasLabelSets(task)
+    ? readLabelSets(path, options, { ...controls, onFinish }, sets, notes)
+    : readRecords(path, options, { ...controls, onFinish });
+  for await (const record of records) {
     const { fields, row } = record;
     const field = (name: string): string => fields.get(columnOf.find(name, fields)) ?? '';
     const outcome = field(columns.outcome);

@@ -39,15 +39,19 @@ import {
 import type { WordHead } from './heads/word-head.ts';
 import { lossesInParts, withGradients, withoutPadding } from './program-parts.ts';
 import { objectives } from './objectives/index.ts';
-import type { Objective } from './objectives/objective.ts';
+import type { Objective, Target } from './objectives/objective.ts';
 
 export type AdapterConfig = LoraConfig | Ia3Config | PrefixConfig | PromptConfig | { readonly kind: 'head' };
 export type HeadConfig = ClassificationHead | { readonly kind: 'languageModel' };
 
 export const isTokenHead = (head: HeadConfig): boolean => head.kind === 'classification' && head.pooling === 'tokens';
 
-export const objectiveOf = (head: HeadConfig): Objective =>
-  objectives[isTokenHead(head) ? 'tokens' : head.kind === 'classification' ? 'class' : 'completion'];
+export function targetKindOf(head: HeadConfig): Target['kind'] {
+  if (head.kind === 'languageModel') return 'completion';
+  return isTokenHead(head) ? 'tokens' : head.isMultiLabel ? 'labels' : 'class';
+}
+
+export const objectiveOf = (head: HeadConfig): Objective => objectives[targetKindOf(head)];
 
 /** Logits in a row; 0 for a language model. */
 export const classesOf = (head: HeadConfig): number => (head.kind === 'classification' ? head.classes : 0);
@@ -280,7 +284,7 @@ export class ModelDefinition {
       rowLosses =
         mode === 'train-slopes'
           ? op.reshape(op.reduceSum(op.mul(logits, graph.input('slopes', logits.shape)), 1), [bucket.labelled])
-          : objectives.class.rowLosses(graph, adjusted);
+          : objectives[this.head.isMultiLabel ? 'labels' : 'class'].rowLosses(graph, adjusted);
     } else {
       const { rows, head, bias } = vocabularyHead(
         graph,

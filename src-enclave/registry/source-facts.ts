@@ -26,13 +26,6 @@ export async function sourceFacts(
     rowsSampled: report.rowsSampled,
     confidence: report.confidence,
     notes: report.notes.map((note) => ({ ...note })),
-    columns: report.columns.map(({ name, type, examples, distinct, averageCharacters, identifier }) => ({
-      name,
-      type,
-      filled: examples,
-      distinct,
-      averageCharacters,
-      identifier,
-    })),
+    columns: report.columns.map(({ examples, ...column }) => ({ ...column, filled: examples })),
   };
 }

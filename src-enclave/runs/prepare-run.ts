@@ -8,7 +8,7 @@ import { createRandom } from '../base/random.ts';
 import { partitionByHash } from '../data/by-hash.ts';
 import { withMaskedSpansNoted } from '../data/masked-spans.ts';
 import type { TaskDataset } from '../data/task-data.ts';
-import { partitionDirichlet, partitionIid } from '../data/partition.ts';
+import { partitionDirichlet, partitionIid, labelsOfRow, rarestLabels } from '../data/partition.ts';
 import type { Computing } from '../engine/choose-engine.ts';
 import { computingFor } from './compute/model-computing.ts';
 import type { Executor } from '../engine/executor.ts';
@@ -87,7 +87,7 @@ function partitionTrain(options: SimulateOptions, dataset: TaskDataset): readonl
   if (fixed?.length === hospitals) return fixed;
   const alpha = partition.kind === 'dirichlet' ? partition.alpha : null;
   if (options.splitsByHash) return partitionByHash(dataset.examples.train, { hospitals, alpha, seed });
-  const labels = dataset.examples.train.map((example) => example.label);
+  const labels = rarestLabels(dataset.examples.train);
   const random = createRandom(seed, 'partition');
   if (partition.kind !== 'dirichlet') return partitionIid(labels, hospitals, random);
   return partitionDirichlet(
@@ -101,7 +101,7 @@ function partitionTrain(options: SimulateOptions, dataset: TaskDataset): readonl
 
 function planHospitals(parts: readonly (readonly number[])[], dataset: TaskDataset) {
   return parts.map((rows, index) => {
-    const labels = rows.map((row) => dataset.examples.train[row]?.label ?? -1);
+    const labels = rows.flatMap((row) => labelsOfRow(expectDefined(dataset.examples.train[row], 'row')));
     return {
       id: `hospital-${index + 1}`,
       examples: rows.length,

@@ -12,7 +12,8 @@ import type { Task } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { formerSampleFile, sampleOfTask, samples, type SampleName } from '../protocol/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
-import { writes } from '../protocol/tasks/index.ts';
+import { writes, hasLabelSets } from '../protocol/tasks/index.ts';
+import { noteOf } from '../protocol/words/note-words.ts';
 
 /** Where a sample has its split. */
 export function splitBeside(path: string): string {
@@ -49,6 +50,8 @@ type FileChoices = Pick<
       | 'sheet'
       | 'hiddenRows'
       | 'ignoreCase'
+      | 'labelTable'
+      | 'join'
       | 'maskIdentifiers'
       | 'mostRows'
       | 'person'
@@ -115,19 +118,28 @@ export function withLabels(
   if (labels === undefined || writes(dataset.task) || isSame) return dataset;
   const [own, known] = [new LabelSpelling([...labelOf.keys()]), new LabelSpelling(labels)];
   const numbers = dataset.labels.map((label) => labels.indexOf(known.of(labelOf.get(own.of(label)) ?? label)));
+  const numberOf = (label: number): number => {
+    const number = expectDefined(numbers[label], 'label');
+    if (number !== -1) return number;
+    throw new Failure(
+      'label-unknown',
+      `${dataset.name} has answers that are not among those asked for: ${labels.join(', ')}. Say which is which with --map, or import it with these answers.`,
+    );
+  };
+  // Of several labels for each row, some may be asked for and others not.
+  const others = dataset.labels.filter((_, label) => numbers[label] === -1);
+  const leavesOut = hasLabelSets(dataset.task) && others.length > 0 && others.length < numbers.length;
   const renumber = (examples: readonly Example[]): readonly Example[] =>
-    examples.map((example) => {
-      const label = example.label === null ? null : expectDefined(numbers[example.label], 'label');
-      if (label !== -1) return { ...example, label };
-      throw new Failure(
-        'label-unknown',
-        `${dataset.name} has answers that are not among those asked for: ${labels.join(', ')}. Say which is which with --map, or import it with these answers.`,
-      );
+    examples.map(({ label, annotations, ...rest }) => {
+      const kept = annotations?.filter((one) => !leavesOut || numbers[one.label] !== -1);
+      const several = kept && { annotations: kept.map((one) => ({ ...one, label: numberOf(one.label) })) };
+      return { ...rest, label: label === null ? null : numberOf(label), ...several };
     });
   const { train, validation, test } = dataset.examples;
   return {
     ...dataset,
     labels,
+    notes: leavesOut ? [...dataset.notes, noteOf('labels-others', { count: others.length })] : dataset.notes,
     examples: { train: renumber(train), validation: renumber(validation), test: renumber(test) },
   };
 }
@@ -158,6 +170,7 @@ export async function loadChosenData(
       sheet: choices.sheet ?? undefined,
       hiddenRows: choices.hiddenRows ?? undefined,
     },
+    labelTable: choices.labelTable && choices.join ? { path: choices.labelTable, id: choices.join } : undefined,
     ignoresCase: choices.ignoreCase ?? false,
     masks: choices.maskIdentifiers === true ? (choices.maskStyle ?? 'words') : null,
     mostRows: choices.mostRows ?? null,

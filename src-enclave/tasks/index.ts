@@ -10,6 +10,7 @@ import { chat, generation, pretraining } from './generation/index.ts';
 import { singleLabel } from './single-label/index.ts';
 import { spans } from './spans/index.ts';
 import type { TaskKind } from './task-kind.ts';
+import { multiLabel } from './multi-label/index.ts';
 
 const kinds: Readonly<Record<Task, TaskKind>> = {
   classification: singleLabel,
@@ -18,6 +19,7 @@ const kinds: Readonly<Record<Task, TaskKind>> = {
   generation,
   chat,
   pretraining,
+  'multi-label': multiLabel,
   spans,
 };
 

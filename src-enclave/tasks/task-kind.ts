@@ -43,6 +43,7 @@ export type Answer =
     }
   /** In the text as it was read. */
   | { readonly kind: 'spans'; readonly spans: readonly FoundSpan[] }
+  | { readonly kind: 'labels'; readonly labels: readonly number[]; readonly probabilities: readonly number[] }
   | { readonly kind: 'written'; readonly answer: string };
 
 export type TaskKind = {

@@ -2,7 +2,7 @@
 // decisions over a small state, so that a run that is continued decides alike.
 
 import type { Metrics } from '../protocol/results/run-events.ts';
-import { classOf, type Targeted } from '../model/objectives/objective.ts';
+import { labelsOf, type Targeted } from '../model/objectives/objective.ts';
 
 type Norms = {
   readonly firstNorm: number;
@@ -64,7 +64,7 @@ export function mixOnly(labelCounts: readonly number[], batch: number): MixOnly 
 
 export function countLabels(texts: readonly Targeted[], classes: number): number[] {
   const counts = Array.from({ length: classes }, () => 0);
-  for (const label of texts.map(classOf)) if (label >= 0) counts[label] = (counts[label] ?? 0) + 1;
+  for (const label of texts.flatMap(labelsOf)) if (label >= 0) counts[label] = (counts[label] ?? 0) + 1;
   return counts;
 }
 

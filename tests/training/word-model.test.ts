@@ -5,9 +5,10 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
 import { softmax } from '../../src-enclave/tasks/single-label/decision.ts';
 import { foldsOf } from '../../src-enclave/training/evaluation/folds.ts';
-import { fitBlend, logPrior } from '../../src-enclave/training/head-first/blend.ts';
+import { fitBlend } from '../../src-enclave/training/head-first/blend.ts';
 import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
 import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { logPrior } from '../../src-enclave/training/linear/label-prior.ts';
 
 const notes = [
   ['dry cough and fever', 0],

@@ -11,6 +11,7 @@ import type { WorkControls } from '../../registry/import-surroundings.ts';
 import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
 import { crossingFailure } from '../crossing-failures.ts';
+import { Failure } from '../../base/failure.ts';
 
 type ImportWorkOptions = {
   /** @throws Failure vault-locked. */
@@ -57,6 +58,9 @@ export class ImportWork {
 
   /** @throws Failure option-invalid for an answer of the wrong shape; those before it are kept. */
   async answer(id: string, answers: ImportAnswers): Promise<ImportView> {
+    // A window names no file: a person chooses each in a dialog.
+    if (answers.fields?.labelTable !== undefined)
+      throw new Failure('option-invalid', 'A second table of labels is joined on the terminal, by cloister import.');
     return await this.#inTurn(async () => {
       await this.#end(id);
       const imports = this.#options.imports();

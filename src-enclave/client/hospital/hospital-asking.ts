@@ -16,9 +16,10 @@ import type { AnsweringModel } from '../../training/model-session.ts';
 import { frontModel, type Ask } from '../../training/activations/split-answers.ts';
 import { markedUp } from '../../protocol/tasks/spans/offsets.ts';
 import { foundSpans } from '../../tasks/spans/index.ts';
-import { hasOffsets, hasPair, writes } from '../../protocol/tasks/index.ts';
+import { hasOffsets, hasPair, writes, hasLabelSets } from '../../protocol/tasks/index.ts';
 import { softmax } from '../../tasks/single-label/decision.ts';
 import { encodeExamples } from '../../tasks/index.ts';
+import { sigmoid } from '../../model/objectives/label-set.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { hospitalLink, toldOfLink } from './hospital-link.ts';
@@ -131,6 +132,6 @@ async function* answersOf(
     yield { kind: 'wrote', text: markedUp(question, foundSpans({ checkpoint, labels }, { text: question }, logits)) };
     return;
   }
-  const shares = softmax(logits);
+  const shares = hasLabelSets(task) ? logits.map(sigmoid) : softmax(logits);
   yield { kind: 'classified', classes: labels.map((label, index) => ({ label, share: shares[index] ?? 0 })) };
 }

@@ -14,6 +14,7 @@ import { contrastOf, tokenShares } from '../../training/attribution/attribution.
 import { wordsIn } from '../../training/attribution/text-words.ts';
 import { windowsOf } from '../../training/batching/windows.ts';
 import type { Case } from '../../tasks/task-kind.ts';
+import { thresholdOf } from '../../tasks/multi-label/decision.ts';
 import type { OpenedModel } from './opened-models.ts';
 
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
@@ -44,11 +45,14 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
   return {
     labels: [...model.labels],
     base: base.kind === 'label' ? withoutWords(model, base) : [],
-    adapter: adapter.kind === 'label' ? [...adapter.probabilities] : [],
+    adapter: 'probabilities' in adapter ? [...adapter.probabilities] : [],
     said: adapter.kind === 'label' ? (model.labels[adapter.label] ?? null) : null,
     answers:
       base.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
     passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',
+    ...(adapter.kind === 'labels' && {
+      thresholds: model.labels.map((_, label) => thresholdOf(model.decision, label)),
+    }),
     ...(adapter.kind === 'spans' && { spans: [...givenSpans(adapter)] }),
     tokens: encoded.ids.length,
     isTruncated,

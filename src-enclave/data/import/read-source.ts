@@ -18,11 +18,12 @@ import { withLabels, type SecondDetector } from '../identifiers/second-detector.
 import { compileSitePattern } from '../identifiers/site-patterns.ts';
 import { LabelSpelling, numberSpelling } from '../../protocol/datasets/label-spelling.ts';
 import { readRecords } from '../readers/read-records.ts';
-import type { ReadOptions, ReadSummary } from '../readers/source-types.ts';
+import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
 import { Failure } from '../../base/failure.ts';
-import { hasOffsets, writes, specOf } from '../../protocol/tasks/index.ts';
+import { hasOffsets, writes, specOf, hasLabelSets } from '../../protocol/tasks/index.ts';
 import type { DataNote } from '../../protocol/words/note-words.ts';
 import { RowOutcomes } from '../row-outcomes.ts';
+import { readLabelSets, type LabelSource } from '../label-sets.ts';
 import { DistinctCount } from './distinct-count.ts';
 import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 
@@ -42,6 +43,8 @@ type ReadSourceOptions = {
   readonly signal?: AbortSignal | undefined;
 };
 
+/** The field of labels that come from a second table; no column has this name. */
+const joinedLabels = '\0labels';
 const mostLabels = 1000;
 const longestGroup = 60;
 const sampledLanguages = 300;
@@ -80,7 +83,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   const columns = {
     first: columnOf('text'),
     second: columnOf('pair'),
-    outcome: columnOf('answer'),
+    outcome: columnOf('answer') ?? (options.fields.labelTable ? joinedLabels : null),
     person: columnOf('person'),
     date: columnOf('date'),
     group: columnOf('group'),
@@ -98,11 +101,16 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   const spelling = new LabelSpelling();
   const numbers = new LabelSpelling([], numberSpelling);
   let summary: ReadSummary | null = null;
-  const records = readRecords(
-    options.path,
-    { ...readOptionsOf(options.source), columns: wanted, isVerbatim: hasOffsets(task.task) },
-    { signal: options.signal, onProgress: options.onProgress, onFinish: (given) => (summary = given) },
-  );
+  const reading = { ...readOptionsOf(options.source), columns: wanted, isVerbatim: hasOffsets(task.task) };
+  const controls: ReadControls = {
+    signal: options.signal,
+    onProgress: options.onProgress,
+    onFinish: (given) => (summary = given),
+  };
+  const notes: DataNote[] = [];
+  const records = hasLabelSets(task.task)
+    ? readLabelSets(options.path, reading, controls, labelSourceOf(options.fields), notes)
+    : readRecords(options.path, reading, controls);
   for await (const record of records) {
     const { fields, row, stored } = record;
     if (minimise.mostRows !== null && row >= minimise.mostRows) break;
@@ -143,7 +151,14 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       await lines.add(JSON.stringify(staged));
     }
   }
-  return tally.facts(summary, outcomes.notes);
+  return tally.facts(summary, [...notes, ...outcomes.notes]);
+}
+
+function labelSourceOf({ columns, labelTable }: ImportAnswer<'fields'>): LabelSource {
+  const names = Object.keys(columns).filter((name) => columns[name] === 'answer');
+  const [name = joinedLabels] = names;
+  if (labelTable === undefined) return { name, columns: names };
+  return { name, columns: [labelTable.label], table: { path: labelTable.path, id: labelTable.join } };
 }
 
 function identifierCheck(patterns: ReadSourceOptions['sitePatterns']): (text: string) => readonly Finding[] {

@@ -32,6 +32,7 @@ const names = {
   context: /^(context|contexts|passage|abstract|reference|evidence|faq|premise|second|pair|document)$/i,
   answer:
     /^(label|labels|class|category|target|outcome|diagnosis|code|icd.*|specialty|entails|decision|final_decision|condition_label|y)$|diagn[oó]s|\bicd\b|dignit|klasse$|kategorie$|^(ergebnis|r[ée]sultat|resultado|cat[ée]gor[ií][ae])$/i,
+  several: /(codes|tags|topics|classes|categories|findings|chapters|befunde)$/i,
   longAnswer: /^(answer|completion|response|output|long_answer|reply|antwort|r[ée]ponse|respuesta|odpowied[źz])$/i,
   text: /^(text|note|note_text|report|letter|content|body|narrative|conclusion|finding|findings|medical_abstract|transcription|abstract)$/i,
 } as const;
@@ -60,6 +61,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
     averageCharacters < 40;
   const isLong = (column: Column): boolean =>
     column.type === 'text' && column.averageCharacters >= 20 && !isCode(column);
+  const isListed = (column: Column): boolean => column.listed !== undefined;
   const isLabel = (column: Column): boolean =>
     column.distinct >= 2 &&
     column.distinct <= Math.max(20, rowsSampled / 20) &&
@@ -68,6 +70,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
     column.averageCharacters <= 80 &&
     column.type !== 'date' &&
     column.type !== 'list' &&
+    !isListed(column) &&
     !isNamed(names.noAnswer, column) &&
     !(column.type === 'number' && isLineColumn(column.name));
   const named = (pattern: RegExp, fits: (column: Column) => boolean): Column | undefined =>
@@ -85,7 +88,12 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   );
   const question = named(names.question, isLong);
   const longAnswer = named(names.longAnswer, (column) => isLong(column) && !isLabel(column));
-  const label = named(names.answer, isLabel) ?? named(names.longAnswer, isLabel) ?? named(names.kind, isLabel);
+  const label =
+    named(names.answer, isLabel) ??
+    named(names.answer, isListed) ??
+    named(names.several, isListed) ??
+    named(names.longAnswer, isLabel) ??
+    named(names.kind, isLabel);
   let task: Task = 'classification';
   const [conversation, completion] = ['conversation', 'completion'].map((made) =>
     filled.find(({ name }) => name === made),
@@ -101,7 +109,9 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   } else {
     take(
       'text',
-      question ?? named(names.text, isLong) ?? longest(filled.filter((column) => free(column) && isLong(column))),
+      question ??
+        named(names.text, isLong) ??
+        longest(filled.filter((column) => free(column) && column !== label && isLong(column))),
     );
     const possible = filled.filter((column) => free(column) && isLabel(column));
     const groups = possible.filter((column) => isNamed(names.group, column));
@@ -111,10 +121,12 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
       label ??
         labels.find(({ type }) => type === 'boolean') ??
         labels[0] ??
+        filled.find((column) => free(column) && isListed(column)) ??
         // A ward or a sex is the answer where nothing else can be.
         groups[0] ??
         possible[0],
     );
+    if (filled.some((column) => taken.get(column.name) === 'answer' && isListed(column))) task = 'multi-label';
     const [first, second] = [named(names.firstOfTwo, isLong), named(names.secondOfTwo, isLong)];
     if (first !== undefined && second !== undefined) {
       for (const [name, use] of taken) if (use === 'text') taken.delete(name);

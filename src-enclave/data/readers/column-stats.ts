@@ -1,6 +1,7 @@
-// What the columns of a sample look like: how often filled, of which type, how different, how long. Holds counts and hashes,
+// What the columns of a sample look like: how often filled, of which type, how different, how long. Tells counts,
 // never values.
 
+import { areLists, labelsInCell, partAtCommas } from '../../protocol/tasks/multi-label/label-lists.ts';
 import { looksLikeDate, looksLikeNumber } from './header.ts';
 import type { ColumnType, SourceColumn } from './source-types.ts';
 
@@ -12,6 +13,8 @@ type Seen = {
   lists: number;
   characters: number;
   readonly hashes: Set<number>;
+  /** The first cells, which may be lists of labels. */
+  readonly cells: string[];
 };
 
 const booleans = new Set(['true', 'false', 'yes', 'no', 'y', 'n', 't', 'f']);
@@ -29,12 +32,14 @@ export class ColumnStats {
         lists: 0,
         characters: 0,
         hashes: new Set<number>(),
+        cells: [],
       };
       this.#columns.set(name, seen);
       const text = value.length > 40 ? '' : value.trim();
       if (value.trim() === '') continue;
       seen.filled++;
       seen.characters += value.length;
+      if (seen.cells.length < 500 && value.length <= 1000) seen.cells.push(value);
       seen.hashes.add(hashOf(value));
       if (/^\[\s*(?:[[\]{"'\d-]|true|false|null)/.test(value) && value.endsWith(']')) seen.lists++;
       else if (looksLikeDate(text)) seen.dates++;
@@ -50,8 +55,20 @@ export class ColumnStats {
       type: typeOf(seen),
       distinct: seen.hashes.size,
       averageCharacters: seen.filled === 0 ? 0 : Math.round(seen.characters / seen.filled),
+      ...listedIn(seen),
     }));
   }
+}
+
+/** Lists in which few entries come again are words or measurements, and those with offsets are spans. */
+function listedIn(seen: Seen): Pick<SourceColumn, 'listed'> {
+  const { cells, characters, filled } = seen;
+  const isShort = characters < 300 * filled && !cells.some((cell) => /"start|\[\s*\[/.test(cell));
+  if (!isShort || !['text', 'list'].includes(typeOf(seen)) || !areLists([...new Set(cells)])) return {};
+  const hasCommas = partAtCommas(cells);
+  const all = cells.flatMap((cell) => labelsInCell(cell, hasCommas));
+  const listed = new Set(all).size;
+  return 2 * listed <= all.length ? { listed } : {};
 }
 
 // A column of numbers has few exceptions ("n/a"); a column of texts may hold many numbers.

@@ -163,6 +163,8 @@ export type SourceColumn = {
   /** Different values among those. */
   readonly distinct: number;
   readonly averageCharacters: number;
+  /** Where its cells are lists of labels: how many different ones those have. */
+  readonly listed?: number;
 };
 
 export type SourceReport = {

@@ -39,6 +39,8 @@ const sidecarSchema = z.object({
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'pooler', 'last', 'own', 'tokens']).nullable(),
+  /** For transformers' from_pretrained, where a text may have several labels. */
+  problem_type: z.literal('multi_label_classification').optional(),
   labels: z.array(z.string().max(10_000)).max(100_000),
   ...readingFields,
   maxTokens: z

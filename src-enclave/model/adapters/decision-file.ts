@@ -31,7 +31,8 @@ export function readDecision(folder: string, classes?: number): Decision | null 
   const decision = orFail('adapter-invalid', damaged, () =>
     decisionSchema.parse(JSON.parse(readFileSync(path, 'utf8'))),
   );
-  if (classes !== undefined && (decision.finding === null ? classes <= 2 : classes !== 2))
-    throw new Failure('adapter-invalid', damaged);
+  const fits = (count: number): boolean =>
+    decision.labels ? decision.labels.length === count : decision.finding === null ? count > 2 : count === 2;
+  if (classes !== undefined && !fits(classes)) throw new Failure('adapter-invalid', damaged);
   return decision;
 }

@@ -7,7 +7,7 @@ import type { ClassificationHead } from '../heads/classification-head.ts';
 import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
 import { tagCount } from '../objectives/token-tags.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
-import { writes, type Task } from '../../protocol/tasks/index.ts';
+import { writes, hasLabelSets, type Task } from '../../protocol/tasks/index.ts';
 
 type StoredFacts = {
   readonly task: Task;
@@ -65,6 +65,7 @@ export function headOf(
     classes,
     module: isRead ? 'classifier' : 'score',
     dropout: isRead ? config.hiddenDropout : 0,
+    ...(sidecar && hasLabelSets(sidecar.task) && { isMultiLabel: true }),
   };
 }
 

@@ -18,6 +18,8 @@ export type ClassificationHead = {
   /** Module name: `classifier` for encoders (with a bias), `score` for decoders (without), as transformers has them. */
   readonly module: 'classifier' | 'score';
   readonly dropout: number;
+  /** Each class has a sigmoid of its own: transformers' `multi_label_classification`. */
+  readonly isMultiLabel?: true;
   /** It begins as the base model has it. */
   readonly isPublished?: boolean;
 };

@@ -3,12 +3,15 @@
 import { nextToken } from './next-token.ts';
 import type { Loss, Objective, Target, Targeted, TextObjective } from './objective.ts';
 import { oneClass } from './one-class.ts';
+import { labelSet } from './label-set.ts';
 import { taggedTokens } from './token-tags.ts';
 
-export const objectives = { class: oneClass, tokens: taggedTokens, completion: nextToken } satisfies Record<
-  Target['kind'],
-  Objective
->;
+export const objectives = {
+  class: oneClass,
+  labels: labelSet,
+  tokens: taggedTokens,
+  completion: nextToken,
+} satisfies Record<Target['kind'], Objective>;
 
 /** Of a text that has one row of logits. @throws TypeError for any other. */
 export function textObjectiveOf({ target }: Targeted): TextObjective {

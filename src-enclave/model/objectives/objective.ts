@@ -12,6 +12,8 @@ export type Completion = {
 
 export type Target =
   | { readonly kind: 'class'; readonly label: number }
+  /** Any number of the classes, ascending. */
+  | { readonly kind: 'labels'; readonly labels: readonly number[] }
   /** A class for each token (./token-tags.ts). */
   | { readonly kind: 'tokens'; readonly tags: Int16Array }
   | Completion;
@@ -23,6 +25,10 @@ export const classTarget = (label: number): Target => ({ kind: 'class', label })
 
 /** −1 for a text that has not exactly one. */
 export const classOf = ({ target }: Targeted): number => (target.kind === 'class' ? target.label : -1);
+
+/** Its one class, or its several. */
+export const labelsOf = ({ target }: Targeted): readonly number[] =>
+  target.kind === 'class' ? [target.label] : target.kind === 'labels' ? target.labels : [];
 
 /** A batch is padded to so many rows of so many tokens; `classes` is 0 for a language model. */
 export type Grid = { readonly batch: number; readonly tokens: number; readonly classes: number };

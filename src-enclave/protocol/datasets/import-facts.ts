@@ -32,6 +32,8 @@ export const sourceFactsSchema = z.object({
       distinct: count,
       /** Of the values in the sample. */
       averageCharacters: z.number().nonnegative(),
+      /** Where its cells are lists of labels: how many different ones those have. */
+      listed: count.optional(),
       /** The class of identifier that most of its sampled values hold. */
       identifier: z.object({ class: z.string(), share: z.number() }).nullable().default(null),
     }),

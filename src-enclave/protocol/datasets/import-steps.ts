@@ -6,7 +6,7 @@ import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUs
 import type { ImportFacts, RecordDates } from './import-facts.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
 import { taskSchema } from '../results/run-events.ts';
-import { hasPair, hasTarget, specOf, writes } from '../tasks/index.ts';
+import { hasLabelSets, hasPair, hasTarget, specOf, writes } from '../tasks/index.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 
@@ -41,6 +41,8 @@ const taskAnswers = z.strictObject({
 const fieldsAnswers = z.strictObject({
   /** Use by column; what is not named is left out. */
   columns: z.record(z.string().max(300), columnUseSchema),
+  /** Of several labels for each row, as --label-table, --label and --join have it. On the terminal only. */
+  labelTable: z.strictObject({ path: z.string().min(1), label: line, join: line }).optional(),
 });
 
 const minimiseAnswers = z.strictObject({
@@ -153,6 +155,7 @@ export const importProblemSchema = z.object({
     'answer-sparse',
     'one-answer',
     'too-many-answers',
+    'answer-lists',
     'answers-alike',
     'too-few-people',
     'sample-unread',
@@ -220,9 +223,14 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   if (namesOf('text').length > 1) block('two-texts');
   if (hasPair(task) && namesOf('pair').length === 0) block('no-pair');
   if (!hasPair(task) && namesOf('pair').length > 0) block('pair-not-used');
-  if (namesOf('answer').length === 0 && hasTarget(task)) block('no-answer');
+  const hasLists = facts.source?.columns.some(
+    ({ name, listed }) => listed !== undefined && namesOf('answer').includes(name),
+  );
+  if (hasLists === true && specOf(task).target.kind === 'class') block('answer-lists');
+  const isJoined = hasLabelSets(task) && answers.fields?.labelTable !== undefined;
+  if (!isJoined && namesOf('answer').length === 0 && hasTarget(task)) block('no-answer');
   for (const use of ['pair', 'answer', 'person', 'date', 'group'])
-    if (namesOf(use).length > 1) block('two-uses', { use });
+    if (namesOf(use).length > 1 && !(use === 'answer' && hasLabelSets(task))) block('two-uses', { use });
   return found;
 }
 

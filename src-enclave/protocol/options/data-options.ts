@@ -7,12 +7,23 @@ import type { z } from 'zod';
 import { complainTo, type PartitionChoice } from './option-values.ts';
 import { taskSchema } from '../results/run-events.ts';
 import { hospitalsOfLetters, samples } from '../datasets/samples.ts';
-import { specOf } from '../tasks/index.ts';
+import { specOf, hasLabelSets } from '../tasks/index.ts';
 
 export type DataChoice = Chosen<typeof dataOptions & typeof registeredOptions>;
 
 const readingFields = ['encoding', 'sheet', 'hiddenRows'] as const;
-const rowFields = ['text', 'pair', 'label', 'answer', 'person', 'split', 'labels', 'mostRows'] as const;
+const rowFields = [
+  'text',
+  'pair',
+  'label',
+  'labelTable',
+  'join',
+  'answer',
+  'person',
+  'split',
+  'labels',
+  'mostRows',
+] as const;
 
 /** Columns without a file, or a file without its columns, are told before anything is read. */
 export function checkData(
@@ -42,6 +53,10 @@ export function checkData(
     complain('task', `is needed with --data: one of ${taskSchema.options.join(', ')}`);
     return;
   }
+  if (options.labelTable !== null && !hasLabelSets(options.task))
+    complain('labelTable', 'goes with --task multi-label');
+  if ((options.labelTable === null) !== (options.join === null))
+    complain('join', 'and --label-table go together: the second table, and the id that both tables have');
   for (const field of specOf(options.task).columns)
     if (options[field] === null && specOf(options.task).usualColumns?.[field] === undefined)
       complain(field, `is needed for the task ${options.task}: the name of that column`);

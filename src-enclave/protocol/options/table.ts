@@ -23,7 +23,9 @@ export const dataOptions = {
   task: parsed('<task>', 'task', taskList),
   text: text('<column>', 'column of the text, the first text, or the question'),
   pair: text('<column>', 'column of the second text (pair) or the context (context)'),
-  label: text('<column>', 'column of the label'),
+  label: text('<column>', 'column of the label; for multi-label also several, as a,b,c or dx_*'),
+  labelTable: text('<file>', 'multi-label: a second table that holds the column of --label'),
+  join: text('<column>', 'the id that --data and --label-table both have, or OURS=THEIRS'),
   answer: text('<column>', 'column of the answer (generation, chat)'),
   person: text('<column>', 'column that says whose a row is: nobody is in train and test'),
   split: parsed(

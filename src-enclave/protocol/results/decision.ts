@@ -49,6 +49,8 @@ export const decisionSchema = z.object({
       points: z.array(operatingPointSchema).max(100),
     })
     .nullable(),
+  /** Where a text may have several labels: each is given where sigmoid(scale · logit + shift) is at least its threshold. */
+  labels: z.array(z.object({ scale: z.number(), shift: z.number(), threshold: probability })).optional(),
 });
 export type Decision = z.infer<typeof decisionSchema>;
 

@@ -40,6 +40,8 @@ const tryItSchema = z.object({
   said: label.nullable(),
   /** What each writes, for a run that was trained to answer questions; there are no labels then. */
   answers: z.object({ base: z.string(), adapter: z.string() }).nullable(),
+  /** Of a model that gives several labels: from which probability on each is given. They need not add up to 1 then. */
+  thresholds: z.array(z.number()).optional(),
   /** Of a model that finds spans: in UTF-16 units of the text that was typed. */
   spans: z.array(z.object({ start: count, end: count, label, probability: z.number() })).optional(),
   /** Where in a long text the answer was decided; empty for one that is read at once. */

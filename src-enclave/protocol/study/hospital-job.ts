@@ -33,6 +33,8 @@ const localDataSchema = z.strictObject({
   text: text.nullable(),
   pair: text.nullable(),
   label: text.nullable(),
+  labelTable: text.nullable().optional(),
+  join: text.nullable().optional(),
   answer: text.nullable(),
   person: text.nullable().optional(),
   split: z

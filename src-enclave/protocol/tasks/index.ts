@@ -8,12 +8,31 @@ import { pretraining } from './pretraining.ts';
 import { classification, context, pair } from './single-label.ts';
 import { spans } from './spans/index.ts';
 import type { Feature, TaskSpec } from './spec.ts';
+import { multiLabel } from './multi-label/index.ts';
 
 /** Plain data: `--help` lists them, and loads no zod. */
-export const taskNames = ['classification', 'pair', 'context', 'generation', 'chat', 'pretraining', 'spans'] as const;
+export const taskNames = [
+  'classification',
+  'pair',
+  'context',
+  'generation',
+  'chat',
+  'pretraining',
+  'multi-label',
+  'spans',
+] as const;
 export type Task = (typeof taskNames)[number];
 
-const specs: Readonly<Record<Task, TaskSpec>> = { classification, pair, context, generation, chat, pretraining, spans };
+const specs: Readonly<Record<Task, TaskSpec>> = {
+  classification,
+  pair,
+  context,
+  generation,
+  chat,
+  pretraining,
+  'multi-label': multiLabel,
+  spans,
+};
 
 export const specOf = (task: Task): TaskSpec => specs[task];
 
@@ -31,6 +50,9 @@ export const writes = (task: Task): boolean => specs[task].target.kind === 'text
 
 /** Its target counts characters of the text: readers must leave them as they are. */
 export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !== undefined;
+
+/** A row has any number of labels, which may stand in several columns or in a second table. */
+export const hasLabelSets = (task: Task): boolean => specs[task].target.kind === 'labels';
 
 export const supports = (task: Task, feature: Feature): boolean =>
   !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || writes(task));

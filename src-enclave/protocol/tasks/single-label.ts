@@ -2,6 +2,7 @@
 
 import { labelOf } from '../datasets/label-spelling.ts';
 import type { TaskSpec } from './spec.ts';
+import { jsonList } from './multi-label/label-lists.ts';
 
 const use = {
   en: 'Research on sorting texts like those of the data.',
@@ -12,7 +13,11 @@ export const classification: TaskSpec = {
   input: 'text',
   target: {
     kind: 'class',
-    read: labelOf,
+    // Tools for annotation export one choice as a list of one.
+    read: (cell) => {
+      const [only = '', ...more] = jsonList(cell) ?? [cell];
+      return labelOf(more.length === 0 ? only : cell);
+    },
     labelsIn: (outcome) => [outcome],
     renamed: (outcome, rename) => rename(outcome),
     numbered: (outcome, numberOf) => ({ label: numberOf(outcome), answer: null }),

@@ -21,7 +21,7 @@ export type RowTarget = {
 
 /** How a cell becomes a target. Between the two it is an outcome: one string, as the rows of a dataset store it. */
 export type TargetSpec = {
-  readonly kind: 'class' | 'text' | 'spans';
+  readonly kind: 'class' | 'labels' | 'text' | 'spans';
   /** Blank where the row has none. */
   readonly read: (cell: string) => string;
   readonly labelsIn: (outcome: string) => readonly string[];

@@ -20,6 +20,8 @@ export const cutTextSchema = z
     label: z.int().min(-1),
     /** The tokens of the answer, which end the text; none for classification. */
     answer: z.array(z.int().nonnegative()),
+    /** Where it may have several. */
+    labels: z.array(z.int().nonnegative()).max(1000).optional(),
     /** Of spans: the tag of each token, −1 where it has none. */
     tags: z.array(z.int().min(-1)).optional(),
     /** Of a text in several windows: the tokens of each. */

@@ -7,6 +7,7 @@ import type { ResultLanguage } from './result-numbers.ts';
 const en = {
   done: '{answered} of {rows} rows answered.',
   right: 'Right: {right} of the {known} with a true answer.',
+  found: 'Found: {right} of the {known} true labels; {given} were given in all.',
   unknownLabels: 'Rows with a true answer that the model does not know: {unknownLabels}.',
   unsure: 'Less than {sure} sure, and worth a look: {unsure}.',
   masked: 'Identifiers were masked, as in training.',
@@ -23,6 +24,7 @@ const en = {
 const de: typeof en = {
   done: '{answered} von {rows} Zeilen beantwortet.',
   right: 'Richtig: {right} der {known} mit wahrer Antwort.',
+  found: 'Gefunden: {right} der {known} wahren Antworten; insgesamt wurden {given} gegeben.',
   unknownLabels: 'Zeilen mit einer wahren Antwort, die das Modell nicht kennt: {unknownLabels}.',
   unsure: 'Weniger als {sure} sicher und einen Blick wert: {unsure}.',
   masked: 'Identifizierende Angaben wurden maskiert, wie im Training.',
@@ -48,10 +50,13 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
   const { rows, withoutText, tooLong, truncated, unsure, unknownLabels } = counts;
   const { count, number, percent } = formatIn(language);
   const known = labels.reduce((sum, { truly }) => sum + truly, 0);
+  const given = labels.reduce((sum, { predicted }) => sum + predicted, 0);
+  const answered = rows - withoutText - tooLong;
   const values: Readonly<Record<string, string | number>> = {
     ...counts,
     known,
-    answered: rows - withoutText - tooLong,
+    given,
+    answered,
     right: labels.reduce((sum, { right }) => sum + right, 0),
     sure: percent(unsureBelow, 0),
     ...(shift && { tokens: shift.tokens, trainedTokens: shift.trainedTokens, similarity: number(shift.similarity, 2) }),
@@ -72,7 +77,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
       ...when(withoutText > 0, 'withoutText'),
     ],
     remarks: [
-      ...when(known > 0, 'right'),
+      ...when(known > 0, given === answered && known <= answered ? 'right' : 'found'),
       ...when(unknownLabels > 0, 'unknownLabels'),
       ...when(unsure > 0, 'unsure'),
       ...when(isMasked, 'masked'),

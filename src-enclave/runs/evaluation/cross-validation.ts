@@ -5,7 +5,6 @@ import { expectDefined } from '../../base/expect.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { besideWords } from '../../training/evaluation/baseline.ts';
-import { decide } from '../../tasks/single-label/decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { Evaluation } from '../../training/evaluation/evaluation.ts';
 import { foldsOf } from '../../training/evaluation/folds.ts';
@@ -16,15 +15,27 @@ import type { PreparedRun } from '../prepare-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
+import { hasLabelSets } from '../../protocol/tasks/index.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
-/** Calibrated, and moved so that the label with the largest is the one that the decision gives: those of all folds can then be pooled. */
-function comparable(logits: ArrayLike<number>, decision: Decision | null): number[] {
-  const { finding = null } = decision ?? {};
-  return Array.from(
-    decide(logits, decision).probabilities,
-    (share, label) => Math.log(Math.max(share, 1e-300)) - (label === finding?.label ? logOdds(finding.threshold) : 0),
+/** What a label's calibrated logit must reach beyond the others', or beyond 0 where a text may have several. */
+function hurdleOf(decision: Decision | null, label: number): number {
+  const { finding = null, labels } = decision ?? {};
+  return logOdds(labels?.[label]?.threshold ?? (label === finding?.label ? finding.threshold : 0.5));
+}
+
+/** Calibrated, and moved so that they need no decision to give the same labels: those of all folds can then be pooled. */
+function comparable(
+  { plan, evaluator }: PreparedRun,
+  logits: readonly ArrayLike<number>[],
+  texts: readonly EncodedText[],
+  decision: Decision | null,
+): Float32Array {
+  const logitOf = hasLabelSets(plan.data.task) ? logOdds : (share: number) => Math.log(Math.max(share, 1e-300));
+  const { probabilities } = evaluator.judge(logits, texts, decision);
+  return Float32Array.from(
+    probabilities.flatMap((row) => Array.from(row, (share, label) => logitOf(share) - hurdleOf(decision, label))),
   );
 }
 
@@ -72,8 +83,8 @@ export async function* crossValidate(
     const words = await fitWordModel(train, labels.length, { signal, onSign });
     const ofWords = evaluator.fitDecision(await words.outOfFold(), train);
     state.folds.push({
-      model: Float32Array.from((await learned.logits(test)).flatMap((logits) => comparable(logits, learned.decision))),
-      words: Float32Array.from(test.flatMap((text) => comparable(words.logits(text), ofWords))),
+      model: comparable(prepared, await learned.logits(test), test, learned.decision),
+      words: comparable(prepared, test.map(words.logits), test, ofWords),
     });
     state.progress = null;
     await context.journal();
@@ -89,10 +100,9 @@ export function crossValidated({ prepared, state }: RunContext): Evaluation {
   const { finding = null } = decision ?? {};
   const rowsOf = (whose: 'model' | 'words'): readonly Float32Array[] =>
     state.folds.flatMap((fold) => rowsIn(fold[whose], labels.length));
-  const logits = rowsOf('model').map((row) =>
-    row.map((logit, label) => logit + (label === finding?.label ? logOdds(finding.threshold) : 0)),
-  );
-  const asPooled = decision && { ...decision, scale: 1, finding: finding && { ...finding, shift: 0 } };
+  const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + hurdleOf(decision, label)));
+  const each = decision?.labels?.map(({ threshold }) => ({ scale: 1, shift: 0, threshold }));
+  const asPooled = decision && { ...decision, labels: each, scale: 1, finding: finding && { ...finding, shift: 0 } };
   const judgement = evaluator.judge(logits, test, asPooled);
   const metrics = besideWords(judgement, evaluator.judge(rowsOf('words'), test, null), { test, evaluator });
   return { metrics: { ...metrics, folds: folds.length }, confusion: judgement.confusion };

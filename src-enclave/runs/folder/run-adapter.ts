@@ -8,6 +8,7 @@ import type { Masking } from '../../protocol/datasets/masking.ts';
 import { readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
 import type { ModelSession } from '../../training/model-session.ts';
+import { hasLabelSets } from '../../protocol/tasks/index.ts';
 
 type TrainedModel = {
   readonly definition: ModelDefinition;
@@ -57,6 +58,7 @@ export async function saveTrainedAdapter(
       task,
       adapter: definition.adapterConfig.kind,
       pooling: head.kind === 'classification' ? head.pooling : null,
+      ...(hasLabelSets(task) && { problem_type: 'multi_label_classification' }),
       labels: [...labels],
       ...readingOf(reading),
       ...(definition.words && { words: true }),

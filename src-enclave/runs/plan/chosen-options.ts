@@ -18,7 +18,7 @@ const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given'
  * Kept where nothing else is given. Files may have moved: what they hold is compared when the folder is opened, not where they
  * are. And any accelerator gives the same bits.
  */
-const movable: ReadonlySet<string> = new Set(['data', 'dataset', 'split', 'accelerator']);
+const movable: ReadonlySet<string> = new Set(['data', 'labelTable', 'dataset', 'split', 'accelerator']);
 
 type Options = SimulateOptions | TrainOptions;
 

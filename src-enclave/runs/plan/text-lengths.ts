@@ -6,7 +6,7 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
 import { openNamedModel } from '../run-model.ts';
-import { supports } from '../../protocol/tasks/index.ts';
+import { supports, hasLabelSets } from '../../protocol/tasks/index.ts';
 
 /** Of a longer text the rest is reckoned from these: a person waits for the answer. */
 const mostCharacters = 10_000;
@@ -38,7 +38,7 @@ export function lengthMeter(storeRoot: string): MeasureLengths {
         model: checkpoint.name,
         tokens: examples.map((example) => tokensOf(example, tokenizer)),
         canFitHead: supports(task, 'head-first') && isEncoder(checkpoint.config),
-        rarerShare: rarerShareOf(examples),
+        rarerShare: hasLabelSets(task) ? null : rarerShareOf(examples),
       };
     } finally {
       checkpoint.close();

@@ -12,8 +12,9 @@ import type { DataNote } from '../../protocol/words/note-words.ts';
 import type { PredictionRequest } from '../../protocol/results/predictions.ts';
 import type { HiddenRows } from '../../protocol/datasets/source-kinds.ts';
 import type { ModelFacts } from '../../protocol/results/tried-models.ts';
-import { hasOffsets, specOf, type Task } from '../../protocol/tasks/index.ts';
+import { hasOffsets, specOf, hasLabelSets, type Task } from '../../protocol/tasks/index.ts';
 import type { Case } from '../../tasks/task-kind.ts';
+import { readLabelSets } from '../../data/label-sets.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   readonly path: string;
@@ -47,10 +48,14 @@ export async function* newRows(
     isVerbatim: hasOffsets(task),
     isToAnswer: true,
   };
-  for await (const { fields, row } of readRecords(path, options, controls)) {
+  const { text, pair, id, label } = columns;
+  const records =
+    label !== null && hasLabelSets(task)
+      ? readLabelSets(path, options, controls, { name: label, columns: [label] }, [])
+      : readRecords(path, options, controls);
+  for await (const { fields, row } of records) {
     const cell = (name: string | null): string | null =>
       name === null ? null : (fields.get(finder.find(name, fields)) ?? '');
-    const { text, pair, id, label } = columns;
     const read = { row: row + 1, id: cell(id), text: cell(text) ?? '', pair: cell(pair), truth: cell(label) };
     if (finder.hasSearchedLong) await finder.end();
     yield read;
@@ -78,7 +83,8 @@ export class LabelVotes {
     const { target } = specOf(this.#model.task);
     for (const name of target.labelsIn(target.read(cell))) {
       const label = labelIn(name, this.#model.labels);
-      if (label !== null) this.#lead += label === -1 ? -1 : 1;
+      // A model of several labels may know only some of a hospital's codes.
+      if (label !== null) this.#lead += label !== -1 ? 1 : hasLabelSets(this.#model.task) ? 0 : -1;
     }
   }
 

@@ -25,6 +25,7 @@ import { countSpans } from './span-lines.ts';
 import { predictionTable } from './table-lines.ts';
 import { addText, noTexts, shiftFrom } from './text-profile.ts';
 import { openTable, type Counted, type TablePlace } from './unfinished-table.ts';
+import { countLabels } from './label-lines.ts';
 
 /** Of a piece, which is what a stop may cost: a few seconds with the built-in model. */
 const mostRows = 128;
@@ -134,6 +135,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
         const prediction = expectDefined(predictions[index], 'prediction');
         count(counted, prediction, labelIn(row.truth ?? '', model.labels));
         if (prediction.kind === 'spans') countSpans(counted.tally, row, prediction);
+        if (prediction.kind === 'labels') countLabels(counted.tally, row, prediction.labels);
         return linesOf(row, prediction).map(writer.line);
       });
       // At most so many lines: a row may have several spans.

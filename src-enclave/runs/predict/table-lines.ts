@@ -4,11 +4,12 @@
 import type { PredictedColumns } from '../../protocol/results/predictions.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import type { ModelFacts } from '../../protocol/results/tried-models.ts';
-import { hasOffsets } from '../../protocol/tasks/index.ts';
+import { hasOffsets, hasLabelSets } from '../../protocol/tasks/index.ts';
 import { spanCells } from './span-lines.ts';
 import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
 import type { Cell } from './table-formats.ts';
+import { labelsCell, trueLabels } from './label-lines.ts';
 
 const words = {
   en: {
@@ -48,15 +49,12 @@ type Table = {
   readonly linesOf: (row: NewRow, prediction: Prediction) => readonly (readonly Cell[])[];
 };
 
-export function predictionTable(
-  { task, labels }: ModelFacts,
-  given: PredictedColumns,
-  language: ResultLanguage,
-): Table {
-  const columns = tableColumns(labels, given, language);
+export function predictionTable(model: ModelFacts, given: PredictedColumns, language: ResultLanguage): Table {
+  const columns = tableColumns(model, given, language);
   const cellsOf = (some: readonly Column[], row: NewRow, said: Prediction) => some.map(([, cell]) => cell(row, said));
   const headsOf = (some: readonly Column[]) => some.map(([head]) => head);
-  if (!hasOffsets(task)) return { heads: headsOf(columns), linesOf: (row, said) => [cellsOf(columns, row, said)] };
+  if (!hasOffsets(model.task))
+    return { heads: headsOf(columns), linesOf: (row, said) => [cellsOf(columns, row, said)] };
   const say = words[language];
   const [first, last] = [columns.slice(0, given.id === null ? 1 : 2), columns.slice(-1)];
   const own = [...say.span, ...(given.label === null ? [] : [say.truth])];
@@ -74,30 +72,35 @@ export function predictionTable(
   };
 }
 
-/** @param labels None for a model that writes. */
 function tableColumns(
-  labels: readonly string[],
+  { task, labels }: ModelFacts,
   { id, label }: PredictedColumns,
   language: ResultLanguage,
 ): readonly Column[] {
   const say = words[language];
-  const ofLabel =
-    (cell: (prediction: Extract<Prediction, { kind: 'label' }>) => Cell): Column[1] =>
-    (_, prediction) =>
-      prediction.kind === 'label' ? cell(prediction) : '';
+  const given: Column[1] = (_, said) =>
+    said.kind === 'label'
+      ? (labels[said.label] ?? '')
+      : said.kind === 'labels'
+        ? labelsCell(said.labels.map((one) => labels[one]))
+        : '';
+  const probabilities = labels.map((name, index): Column => [
+    `p(${name})`,
+    (_, said) => ('probabilities' in said ? Number(said.probabilities[index]?.toFixed(6)) : ''),
+  ]);
+  const passage: Column = [
+    say.passage,
+    (_, said) => (said.kind === 'label' ? said.passage.text.replaceAll(/\s+/g, ' ') : ''),
+  ];
   const answers: readonly Column[] =
     labels.length === 0
       ? [[say.answer, (_, prediction) => (prediction.kind === 'written' ? prediction.answer : '')]]
-      : [
-          [say.label, ofLabel((said) => labels[said.label] ?? '')],
-          ...labels.map((name, index): Column => [
-            `p(${name})`,
-            ofLabel(({ probabilities }) => Number(probabilities[index]?.toFixed(6))),
-          ]),
-          [say.passage, ofLabel(({ passage }) => passage.text.replaceAll(/\s+/g, ' '))],
-        ];
+      : [[say.label, given], ...probabilities, ...(hasLabelSets(task) ? [] : [passage])];
   const ids: readonly Column[] = id === null ? [] : [[say.id, (row) => row.id ?? '']];
-  const truths: readonly Column[] = label === null ? [] : [[say.truth, ({ truth }) => truth ?? '']];
+  const truths: readonly Column[] =
+    label === null
+      ? []
+      : [[say.truth, (row) => (hasLabelSets(task) ? labelsCell(trueLabels(row)) : (row.truth ?? ''))]];
   return [
     [say.row, ({ row }) => row],
     ...ids,

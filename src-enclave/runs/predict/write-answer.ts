@@ -16,8 +16,9 @@ import { askedText } from './asked-text.ts';
 import { cutQuestion } from '../plan/run-warnings.ts';
 import { markedUp } from '../../protocol/tasks/spans/offsets.ts';
 import { foundSpans } from '../../tasks/spans/index.ts';
-import { hasOffsets, hasPair } from '../../protocol/tasks/index.ts';
+import { hasOffsets, hasPair, hasLabelSets } from '../../protocol/tasks/index.ts';
 import { encodeExamples } from '../../tasks/index.ts';
+import { decide as decideEach } from '../../tasks/multi-label/decision.ts';
 
 /** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
 export async function* writeAnswer(
@@ -83,14 +84,16 @@ async function* classesOf(
     yield markedUp(text, foundSpans({ checkpoint, labels: labels ?? [] }, { text }, logits));
     return;
   }
-  const { probabilities, label: said } = decide(logits, decision);
+  const { probabilities, ...said } = (hasLabelSets(task) ? decideEach : decide)(logits, decision);
   const classes = [...probabilities].map((share, row) => ({
     share,
-    isSaid: row === said,
+    isSaid: 'labels' in said ? said.labels.includes(row) : row === said.label,
     label: labels?.[row] ?? `label ${row + 1} of the adapter`,
   }));
   const lines = classes
     .toSorted((a, b) => Number(b.isSaid) - Number(a.isSaid) || b.share - a.share)
-    .map(({ share, label }) => `${formatPercent(share)}  ${label}`);
+    .map(
+      ({ share, label, isSaid }) => `${formatPercent(share)}  ${label}${isSaid && 'labels' in said ? '  (given)' : ''}`,
+    );
   yield lines.join('\n');
 }

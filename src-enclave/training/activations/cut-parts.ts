@@ -6,7 +6,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { splitSchema } from '../../protocol/results/run-events.ts';
 import { cutTextSchema, type CutText } from '../../protocol/wire/split-messages.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import { isTokenHead, type ModelDefinition } from '../../model/model-definition.ts';
+import { targetKindOf, type ModelDefinition } from '../../model/model-definition.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { ModelSession } from '../model-session.ts';
 import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
@@ -34,8 +34,8 @@ export type CutLimits = {
   /** Ids that the tokens of an answer may have, and classes that there are; 0 where the model has none. */
   readonly vocabulary: number;
   readonly classes: number;
-  /** The classes are those of tokens. */
-  readonly hasTags?: boolean;
+  /** What is learned, where it is not one class or a completion. */
+  readonly learns?: 'labels' | 'tokens' | undefined;
 };
 
 export function cutLimits(
@@ -43,7 +43,9 @@ export function cutLimits(
   { maxTokens, window }: Reading,
 ): CutLimits {
   const [vocabulary, classes] = head.kind === 'classification' ? [0, head.classes] : [config.vocabSize, 0];
-  return { width: config.hiddenSize, maxTokens, window, vocabulary, classes, hasTags: isTokenHead(head) };
+  const kind = targetKindOf(head);
+  const learns = kind === 'labels' || kind === 'tokens' ? kind : undefined;
+  return { width: config.hiddenSize, maxTokens, window, vocabulary, classes, learns };
 }
 
 /** What no part, and nothing else that a hospital says in a split study, is longer than. */
@@ -56,14 +58,15 @@ export function mostPartBytes({ width, maxTokens }: CutLimits): number {
 /** Whether a model can compute with these texts: a hospital may say anything of them. */
 export function areWithin(
   texts: readonly CutText[],
-  { maxTokens, window, vocabulary, classes, hasTags = false }: CutLimits,
+  { maxTokens, window, vocabulary, classes, learns }: CutLimits,
 ): boolean {
   return texts.every(
-    ({ tokens, windows, label, answer, tags }) =>
+    ({ tokens, windows, label, labels, answer, tags }) =>
       tokens <= maxTokens &&
       (window === undefined ? windows === undefined : (windows ?? [tokens]).every((length) => length <= window)) &&
-      (tags === undefined ? !hasTags : hasTags && tags.every((tag) => tag < classes)) &&
-      (classes === 0 || hasTags ? label < 0 : label >= 0 && label < classes) &&
+      (tags ? 'tokens' : labels && 'labels') === learns &&
+      (tags ?? labels ?? []).every((one) => one < classes) &&
+      (classes === 0 || learns ? label < 0 : label >= 0 && label < classes) &&
       answer.every((id) => id < vocabulary),
   );
 }
@@ -139,19 +142,22 @@ export async function computePart(
 export function withoutWords(text: EncodedText): CutText {
   const { ids, target, windows } = text;
   const answer = target.kind === 'completion' ? Array.from(ids).slice(target.start) : [];
-  const tags = target.kind === 'tokens' && { tags: [...target.tags] };
-  return { tokens: ids.length, label: classOf(text), answer, ...tags, ...(windows && { windows: [...windows] }) };
+  const several =
+    target.kind === 'tokens' ? { tags: [...target.tags] } : target.kind === 'labels' && { labels: [...target.labels] };
+  return { tokens: ids.length, label: classOf(text), answer, ...several, ...(windows && { windows: [...windows] }) };
 }
 
 /** Such texts as a model takes them: where there were words, there are zeros. @param sender Whose numbers their people have. */
 export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly EncodedText[] {
-  return texts.map(({ tokens, label, answer, tags, windows, person }) => {
+  return texts.map(({ tokens, label, labels, answer, tags, windows, person }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);
     const target: Target = tags
       ? { kind: 'tokens', tags: Int16Array.from(tags) }
-      : label < 0
-        ? { kind: 'completion', start: words.length }
-        : classTarget(label);
+      : labels
+        ? { kind: 'labels', labels }
+        : label < 0
+          ? { kind: 'completion', start: words.length }
+          : classTarget(label);
     const whose = person === undefined ? {} : { person: `${sender} ${person}` };
     return { ids: [...words, ...answer], typeIds: [], target, ...(windows && { windows }), ...whose };
   });

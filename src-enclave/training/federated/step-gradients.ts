@@ -94,10 +94,10 @@ export class StepGradients {
     const { head } = session.definition;
     const isWeighed = frozen && head.kind === 'classification' && labelWeights?.length === head.classes;
     const prior = isWeighed ? labelWeights.map((weight) => -Math.log(weight)) : null;
-    if (isWeighed && prior && isHeadOnly) {
+    if (frozen && isHeadOnly && (isWeighed || (head.kind === 'classification' && head.isMultiLabel))) {
       const model = await frozen();
       await model.read(rows, { signal });
-      const step = model.headStep(rows, labelWeights, priorOffsets(prior, 'balanced'), parameters);
+      const step = model.headStep(rows, labelWeights ?? [], priorOffsets(prior ?? [], 'balanced'), parameters);
       return { ...step, examples: rows.length, tokens: rows.reduce((sum, { ids }) => sum + ids.length, 0) };
     }
     const offsets = prior && priorOffsets(prior, 'plain');

@@ -20,12 +20,6 @@ export const costOfNumber = 1;
 /** Of a normal prior on each number that is fitted: rows that are all right do not drive it away. */
 const precision = 0.2;
 
-/** Of rows by label, with half a row more for each. */
-export function logPrior(counts: readonly number[]): Float64Array {
-  const all = counts.reduce((sum, count) => sum + count + 0.5, 0);
-  return Float64Array.from(counts, (count) => Math.log((count + 0.5) / all));
-}
-
 /** What a model's logits hold of the labels' shares, between none (0) and all (1): rare labels are found, common ones not given up. */
 export const priorShare = 0.5;
 

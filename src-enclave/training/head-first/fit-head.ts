@@ -5,8 +5,8 @@ import type { EncodedText } from '../batching/encode.ts';
 import { outOfFold } from '../evaluation/folds.ts';
 import type { Patience } from '../linear/lbfgs.ts';
 import { fitLogistic, windowLogits } from '../linear/logistic-regression.ts';
-import { countLabels } from '../collapse-detection.ts';
-import { logPrior, priorOffsets, priorShare } from './blend.ts';
+import { mixOf } from '../linear/label-prior.ts';
+import { priorOffsets, priorShare } from './blend.ts';
 import { shifted, type FrozenModel } from './frozen-model.ts';
 
 /** Both for balanced labels. */
@@ -65,7 +65,7 @@ export async function fitHead(
  * added to the logits from there on.
  */
 export function startFromHead(frozen: FrozenModel, texts: readonly EncodedText[], patience: Patience) {
-  const prior = logPrior(countLabels(texts, frozen.features.classes));
+  const { prior } = mixOf(texts, frozen.features.classes);
   return {
     labelOffsets: priorOffsets(prior, 'plain'),
     parameters: async (): Promise<Float32Array> => {

@@ -35,6 +35,20 @@ function denseFeatures(width: number, classes: number): Features<Float32Array> {
       for (let at = 0; at < logits.length; at++) {
         const vector = Math.floor(at / classes) * width;
         const weights = (at % classes) * width;
+        if ((at % classes) + 4 <= classes) {
+          // Four sums do not wait for each other.
+          let [a, b, c, d] = [0, 0, 0, 0];
+          for (let i = 0, weight = weights; i < width; i++, weight++) {
+            const value = row[vector + i] ?? 0;
+            a += value * (model[weight] ?? 0);
+            b += value * (model[weight + width] ?? 0);
+            c += value * (model[weight + 2 * width] ?? 0);
+            d += value * (model[weight + 3 * width] ?? 0);
+          }
+          logits.set([a, b, c, d], at);
+          at += 3;
+          continue;
+        }
         let sum = 0;
         for (let i = 0; i < width; i++) sum += (row[vector + i] ?? 0) * (model[weights + i] ?? 0);
         logits[at] = sum;

@@ -8,20 +8,12 @@ import { planEvaluation } from '../batching/batches.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { foldsOf } from '../evaluation/folds.ts';
 import type { Patience } from '../linear/lbfgs.ts';
-import { countLabels, lossOfMix } from '../collapse-detection.ts';
+import { countLabels } from '../collapse-detection.ts';
 import { fitWordModel, type WordModel } from '../linear/word-model.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
-import {
-  costOfNumber,
-  fitBlend,
-  logPrior,
-  lossOf,
-  priorOffsets,
-  priorShare,
-  type Blend,
-  type HeldOut,
-} from './blend.ts';
+import { mixOf } from '../linear/label-prior.ts';
+import { costOfNumber, fitBlend, lossOf, priorOffsets, priorShare, type Blend, type HeldOut } from './blend.ts';
 import { fitHead } from './fit-head.ts';
 import { shifted, type FrozenModel } from './frozen-model.ts';
 
@@ -93,8 +85,7 @@ function assemble(
 
 async function fitFrozen<Event>(toLearn: ToLearn<Event>) {
   const { frozen, evaluator, train, validation, countsWords } = toLearn;
-  const counts = countLabels(train, frozen.features.classes);
-  const prior = logPrior(counts);
+  const { prior, loss: ofMix } = mixOf(train, frozen.features.classes);
   const { head, outOfFold } = await fitHead(frozen, train, toLearn);
   const headOutOfFold = await outOfFold();
   const wordModel = countsWords ? await fitWordModel(train, frozen.features.classes, toLearn) : null;
@@ -120,8 +111,7 @@ async function fitFrozen<Event>(toLearn: ToLearn<Event>) {
     isTuned: false,
     logits: (texts) => Promise.resolve(texts.map((text) => plusWords(frozen.logits(text, own), words, text.words))),
   };
-  const hasLearned = (blend: Blend): boolean =>
-    lossOf(folded, blend, prior) < worthless * train.length * (lossOfMix(counts) ?? 0);
+  const hasLearned = (blend: Blend): boolean => lossOf(folded, blend, prior) < worthless * train.length * ofMix;
   return {
     learned,
     prior,

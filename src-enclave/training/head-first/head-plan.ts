@@ -20,6 +20,7 @@ export async function planHeadSteps(session: ModelSession, initial: Float32Array
   const [vector] = await session.vectors([{ ids, typeIds: [], target: classTarget(0) }], initial);
   const norm = expectDefined(vector, 'vector').reduce((sum, value) => sum + Math.abs(value), 0);
   const rate = Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm)));
-  const classes = head.kind === 'classification' ? head.classes : 1;
+  // Each of several labels is a regression of its own.
+  const classes = head.kind === 'classification' && !head.isMultiLabel ? head.classes : 1;
   return { steps, rate, penalty: (spreadTimesRate / rate) ** 2 / classes, tensors: [...headParameterNames] };
 }

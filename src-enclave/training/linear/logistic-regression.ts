@@ -1,10 +1,11 @@
-// Multinomial logistic regression with an L2 penalty and balanced class weights, on any features: word counts, or what a frozen model
+// Logistic regression, multinomial or one-vs-rest, with an L2 penalty and balanced class weights, on any features: word counts, or what a frozen model
 // makes of the windows of a text. A model is one array: its weights as its features lay them out, then a bias for each class.
 
 import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
 import { countLabels } from '../collapse-detection.ts';
 import { classOf, type Targeted } from '../../model/objectives/objective.ts';
 import { minimise, type Patience } from './lbfgs.ts';
+import { mixOf } from './label-prior.ts';
 
 /** How a kind of row meets a model. */
 export type Features<Row> = {
@@ -76,5 +77,9 @@ export async function fitLogistic<Row>(
     }
     return loss;
   };
-  return await minimise(objective, new Float64Array((width + 1) * classes), patience);
+  const start = new Float64Array((width + 1) * classes);
+  if (rows[0]?.target.kind !== 'labels') return await minimise(objective, start, patience);
+  // Rows with several labels cannot be weighed by label: how common each is goes into its bias, and is taken out again.
+  start.set(mixOf(rows, classes).prior, width * classes);
+  return (await minimise(objective, start, patience)).map((value, at) => value - (start[at] ?? 0));
 }

@@ -99,7 +99,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
           rowsSampled={view.facts.source?.rowsSampled ?? 0}
           uses={columns}
           choices={usesFor(forms.task.task)}
-          onUse={(name, use) => change({ fields: { columns: withUse(columns, name, use) } })}
+          onUse={(name, use) => change({ fields: { columns: withUse(columns, name, use, forms.task.task) } })}
         />
       </Card>
       <p className="t2 sm">{t('importing.fields.previewHelp')}</p>
@@ -192,13 +192,15 @@ function FoundCell({ column, isUsed }: { readonly column: Column; readonly isUse
 /** Type, how different, how often empty. */
 function useHolds(rowsSampled: number): (column: Column) => string {
   const { t, format } = useTexts();
-  return ({ type, distinct, filled, averageCharacters }) => {
+  return ({ type, distinct, filled, averageCharacters, listed }) => {
     const empty = rowsSampled === 0 ? 0 : 1 - filled / rowsSampled;
-    const isLong = type === 'text' && averageCharacters >= 40;
+    const isLong = type === 'text' && listed === undefined && averageCharacters >= 40;
     return [
-      t(`importing.fields.types.${type}`),
+      t(`importing.fields.types.${listed === undefined ? type : 'list'}`),
       ...(isLong ? [t('importing.fields.characters', { characters: format.count(averageCharacters) })] : []),
-      ...(!isLong && type !== 'empty' ? [t('importing.fields.values', { values: format.count(distinct) })] : []),
+      ...(!isLong && type !== 'empty'
+        ? [t('importing.fields.values', { values: format.count(listed ?? distinct) })]
+        : []),
       ...(empty > 0.005 && type !== 'empty'
         ? [t('importing.fields.blank', { percent: format.percent(empty, 0) })]
         : []),

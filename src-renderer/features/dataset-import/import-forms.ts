@@ -8,6 +8,7 @@ import {
   importAnswerSchemas,
   importPages,
   importSteps,
+  hasLabelSets,
   type ColumnUse,
   type GovernanceRecord,
   type ImportAnswer,
@@ -135,8 +136,10 @@ export function withUse(
   columns: ImportAnswer<'fields'>['columns'],
   name: string,
   use: ColumnUse,
+  task?: ImportAnswer<'task'>['task'],
 ): ImportAnswer<'fields'>['columns'] {
-  const others = Object.entries(columns).filter(([other, value]) => other !== name && value !== use);
+  const isShared = use === 'answer' && task !== undefined && hasLabelSets(task);
+  const others = Object.entries(columns).filter(([other, value]) => other !== name && (isShared || value !== use));
   return Object.fromEntries(use === 'leave-out' ? others : [...others, [name, use]]);
 }
 

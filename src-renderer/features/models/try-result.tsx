@@ -23,9 +23,62 @@ type TryResultProps = {
 };
 
 export function TryResult(props: TryResultProps): ReactElement {
-  const { answers, spans } = props.answer;
+  const { answers, spans, thresholds } = props.answer;
+  if (thresholds !== undefined) return <GivenLabels {...props} thresholds={thresholds} />;
   if (spans !== undefined) return <FoundSpans {...props} spans={spans} />;
   return answers === null ? <Probabilities {...props} /> : <WrittenAnswers {...props} answers={answers} />;
+}
+
+/** Those that are given first; of the others, the likeliest. */
+const mostNotGiven = 10;
+
+function GivenLabels({
+  answer,
+  thresholds,
+  isOutdated,
+}: TryResultProps & { readonly thresholds: readonly number[] }): ReactElement {
+  const { t, format } = useTexts();
+  const all = answer.labels
+    .map((label, at) => ({ label, share: answer.adapter[at] ?? 0, threshold: thresholds[at] ?? 0 }))
+    .toSorted((a, b) => b.share - a.share);
+  const given = all.filter(({ share, threshold }) => share >= threshold);
+  const said =
+    given.length === 0
+      ? t('models.trying.noneApplies')
+      : t('models.trying.apply', { labels: given.map(({ label }) => label).join('; ') });
+  useAnnounce(said, { topic: 'try it' });
+  return (
+    <Card title={t('models.trying.result')} help={t('models.trying.eachHelp')}>
+      <div className="stack">
+        <TryNotes answer={answer} isOutdated={isOutdated} />
+        <p className="med">{said}</p>
+        <SimpleTable
+          label={t('models.trying.result')}
+          rows={[...given, ...all.filter((row) => !given.includes(row)).slice(0, mostNotGiven)]}
+          rowKey={({ label }) => label}
+          columns={[
+            {
+              id: 'label',
+              header: t('common.answer'),
+              isRowHeader: true,
+              cell: (row) => <span className={given.includes(row) ? 'med' : 't2'}>{row.label}</span>,
+            },
+            {
+              id: 'share',
+              header: t('common.withTheAdapter'),
+              cell: (row) => <Share share={row.share} isBase={!given.includes(row)} />,
+            },
+            {
+              id: 'threshold',
+              header: t('models.trying.threshold'),
+              align: 'end',
+              cell: ({ threshold }) => <span className="num">{format.percent(threshold, 0)}</span>,
+            },
+          ]}
+        />
+      </div>
+    </Card>
+  );
 }
 
 function FoundSpans({

@@ -34,7 +34,7 @@ import { LengthField } from '../new-simulation/length-field.tsx';
 import { TimeAhead } from '../new-simulation/time-ahead.tsx';
 import { HidingChoice } from '../privacy/hiding-choice.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
-import { answerProblem, columnsOf, type TrialColumns } from './trial-columns.ts';
+import { answerProblem, columnsOf, withFittingTask, type TrialColumns } from './trial-columns.ts';
 import { TrialKept } from './trial-kept.tsx';
 import { chooseForTrial, useTrial } from './trial-store.ts';
 import './trial.css';
@@ -199,7 +199,7 @@ function Rows({ view, columns, onChange }: RowsProps): ReactElement {
           key={use}
           label={t(`trial.columns.${use}`)}
           value={columns[use]}
-          onChange={(name) => onChange({ ...columns, [use]: name })}
+          onChange={(name) => onChange(withFittingTask(view, { ...columns, [use]: name }))}
           options={options}
         />
       ))}

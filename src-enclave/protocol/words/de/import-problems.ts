@@ -36,6 +36,8 @@ export const importProblems = {
       'Die Spalte der Antwort ist in {{percent}} % der Zeilen leer. Diese Zeilen sind nicht nutzbar; wählen Sie eine andere Spalte.',
     'answer-sparse': 'Die Spalte der Antwort ist in vielen Zeilen leer.',
     'one-answer': 'Jede Zeile hat dieselbe Antwort. Es gibt nichts zu lernen.',
+    'answer-lists':
+      'Diese Spalte enthält Listen von Antworten. Wählen Sie die Aufgabe „Welche von mehreren Codes oder Befunden ein Text hat“.',
     'too-many-answers':
       'Es gibt mehr als 1.000 verschiedene Antworten. Ist das die richtige Spalte? Für freie Antworten wählen Sie „Eine Antwort in Worten“.',
     'answers-alike':

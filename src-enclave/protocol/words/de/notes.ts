@@ -183,6 +183,19 @@ export const notes = {
     'Die Testzeilen haben {{count}} Fall mit „{{label}}“, zu wenig, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
   'cases-few_other':
     'Die Testzeilen haben {{count}} Fälle mit „{{label}}“, zu wenige, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
+  'labels-commas':
+    'Kommas in „{{column}}“ gelten als Trennung von Antworten. Enthält eine Antwort ein Komma, trennen Sie mit Semikolons.',
+  'labels-none_one': '{{count}} Zeile hat keine Antwort; es gilt, dass keine zutrifft.',
+  'labels-none_other': '{{count}} Zeilen haben keine Antwort; es gilt, dass keine zutrifft.',
+  'labels-unjoined_one': '{{count}} Kennung aus {{file}} gehört zu keinem Text. Ihre Antworten werden weggelassen.',
+  'labels-unjoined_other':
+    '{{count}} Kennungen aus {{file}} gehören zu keinem Text. Ihre Antworten werden weggelassen.',
+  'labels-others_one': '{{count}} Antwort ist nicht unter den verlangten und wird weggelassen.',
+  'labels-others_other': '{{count}} Antworten sind nicht unter den verlangten und werden weggelassen.',
+  'labels-rare_one':
+    '{{count}} von {{all}} Antworten hat weniger als {{fewest}} Trainingszeilen, wenig zum Lernen: {{labels}}.',
+  'labels-rare_other':
+    '{{count}} von {{all}} Antworten haben weniger als {{fewest}} Trainingszeilen, wenig zum Lernen: {{labels}}.',
   'labels-outside-noise':
     'Die Liste der Antworten stammt aus den Zeilen und hat kein Rauschen: Das Modell verrät, dass jede davon vorkommt.',
   'last-layer-left-out':

@@ -37,6 +37,8 @@ export const importProblems = {
       'The answer column is empty in {{percent}}% of rows. Those rows cannot be used; choose another column.',
     'answer-sparse': 'The answer column is empty in many rows.',
     'one-answer': 'Every row has the same answer. There is nothing to learn.',
+    'answer-lists':
+      'This column holds lists of answers. Choose the task “Which of several codes or findings a text has”.',
     'too-many-answers':
       'There are more than 1,000 different answers. Is this the right column? For free answers choose “An answer in words”.',
     'answers-alike': '{{others}} of {{answers}} answers differ from another one in case only.',

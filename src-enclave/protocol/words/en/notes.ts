@@ -168,6 +168,17 @@ export const notes = {
     'The test rows have {{count}} case of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
   'cases-few_other':
     'The test rows have {{count}} cases of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
+  'labels-commas': 'Commas in “{{column}}” are taken to part labels. If a label has one, part them with semicolons.',
+  'labels-none_one': '{{count}} row has no label, and is taken to have none.',
+  'labels-none_other': '{{count}} rows have no label, and are taken to have none.',
+  'labels-unjoined_one': '{{count}} id of {{file}} belongs to no text. Its labels are left out.',
+  'labels-unjoined_other': '{{count}} ids of {{file}} belong to no text. Their labels are left out.',
+  'labels-others_one': '{{count}} label is not among those asked for, and is left out.',
+  'labels-others_other': '{{count}} labels are not among those asked for, and are left out.',
+  'labels-rare_one':
+    '{{count}} of {{all}} labels has fewer than {{fewest}} training rows, few to learn from: {{labels}}.',
+  'labels-rare_other':
+    '{{count}} of {{all}} labels have fewer than {{fewest}} training rows, few to learn from: {{labels}}.',
   'labels-outside-noise':
     'The list of answers was read from the rows and has no noise: the model tells that each of them occurs.',
   'last-layer-left-out':

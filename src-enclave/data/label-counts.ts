@@ -1,0 +1,37 @@
+// Which of the labels of rows with several are learned, and what is said of the rest and of the rare ones.
+
+import { multiLabel, outcomeOf } from '../protocol/tasks/multi-label/index.ts';
+import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
+import type { Raw } from './task-rows.ts';
+
+const { labelsIn } = multiLabel.target;
+const fewest = 10;
+
+/** With the labels that are asked for alone. As they are where no row has any of those: that is for `checkLabels` to refuse. */
+export function amongLabels(
+  read: { readonly raws: readonly Raw[]; readonly notes: readonly DataNote[] },
+  asked: readonly string[],
+) {
+  const known = new Set(asked);
+  const found = new Set(read.raws.flatMap(({ outcome }) => labelsIn(outcome)));
+  const count = [...found].filter((label) => !known.has(label)).length;
+  if (count === 0 || count === found.size) return read;
+  return {
+    raws: read.raws.map((raw) => ({
+      ...raw,
+      outcome: outcomeOf(labelsIn(raw.outcome).filter((label) => known.has(label))),
+    })),
+    notes: [...read.notes, noteOf('labels-others', { count })],
+  };
+}
+
+export async function rareLabels(train: readonly Raw[], labels: readonly string[]): Promise<readonly DataNote[]> {
+  const counts = new Map<string, number>();
+  for (const { outcome } of train)
+    for (const label of labelsIn(outcome)) counts.set(label, (counts.get(label) ?? 0) + 1);
+  const rare = labels.filter((label) => (counts.get(label) ?? 0) < fewest);
+  if (rare.length === 0) return [];
+  // It loads what finds names, which takes as long as all else that reads rows.
+  const { tellable } = await import('./readers/tellable.ts');
+  return [noteOf('labels-rare', { count: rare.length, all: labels.length, fewest, labels: tellable(rare) })];
+}

@@ -1,0 +1,43 @@
+// Any number of labels for a text, also none: diagnosis codes, findings. An outcome is the JSON of its labels, sorted.
+
+import { classification } from '../single-label.ts';
+import type { TaskSpec } from '../spec.ts';
+import { jsonList, labelsInCell } from './label-lists.ts';
+
+/** By code unit: the same on every machine. */
+export const outcomeOf = (labels: Iterable<string>): string =>
+  JSON.stringify([...new Set(labels)].toSorted((a, b) => (a < b ? -1 : 1)));
+
+const labelsIn = (outcome: string): readonly string[] => jsonList(outcome) ?? [];
+
+export const multiLabel: TaskSpec = {
+  ...classification,
+  target: {
+    kind: 'labels',
+    read: (cell) => outcomeOf(labelsInCell(cell, false)),
+    labelsIn,
+    renamed: (outcome, rename) => outcomeOf(labelsIn(outcome).map(rename)),
+    numbered: (outcome, numberOf) => ({
+      label: null,
+      answer: null,
+      annotations: labelsIn(outcome).map((label) => ({ label: numberOf(label) })),
+    }),
+  },
+  // All of these reckon with one label for each row.
+  lacks: ['restarts', 'label-counts', 'published-classifier', 'mistakes'],
+  summary: 'the labels of a text, any number of them (codes, findings)',
+  words: {
+    en: {
+      ...classification.words.en,
+      name: 'giving texts several labels',
+      choice: 'Which of several codes or findings a text has',
+      learned: (labels) => `To read a text and say for each whether it applies: ${labels}.`,
+    },
+    de: {
+      ...classification.words.de,
+      name: 'Vergeben mehrerer Antworten je Text',
+      choice: 'Welche von mehreren Codes oder Befunden ein Text hat',
+      learned: (labels) => `Einen Text zu lesen und jeweils zu sagen, ob es zutrifft: ${labels}.`,
+    },
+  },
+};
