@@ -62,6 +62,8 @@ describe('defaults', () => {
       epsilon: null,
       delta: null,
       label: null,
+      labelTable: null,
+      join: null,
       answer: null,
       split: null,
       labels: null,
