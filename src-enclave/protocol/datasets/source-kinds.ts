@@ -1,6 +1,8 @@
 // What a hospital's data can come in: kinds of files and folders, and the encodings of text. Platforms, programs and decades had
 // their own; only the first four encodings say so in the file.
 
+import { wordsOf } from '../words/sentence.ts';
+
 export const sourceKinds = [
   'csv',
   'json-lines',
@@ -14,30 +16,8 @@ export const sourceKinds = [
 ] as const;
 export type SourceKind = (typeof sourceKinds)[number];
 
-export const sourceKindNames: Readonly<Record<'en' | 'de', Readonly<Record<SourceKind, string>>>> = {
-  en: {
-    csv: 'Table (CSV)',
-    'json-lines': 'JSON',
-    parquet: 'Parquet',
-    workbook: 'Workbook',
-    'fhir-ndjson': 'FHIR NDJSON',
-    omop: 'OMOP tables',
-    'text-folder': 'Folder of letters',
-    'table-folder': 'Folder of tables',
-    conll: 'CoNLL',
-  },
-  de: {
-    csv: 'Tabelle (CSV)',
-    'json-lines': 'JSON',
-    parquet: 'Parquet',
-    workbook: 'Arbeitsmappe',
-    'fhir-ndjson': 'FHIR NDJSON',
-    omop: 'OMOP-Tabellen',
-    'text-folder': 'Ordner mit Briefen',
-    'table-folder': 'Ordner mit Tabellen',
-    conll: 'CoNLL',
-  },
-};
+export const sourceKindNames: Readonly<Record<'en' | 'de', Readonly<Record<SourceKind, string>>>> =
+  wordsOf('sourceKinds');
 
 /** In the place of a sheet's name: all sheets of a workbook that have the same columns, one after the other. A sheet that is called so is meant first. */
 export const allSheets = 'all';

@@ -8,74 +8,13 @@ import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 import { writtenFigures } from './written-words.ts';
 import { labelWords } from './label-words.ts';
+import { wordsOf } from './sentence.ts';
 
-const one = (value: number, singular: string, plural: string): string => (value === 1 ? singular : plural);
-
-const en = {
-  measures: { accuracy: 'Accuracy', f1: 'F1 of the finding', macroF1: 'Macro F1', microF1: 'Micro F1' },
-  score: { accuracy: '{} right', f1: 'F1 {}', macroF1: 'macro F1 {}', microF1: 'micro F1 {}' },
-  casesFound: 'Cases found',
-  falseAlarms: 'False alarms',
-  of: 'of',
-  interval: '95% interval',
-  alarms: (alarms: number) => one(alarms, 'false alarm', 'false alarms'),
-  short: (found: string, alarms: string) => `${found} found, ${alarms}`,
-  macroNote: 'every label counts the same',
-  among: (others: string) => `among ${others} other rows`,
-  title: (label: string) => `Finding “${label}”`,
-  columns: { figure: 'Figure', model: 'This model', words: 'Counting words', meaning: 'What it says' },
-  figures: {
-    sensitivity: ['Sensitivity', 'cases that are found'],
-    specificity: ['Specificity', 'other rows that raise no alarm'],
-    ppv: ['PPV', 'alarms that are cases'],
-    npv: ['NPV', 'rows without an alarm that are no case'],
-    f1: ['F1', 'sensitivity and PPV in one'],
-    auroc: ['AUROC', 'a case ranks above another row; chance: 0.5'],
-    averagePrecision: ['Average precision', 'PPV over all thresholds; chance: the share of cases'],
-  },
-  roc: { title: 'ROC curve', x: 'false alarms in 100 other rows' },
-  precisionRecall: { title: 'Precision-recall curve', x: 'cases found of 100' },
-  atThreshold: 'At the threshold',
-  chance: 'Chance',
-  folded: 'cross-validated',
-  onTestRows: 'On test rows, at every threshold',
-};
-
-const de: typeof en = {
-  measures: { accuracy: 'Genauigkeit', f1: 'F1 des Befunds', macroF1: 'Makro-F1', microF1: 'Mikro-F1' },
-  score: { accuracy: '{} richtig', f1: 'F1 {}', macroF1: 'Makro-F1 {}', microF1: 'Mikro-F1 {}' },
-  casesFound: 'Gefundene Fälle',
-  falseAlarms: 'Fehlalarme',
-  of: 'von',
-  interval: '95-%-Intervall',
-  alarms: (alarms) => one(alarms, 'Fehlalarm', 'Fehlalarme'),
-  short: (found, alarms) => `${found} gefunden, ${alarms}`,
-  macroNote: 'jede Antwort zählt gleich',
-  among: (others) => `unter ${others} anderen Zeilen`,
-  title: (label) => `Befund „${label}“`,
-  columns: { figure: 'Kennzahl', model: 'Dieses Modell', words: 'Wörter zählen', meaning: 'Was sie sagt' },
-  figures: {
-    sensitivity: ['Sensitivität', 'Fälle, die gefunden werden'],
-    specificity: ['Spezifität', 'andere Zeilen ohne Alarm'],
-    ppv: ['PPV', 'Alarme, die Fälle sind'],
-    npv: ['NPV', 'Zeilen ohne Alarm, die kein Fall sind'],
-    f1: ['F1', 'Sensitivität und PPV in einem'],
-    auroc: ['AUROC', 'ein Fall steht vor einer anderen Zeile; Zufall: 0,5'],
-    averagePrecision: ['Mittlere Präzision', 'PPV über alle Schwellen; Zufall: der Anteil der Fälle'],
-  },
-  roc: { title: 'ROC-Kurve', x: 'Fehlalarme bei 100 anderen Zeilen' },
-  precisionRecall: { title: 'Precision-Recall-Kurve', x: 'gefundene Fälle von 100' },
-  atThreshold: 'An der Schwelle',
-  chance: 'Zufall',
-  folded: 'kreuzvalidiert',
-  onTestRows: 'An Testzeilen, bei jeder Schwelle',
-};
-
-export const caseWords: Readonly<Record<ResultLanguage, typeof en>> = { en, de };
+export const caseWords = wordsOf('cases');
 
 /** 95.0% right; F1 71.4% */
 export function sayScore(measure: Measure, score: number, language: ResultLanguage): string {
-  return caseWords[language].score[measure].replace('{}', resultNumbers(language).percent(score));
+  return caseWords[language].score[measure]({ score: resultNumbers(language).percent(score) });
 }
 
 /** 9 of 12 found, 3 false alarms */
@@ -83,9 +22,7 @@ export function sayCases(
   { found, cases, falseAlarms }: Pick<CaseFigures, 'found' | 'cases' | 'falseAlarms'>,
   language: ResultLanguage,
 ): string {
-  const { count } = resultNumbers(language);
-  const { short, of, alarms } = caseWords[language];
-  return short(`${count(found)} ${of} ${count(cases)}`, `${count(falseAlarms)} ${alarms(falseAlarms)}`);
+  return caseWords[language].short({ found, cases, count: falseAlarms });
 }
 
 /** Figures that are of cross-validation say so. */
@@ -140,7 +77,7 @@ export function largeFigures(metrics: Metrics | null, language: ResultLanguage):
   }
   const { found, cases, falseAlarms, others, sensitivity, ppv } = finding;
   const rests = (name: 'sensitivity' | 'ppv', share: CaseFigures['ppv']): readonly string[] =>
-    share === null ? [] : [`${words.figures[name][0]} ${percent(share.value)} (${interval(share)})`];
+    share === null ? [] : [`${words.figures[name].name} ${percent(share.value)} (${interval(share)})`];
   return [
     {
       id: 'found',
@@ -153,7 +90,7 @@ export function largeFigures(metrics: Metrics | null, language: ResultLanguage):
       id: 'falseAlarms',
       label: words.falseAlarms,
       figure: count(falseAlarms),
-      detail: [words.among(count(others)), ...rests('ppv', ppv)].join(' · '),
+      detail: [words.among({ others: count(others) }), ...rests('ppv', ppv)].join(' · '),
     },
   ];
 }
@@ -174,8 +111,14 @@ export function figureRows({ finding, auroc, baseline }: Metrics, language: Resu
   const { percent, interval } = resultNumbers(language);
   const area = (value: number): string => formatIn(language).number(value, 3);
   type Figure = number | null | undefined;
-  const row = (id: keyof typeof en.figures, write: typeof area, own: Figure, other: Figure, range = ''): FigureRow => {
-    const [name = '', meaning = ''] = caseWords[language].figures[id];
+  const row = (
+    id: keyof typeof caseWords.en.figures,
+    write: typeof area,
+    own: Figure,
+    other: Figure,
+    range = '',
+  ): FigureRow => {
+    const { name, meaning } = caseWords[language].figures[id];
     const cell = (value: Figure): string => (typeof value === 'number' ? write(value) : '–');
     return { name, meaning, value: cell(own), interval: range, words: baseline === undefined ? null : cell(other) };
   };
@@ -216,7 +159,7 @@ export function curvesOf(finding: CaseFigures, language: ResultLanguage): readon
       id,
       title: words[id].title,
       xLabel: words[id].x,
-      yLabel: words.figures[figure][0] ?? '',
+      yLabel: words.figures[figure].name,
       values: curves[id],
       chance: curves[id].map((_, hundredths) => (id === 'roc' ? hundredths / 100 : cases / (cases + others))),
       atThreshold: finding[figure]?.value ?? null,

@@ -8,6 +8,7 @@ import { hasLearnedNothing, isNoSuccess, type Comparison, type Finding } from '.
 import { sayBaseline, sayExpected, sayFound, verdictOnBaseline, verdictWords } from './verdict-words.ts';
 import { writtenLines } from './written-words.ts';
 import { sayLabelled, sayWeakLabels } from './label-words.ts';
+import { wordsOf, inWords, sentence as sentenceOf } from './sentence.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -17,172 +18,17 @@ type Values = Readonly<Record<string, string>>;
 type Whose = 'each' | 'own';
 /** Rows that a run kept from training, or any that somebody chose: whether the model was trained on these, nobody knows. */
 type Rows = 'heldOut' | 'chosen';
-type Words = Readonly<Record<Exclude<Finding['kind'], 'none'>, (values: Values) => Said>> & {
-  /** `advice`: where joining made it worse. */
-  readonly alone: Readonly<Record<Whose, { readonly who: string; readonly advice: string }>>;
-  /** Behind `who`, where noise hid people in the shared model alone; and what may be the reason then. */
-  readonly besideNoise: { readonly who: string; readonly advice: string };
-  /** Where a model learned nothing. */
-  readonly advice: string;
-  /** Behind the rows that were tested on. */
-  readonly heldOut: string;
-  /** Behind a result on chosen rows. */
-  readonly chosen: string;
-  /** Before the detail of a perplexity. */
-  readonly fewWritten: (values: Values) => string;
-  /** Between the two: what it was before training, on the same rows or, with `trained`, on some of them. */
-  readonly before: (values: Values) => string;
-  /** Where it tells apart what it does not say. */
-  readonly ranked: (values: Values) => Said;
-  /** Where it is right on a few rows more than the commonest answer. */
-  readonly unclear: (values: Values) => Said;
-};
+type Words = typeof texts.en;
 
-const texts: Readonly<Record<ResultLanguage, Words>> = {
-  en: {
-    alone: {
-      each: {
-        who: 'for a hospital that trains alone',
-        advice: 'Look at the hospitals before using this adapter.',
-      },
-      own: { who: 'for this hospital alone', advice: 'For its own cases, a model that it trains alone serves better.' },
-    },
-    besideNoise: {
-      who: ' and without noise',
-      advice: 'Noise that hides people costs accuracy, and may be why.',
-    },
-    advice:
-      'Check that the right columns were chosen, and that a person could tell the answer from the text. Then train on more rows, for longer, or with a larger model.',
-    heldOut: ', which it was not trained on',
-    chosen: ' Rows that it was trained on make it look better than it is.',
-    fewWritten: ({ rows }) => `Measured on ${rows}, too few to say how good it is. `,
-    before: ({ untrained, trained }) =>
-      trained === undefined
-        ? `Before training its perplexity was ${untrained}. `
-        : `On some of these rows its perplexity was ${untrained} before training, and is ${trained} after it. `,
-    few: ({ right, interval }) => ({
-      sentence: `Too few test rows to say how good it is: ${right} right.`,
-      detail: `On other rows it may be right on ${interval} of them. Test on 200 rows or more.`,
-    }),
-    guessing: ({ right, share, commonest }) => ({
-      sentence: `It does not learn: ${right} test rows right (${share}), where always giving the commonest answer is right on ${commonest}.`,
-      detail: texts.en.advice,
-    }),
-    unclear: ({ right, share, commonest }) => ({
-      sentence: `It is not clear that it learned anything: ${right} test rows right (${share}), where always giving the commonest answer is right on ${commonest}.`,
-      detail: `More test rows may tell. ${texts.en.advice}`,
-    }),
-    ranked: ({ right, share, commonest, ranked }) => ({
-      sentence: `Its answers are not clearly better than the commonest one: ${right} test rows right (${share}), where always giving the commonest answer is right on ${commonest}.`,
-      detail: `It has learned something: of two rows, one with an answer and one without it, it tells which is which in ${ranked} of pairs. Go by its probabilities.`,
-    }),
-    gain: (values) => ({
-      sentence: `Joining helped: ${values['together']} together, ${values['alone']} ${values['who']}.`,
-      detail: `On the same ${values['rows']} test rows. The difference is ${values['difference']} points (95% interval ${values['between']}).`,
-    }),
-    noGain: (values) => ({
-      sentence: `Joining made no clear difference: ${values['together']} together, ${values['alone']} ${values['who']}.`,
-      detail: `On ${values['rows']} test rows. The difference is ${values['difference']} points, and may be anything from ${values['between']}.`,
-    }),
-    worse: (values) => ({
-      sentence: `Joining made it worse: ${values['together']} together, ${values['alone']} ${values['who']}.`,
-      detail: `On the same ${values['rows']} test rows. The difference is ${values['difference']} points (95% interval ${values['between']}). ${values['advice']}`,
-    }),
-    measured: ({ right, share, interval, heldOut }) => ({
-      sentence: `Right on ${share} of the test rows${heldOut}: ${right}.`,
-      detail: `On other rows like them, expect ${interval} (95% interval).`,
-    }),
-    unlearned: ({ perplexity, untrained }) => ({
-      sentence: `It does not learn: its perplexity on test rows is ${perplexity}, and was ${untrained} before training.`,
-      detail: texts.en.advice,
-    }),
-    worsePerplexity: ({ perplexity, alone, who, advice }) => ({
-      sentence: `Joining made it worse: a perplexity of ${perplexity} together, ${alone} ${who}.`,
-      detail: `Lower is better. ${advice}`,
-    }),
-    perplexity: ({ perplexity, alone, who, heldOut }) => ({
-      sentence:
-        alone === undefined
-          ? `It reaches a perplexity of ${perplexity} on test rows${heldOut}.`
-          : `On test rows its perplexity is ${perplexity} together, ${alone} ${who}.`,
-      detail:
-        'Lower is better: between how many words or parts of words it hesitates, on average. No interval is computed for it.',
-    }),
-  },
-  de: {
-    alone: {
-      each: {
-        who: 'für ein Krankenhaus, das allein trainiert',
-        advice: 'Sehen Sie sich die Krankenhäuser an, bevor Sie diesen Adapter benutzen.',
-      },
-      own: {
-        who: 'für dieses Krankenhaus allein',
-        advice: 'Für seine eigenen Fälle ist ein Modell besser, das es allein trainiert.',
-      },
-    },
-    besideNoise: {
-      who: ', und zwar ohne Rauschen',
-      advice: 'Rauschen, das Menschen verbirgt, kostet Genauigkeit und kann der Grund sein.',
-    },
-    advice:
-      'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die Antwort am Text erkennen könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell.',
-    heldOut: ', mit denen es nicht trainiert wurde',
-    chosen: ' Mit Zeilen, mit denen es trainiert wurde, sieht es besser aus, als es ist.',
-    fewWritten: ({ rows }) => `Gemessen an ${rows}, zu wenig, um zu sagen, wie gut es ist. `,
-    before: ({ untrained, trained }) =>
-      trained === undefined
-        ? `Vor dem Training war die Perplexität ${untrained}. `
-        : `Auf einem Teil dieser Zeilen war die Perplexität vor dem Training ${untrained} und ist danach ${trained}. `,
-    few: ({ right, interval }) => ({
-      sentence: `Zu wenige Testzeilen, um zu sagen, wie gut es ist: ${right} richtig.`,
-      detail: `Auf anderen Zeilen können ${interval} richtig sein. Testen Sie mit mindestens 200 Zeilen.`,
-    }),
-    guessing: ({ right, share, commonest }) => ({
-      sentence: `Es lernt nichts: ${right} Testzeilen richtig (${share}); immer die häufigste Antwort zu geben, trifft ${commonest}.`,
-      detail: texts.de.advice,
-    }),
-    unclear: ({ right, share, commonest }) => ({
-      sentence: `Ob es etwas gelernt hat, ist nicht klar: ${right} Testzeilen richtig (${share}); immer die häufigste Antwort zu geben, trifft ${commonest}.`,
-      detail: `Mehr Testzeilen können es zeigen. ${texts.de.advice}`,
-    }),
-    ranked: ({ right, share, commonest, ranked }) => ({
-      sentence: `Seine Antworten sind nicht klar besser als die häufigste: ${right} Testzeilen richtig (${share}); immer die häufigste Antwort zu geben, trifft ${commonest}.`,
-      detail: `Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei ${ranked} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten.`,
-    }),
-    gain: (values) => ({
-      sentence: `Gemeinsam wurde es besser: ${values['together']} gemeinsam, ${values['alone']} ${values['who']}.`,
-      detail: `Auf denselben ${values['rows']} Testzeilen. Der Unterschied beträgt ${values['difference']} Punkte (95-%-Intervall ${values['between']}).`,
-    }),
-    noGain: (values) => ({
-      sentence: `Gemeinsam macht keinen klaren Unterschied: ${values['together']} gemeinsam, ${values['alone']} ${values['who']}.`,
-      detail: `Auf ${values['rows']} Testzeilen. Der Unterschied beträgt ${values['difference']} Punkte und kann alles von ${values['between']} sein.`,
-    }),
-    worse: (values) => ({
-      sentence: `Gemeinsam wurde es schlechter: ${values['together']} gemeinsam, ${values['alone']} ${values['who']}.`,
-      detail: `Auf denselben ${values['rows']} Testzeilen. Der Unterschied beträgt ${values['difference']} Punkte (95-%-Intervall ${values['between']}). ${values['advice']}`,
-    }),
-    measured: ({ right, share, interval, heldOut }) => ({
-      sentence: `Richtig bei ${share} der Testzeilen${heldOut}: ${right}.`,
-      detail: `Auf anderen Zeilen dieser Art sind ${interval} zu erwarten (95-%-Intervall).`,
-    }),
-    unlearned: ({ perplexity, untrained }) => ({
-      sentence: `Es lernt nichts: Die Perplexität auf Testzeilen ist ${perplexity} und war vor dem Training ${untrained}.`,
-      detail: texts.de.advice,
-    }),
-    worsePerplexity: ({ perplexity, alone, who, advice }) => ({
-      sentence: `Gemeinsam wurde es schlechter: Perplexität ${perplexity} gemeinsam, ${alone} ${who}.`,
-      detail: `Weniger ist besser. ${advice}`,
-    }),
-    perplexity: ({ perplexity, alone, who, heldOut }) => ({
-      sentence:
-        alone === undefined
-          ? `Es erreicht eine Perplexität von ${perplexity} auf Testzeilen${heldOut}.`
-          : `Die Perplexität auf Testzeilen ist ${perplexity} gemeinsam und ${alone} ${who}.`,
-      detail:
-        'Weniger ist besser: Sie sagt, zwischen wie vielen Wörtern oder Wortteilen es im Mittel schwankt. Ein Intervall wird dafür nicht berechnet.',
-    }),
-  },
-};
+const texts = wordsOf('finding');
+
+type Verdict = Exclude<Finding['kind'], 'none'> | 'ranked' | 'unclear' | 'perplexityTogether';
+
+function saidAs(verdict: Verdict, values: Values, language: ResultLanguage): Said {
+  const args = { advice: texts[language].advice, ...values };
+  const say = (part: keyof Said): string => inWords(sentenceOf(`finding.${verdict}.${part}`, args), language);
+  return { sentence: say('sentence'), detail: say('detail') };
+}
 
 function comparisonValues({ measure, together, alone, difference }: Comparison, language: ResultLanguage): Values {
   const { percent, count, points, pointsBetween } = resultNumbers(language);
@@ -227,15 +73,15 @@ export function findingLines(
   const noise = isVain && finding.isNoisy === true ? `${besideNoise.advice} ` : '';
   return [
     sentence,
-    ...(isSuspect ? [words.suspect(share)] : []),
+    ...(isSuspect ? [words.suspect({ share })] : []),
     // With such a suspect, more rows are not the advice.
     ...details
       .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
       .filter((detail) => detail !== ''),
     ...(baseline === undefined ? [] : [sayBaseline(baseline.paired, baseline.examples, language)]),
-    ...(folds === undefined ? [] : [words.folds(count(folds))]),
-    ...(movedToFind === undefined ? [] : [words.moved(count(movedToFind))]),
-    ...(unread === undefined || isSuspect ? [] : [words.unread(share)]),
+    ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),
+    ...(movedToFind === undefined ? [] : [words.moved({ find: count(movedToFind) })]),
+    ...(unread === undefined || isSuspect ? [] : [words.unread({ share })]),
   ];
 }
 
@@ -260,7 +106,10 @@ function sayAnswers(finding: Finding, said: Said, language: ResultLanguage, rows
     const { testRows } = resultNumbers(language);
     const reason = ranked === null ? texts[language].advice : said.detail;
     if (only !== undefined)
-      return [`${words.only(only, testRows(measured.examples))}.${found === null ? '' : ` ${found}`}`, reason];
+      return [
+        `${words.only({ label: only, rows: testRows(measured.examples) })}.${found === null ? '' : ` ${found}`}`,
+        reason,
+      ];
     if (found !== null) return [found, `${words.chance} ${reason}`];
   }
   if (cases === undefined || found === null) return [said.sentence, said.detail];
@@ -288,16 +137,22 @@ function sayWithoutReason(finding: Finding, language: ResultLanguage, whose: Who
         share: percent(measured.share),
         interval: interval(intervalOf(measured)),
       };
-      if (finding.kind === 'few') return words.few(values);
-      if (finding.kind === 'measured') return onRows(rows, words, (heldOut) => words.measured({ ...values, heldOut }));
+      if (finding.kind === 'few') return saidAs('few', values, language);
+      if (finding.kind === 'measured')
+        return onRows(rows, words, (heldOut) => saidAs('measured', { ...values, heldOut }, language));
       const commonest = percent(finding.commonest);
-      if (finding.ranked !== null) return words.ranked({ ...values, commonest, ranked: percent(finding.ranked) });
-      return words[hasLearnedNothing(finding) ? 'guessing' : 'unclear']({ ...values, commonest });
+      if (finding.ranked !== null)
+        return saidAs('ranked', { ...values, commonest, ranked: percent(finding.ranked) }, language);
+      return saidAs(hasLearnedNothing(finding) ? 'guessing' : 'unclear', { ...values, commonest }, language);
     }
     case 'gain':
     case 'noGain':
     case 'worse':
-      return words[finding.kind]({ ...aloneWords(finding, words, whose), ...comparisonValues(finding, language) });
+      return saidAs(
+        finding.kind,
+        { ...aloneWords(finding, words, whose), ...comparisonValues(finding, language) },
+        language,
+      );
     case 'perplexity':
     case 'worsePerplexity':
     case 'unlearned':
@@ -330,7 +185,7 @@ function sayWritten(
   const few = areTooFewToTell(examples) ? words.fewWritten({ rows: testRows(examples) }) : '';
   const reached = perplexity(finding.perplexity);
   if (finding.kind === 'unlearned') {
-    const said = words.unlearned({ perplexity: reached, untrained: perplexity(finding.untrained) });
+    const said = saidAs('unlearned', { perplexity: reached, untrained: perplexity(finding.untrained) }, language);
     return { ...said, detail: `${few}${said.detail}` };
   }
   const { kind, alone, before } = finding;
@@ -339,16 +194,20 @@ function sayWritten(
     perplexity: reached,
     ...(alone === null ? {} : { alone: perplexity(alone) }),
   };
-  const said = onRows(rows, words, (heldOut) => words[kind]({ ...values, heldOut }));
+  const verdict = kind === 'perplexity' && alone !== null ? 'perplexityTogether' : kind;
+  const said = onRows(rows, words, (heldOut) => saidAs(verdict, { ...values, heldOut }, language));
   if (before === null) return { ...said, detail: `${few}${said.detail}` };
   // Where there are many rows, only some are tried on the untrained model too.
-  const trained = before.trained === finding.perplexity ? {} : { trained: perplexity(before.trained) };
-  const improved = words.before({ ...trained, untrained: perplexity(before.untrained) });
+  const untrained = perplexity(before.untrained);
+  const improved =
+    before.trained === finding.perplexity
+      ? words.before({ untrained })
+      : words.beforeOnSome({ untrained, trained: perplexity(before.trained) });
   return { ...said, detail: `${few}${improved}${said.detail}` };
 }
 
 /** What to change where a model learned nothing. */
 export function learningAdvice(language: ResultLanguage, { unread = 0 }: Pick<Finding, 'unread'> = {}): string {
   if (unread < muchUnread) return texts[language].advice;
-  return verdictWords[language].suspect(resultNumbers(language).percent(unread));
+  return verdictWords[language].suspect({ share: resultNumbers(language).percent(unread) });
 }

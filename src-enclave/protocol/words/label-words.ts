@@ -4,46 +4,13 @@
 import type { LabelFigures, Metrics } from '../results/metrics.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
+import { wordsOf } from './sentence.ts';
 
 /** With fewer cases, the F1 of a label is mostly chance. */
 const fewestCases = 10;
 const mostNamed = 8;
 
-const en = {
-  reached: (f1: string, rows: string, recall: string, precision: string) =>
-    `Micro F1 ${f1} on ${rows}: it finds ${recall} of what was labelled, and ${precision} of what it gives is right.`,
-  expect: (interval: string) => `On other rows like them, expect ${interval} (95% interval).`,
-  overlap: (f1: string) => `Where a span that overlaps the right one counts too, F1 is ${f1}.`,
-  few: 'Too few test rows to say how good it is.',
-  guessing: (commonest: string) => `That is not clearly better than always giving the commonest labels (${commonest}).`,
-  nothing: 'It has not clearly learned anything.',
-  rare: (some: string, all: string, names: string) =>
-    `Too rare to judge, with fewer than ${fewestCases} cases in these rows: ${some} of ${all} labels (${names}).`,
-  missed: (names: string) => `Never found: ${names}.`,
-  microNote: 'every case counts the same',
-  title: 'By label',
-  help: `Labels marked * have fewer than ${fewestCases} cases, too few to judge them.`,
-  heads: ['Label', 'Cases', 'Found', 'False alarms', 'F1', 'Threshold'],
-};
-
-const de: typeof en = {
-  reached: (f1, rows, recall, precision) =>
-    `Mikro-F1 ${f1} auf ${rows}: Es findet ${recall} dessen, was vergeben war, und ${precision} seiner Angaben stimmen.`,
-  expect: (interval) => `Auf anderen Zeilen dieser Art sind ${interval} zu erwarten (95-%-Intervall).`,
-  overlap: (f1) => `Zählt auch eine Textstelle, die sich mit der richtigen überlappt, ist F1 ${f1}.`,
-  few: 'Zu wenige Testzeilen, um zu sagen, wie gut es ist.',
-  guessing: (commonest) => `Das ist nicht klar besser, als immer die häufigsten Antworten zu geben (${commonest}).`,
-  nothing: 'Es hat nicht klar etwas gelernt.',
-  rare: (some, all, names) =>
-    `Zu selten für ein Urteil, mit weniger als ${fewestCases} Fällen in diesen Zeilen: ${some} von ${all} Antworten (${names}).`,
-  missed: (names) => `Nie gefunden: ${names}.`,
-  microNote: 'jeder Fall zählt gleich',
-  title: 'Nach Antwort',
-  help: `Antworten mit * haben weniger als ${fewestCases} Fälle, zu wenige für ein Urteil.`,
-  heads: ['Antwort', 'Fälle', 'Gefunden', 'Fehlalarme', 'F1', 'Schwelle'],
-};
-
-export const labelWords: Readonly<Record<ResultLanguage, typeof en>> = { en, de };
+export const labelWords = wordsOf('labels');
 
 const commonestFirst = ({ byLabel = [] }: Metrics): readonly LabelFigures[] =>
   byLabel.toSorted((a, b) => b.cases - a.cases);
@@ -56,15 +23,15 @@ export function sayLabelled(metrics: Metrics, doubt: 'few' | 'guessing' | null, 
   const { microF1 = 0, microRecall = 0, microPrecision = 0, microF1Interval, commonest, examples } = metrics;
   const { percent, wholePercent, interval, testRows } = resultNumbers(language);
   const words = labelWords[language];
-  const expected = microF1Interval === undefined ? '' : words.expect(interval(microF1Interval));
-  const guessing = commonest === undefined ? words.nothing : words.guessing(percent(commonest));
+  const expected = microF1Interval === undefined ? '' : words.expect({ interval: interval(microF1Interval) });
+  const guessing = commonest === undefined ? words.nothing : words.guessing({ commonest: percent(commonest) });
   return {
-    sentence: words.reached(
-      percent(microF1),
-      testRows(examples),
-      wholePercent(microRecall),
-      wholePercent(microPrecision),
-    ),
+    sentence: words.reached({
+      f1: percent(microF1),
+      rows: testRows(examples),
+      recall: wholePercent(microRecall),
+      precision: wholePercent(microPrecision),
+    }),
     detail: doubt === null ? expected : doubt === 'few' ? `${words.few} ${expected}` : guessing,
   };
 }
@@ -77,9 +44,11 @@ export function sayWeakLabels(metrics: Metrics, language: ResultLanguage): reado
   const rare = all.filter(({ cases }) => cases < fewestCases);
   const missed = all.filter(({ cases, found }) => cases > 0 && found === 0);
   const said = [
-    ...(metrics.overlapF1 === undefined ? [] : [words.overlap(percent(metrics.overlapF1))]),
-    ...(rare.length === 0 ? [] : [words.rare(count(rare.length), count(all.length), named(rare))]),
-    ...(missed.length === 0 ? [] : [words.missed(named(missed))]),
+    ...(metrics.overlapF1 === undefined ? [] : [words.overlap({ f1: percent(metrics.overlapF1) })]),
+    ...(rare.length === 0
+      ? []
+      : [words.rare({ fewestCases, some: count(rare.length), all: count(all.length), names: named(rare) })]),
+    ...(missed.length === 0 ? [] : [words.missed({ names: named(missed) })]),
   ];
   return said.length === 0 ? [] : [said.join(' ')];
 }
@@ -104,5 +73,10 @@ export function labelTable(metrics: Metrics | null, language: ResultLanguage): L
     ...(threshold === undefined ? [] : [number(threshold, 2)]),
   ]);
   const isMarked = metrics.byLabel.some(({ cases }) => cases < fewestCases);
-  return { title, help: isMarked ? help : null, heads: heads.slice(0, rows[0]?.length), rows };
+  return {
+    title,
+    help: isMarked ? help({ fewestCases }) : null,
+    heads: Object.values(heads).slice(0, rows[0]?.length),
+    rows,
+  };
 }

@@ -3,6 +3,7 @@
 import type { Difference, Interval, MeasuredShare } from '../results/certainty.ts';
 import { intervalOf } from '../results/certainty.ts';
 import { formatIn } from './number-format.ts';
+import { wordsOf } from './sentence.ts';
 
 export const resultLanguages = ['en', 'de'] as const;
 export type ResultLanguage = (typeof resultLanguages)[number];
@@ -26,11 +27,7 @@ type ResultNumbers = {
   readonly perplexity: (value: number) => string;
 };
 
-type SmallWords = { readonly of: string; readonly to: string; readonly testRows: readonly [string, string] };
-const small: Readonly<Record<ResultLanguage, SmallWords>> = {
-  en: { of: 'of', to: 'to', testRows: ['test row', 'test rows'] },
-  de: { of: 'von', to: 'bis', testRows: ['Testzeile', 'Testzeilen'] },
-};
+const small = wordsOf('numbers');
 
 function numbersOf(language: ResultLanguage): ResultNumbers {
   const { count, percent, perplexity, points: signed } = formatIn(language);
@@ -44,7 +41,7 @@ function numbersOf(language: ResultLanguage): ResultNumbers {
     // A hair beyond a whole percent is rounding of the computation, not of the interval.
     interval: ({ low, high }) =>
       `${count(Math.floor(low * 100 + 1e-9))}–${wholePercent(Math.ceil(high * 100 - 1e-9) / 100)}`,
-    testRows: (rows) => `${count(rows)} ${testRows[rows === 1 ? 0 : 1]}`,
+    testRows: (rows) => testRows({ count: rows }),
     rightOf: ({ share, examples }) => `${count(Math.round(share * examples))} ${of} ${count(examples)}`,
     points,
     pointsBetween: ({ low, high }) => `${points(low)} ${to} ${points(high)}`,

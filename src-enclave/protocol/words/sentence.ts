@@ -4,14 +4,10 @@
 import { de } from './de/index.ts';
 import { en, type Catalogue } from './en/index.ts';
 import { formatIn, type Format } from './number-format.ts';
-import type { ResultLanguage } from './result-numbers.ts';
 
+type Stem<Key> = Key extends `${infer Both}_${'one' | 'other'}` ? Both : Key;
 type Codes<Part> = {
-  [Key in keyof Part & string]: Part[Key] extends string
-    ? Key extends `${infer Stem}_${'one' | 'other'}`
-      ? Stem
-      : Key
-    : `${Key}.${Codes<Part[Key]>}`;
+  [Key in keyof Part & string]: Part[Key] extends string ? Stem<Key> : `${Key}.${Codes<Part[Key]>}`;
 }[keyof Part & string];
 export type Code = Codes<Catalogue>;
 
@@ -28,6 +24,7 @@ export const sentences = (...parts: readonly Argument[]): Sentence => sentence('
 
 type Tree = { readonly [key: string]: string | Tree };
 export const catalogues = { en, de };
+type Language = keyof typeof catalogues;
 
 const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
   bytes: (value, { bytes }) => bytes(value),
@@ -39,14 +36,14 @@ const numberFormats: Readonly<Record<string, (value: number, format: Format) => 
 };
 const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: '. ' };
 
-function at(code: string, language: ResultLanguage): string | null {
+function at(code: string, language: Language): string | null {
   let found: string | Tree | undefined = catalogues[language];
   for (const key of code.split('.')) found = typeof found === 'object' ? found[key] : undefined;
   return typeof found === 'string' ? found : null;
 }
 
 /** For a code that is made of data, as those of notes and checks are; null where the catalogue has none, as for a newer version's. */
-export function wordsFor(code: string, args: Sentence['args'] = {}, language: ResultLanguage = 'en'): string | null {
+export function wordsFor(code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null {
   const words = at(code, language) ?? at(`${code}_${args['count'] === 1 ? 'one' : 'other'}`, language);
   return (
     words?.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) =>
@@ -56,7 +53,7 @@ export function wordsFor(code: string, args: Sentence['args'] = {}, language: Re
 }
 
 /** Arguments are never read as syntax: a person's text stays text. */
-export function inWords(said: Argument, language: ResultLanguage = 'en', style = ''): string {
+export function inWords(said: Argument, language: Language = 'en', style = ''): string {
   const format = formatIn(language);
   if (typeof said === 'string') return said;
   if (typeof said === 'number')
@@ -69,4 +66,32 @@ export function inWords(said: Argument, language: ResultLanguage = 'en', style =
     return style === 'list' ? format.list(items) : items.join(separators[style] ?? ', ');
   }
   return wordsFor(said.code, said.args, language) ?? said.code;
+}
+
+type Names<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
+  ? (Name extends `${infer Bare},${string}` ? Bare : Name) | Names<Rest>
+  : never;
+type Saying<Name extends string> = [Name] extends [never] ? string : (args: Readonly<Record<Name, Argument>>) => string;
+type Worded<Part> = {
+  readonly [Key in keyof Part as Stem<Key>]: Part[Key] extends string
+    ? Saying<Names<Part[Key]> | (Key extends Stem<Key> ? never : 'count')>
+    : Worded<Part[Key]>;
+};
+
+function worded(tree: Tree, path: string, language: Language): unknown {
+  const entries = Object.entries(tree).map(([key, words]) => {
+    const stem = key.replace(/_(?:one|other)$/, '');
+    if (typeof words !== 'string') return [key, worded(words, `${path}.${key}`, language)];
+    if (stem === key && !words.includes('{{')) return [key, words];
+    return [stem, (args: Sentence['args']) => wordsFor(`${path}.${stem}`, args, language)];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** A part of the catalogue that is `as const`, by language: a sentence with arguments is a function of them, which the compiler checks. */
+export function wordsOf<Part extends keyof Catalogue>(part: Part): Readonly<Record<Language, Worded<Catalogue[Part]>>> {
+  const trees: Readonly<Record<Language, Readonly<Record<keyof Catalogue, Tree>>>> = catalogues;
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  const of = (language: Language) => worded(trees[language][part], part, language) as Worded<Catalogue[Part]>;
+  return { en: of('en'), de: of('de') };
 }

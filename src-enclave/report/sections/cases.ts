@@ -22,7 +22,7 @@ export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
   const { title, columns, interval: range } = caseWords[language];
   const beside = metrics.baseline === undefined ? [] : [numberColumn(columns.words)];
   return dataTable(
-    title(metrics.finding?.label ?? ''),
+    title({ label: metrics.finding?.label ?? '' }),
     [
       textColumn(columns.figure),
       textColumn(columns.meaning),
@@ -84,7 +84,7 @@ export function caseCards(view: RunView): Html | null {
   const { finding } = metrics;
   const figures = card({
     id: 'cases',
-    heading: caseWords[language].title(finding.label),
+    heading: caseWords[language].title({ label: finding.label }),
     help: withFolds(sayCases(finding, language), metrics, language),
     content: figuresTable(metrics, language),
     className: 'card-table',

@@ -13,7 +13,7 @@ export function writtenCard(view: RunView): Html | null {
   return card({
     id: 'written',
     heading: title,
-    help: help(resultNumbers(view.language).testRows(metrics.answers)),
+    help: help({ rows: resultNumbers(view.language).testRows(metrics.answers) }),
     content: dataTable(
       title,
       [

@@ -46,12 +46,12 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
   return (
     <>
       <Card
-        title={title(finding.label)}
+        title={title({ label: finding.label })}
         help={withFolds(sayCases(finding, language), metrics, language)}
         padding="none"
       >
         <SimpleTable
-          label={title(finding.label)}
+          label={title({ label: finding.label })}
           rows={figureRows(metrics, language)}
           rowKey={({ name }) => name}
           density="compact"

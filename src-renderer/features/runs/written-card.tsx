@@ -27,7 +27,7 @@ export function WrittenCard({ metrics, tried }: WrittenCardProps): ReactElement 
   const { title, help, columns } = writtenWords[language];
   const rows = writtenRows(metrics, language);
   return (
-    <Card title={title} help={help(resultNumbers(language).testRows(metrics.answers))}>
+    <Card title={title} help={help({ rows: resultNumbers(language).testRows(metrics.answers) })}>
       <div className="stack loose">
         <SimpleTable
           label={title}

@@ -8,15 +8,33 @@ import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
 import { terms } from './terms.ts';
+import { finding, verdict } from './findings.ts';
+import { numbers, cases, labels, written, calibration, predicted } from './figures.ts';
+import { sourceKinds } from './sources.ts';
+import { refusals } from './refusals.ts';
+import { recovery } from './recovery.ts';
 
-export const de: Catalogue = {
+type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
+
+export const de: Texts<Catalogue> = {
   adapters,
   aggregation,
+  calibration,
+  cases,
+  finding,
   importProblems,
+  labels,
   networkChecks,
   noise,
   notes,
+  numbers,
   options,
+  predicted,
+  recovery,
+  refusals,
+  sourceKinds,
   terms,
   values,
+  verdict,
+  written,
 };

@@ -7,16 +7,32 @@ import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
 import { terms } from './terms.ts';
+import { finding, verdict } from './findings.ts';
+import { numbers, cases, labels, written, calibration, predicted } from './figures.ts';
+import { sourceKinds } from './sources.ts';
+import { refusals } from './refusals.ts';
+import { recovery } from './recovery.ts';
 
 export const en = {
   adapters,
   aggregation,
+  calibration,
+  cases,
+  finding,
   importProblems,
+  labels,
   networkChecks,
   noise,
   notes,
+  numbers,
   options,
+  predicted,
+  recovery,
+  refusals,
+  sourceKinds,
   terms,
   values,
+  verdict,
+  written,
 };
 export type Catalogue = typeof en;

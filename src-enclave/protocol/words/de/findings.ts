@@ -1,0 +1,115 @@
+const ofPerplexity =
+  'Weniger ist besser: Sie sagt, zwischen wie vielen Wörtern oder Wortteilen es im Mittel schwankt. Ein Intervall wird dafür nicht berechnet.';
+
+export const finding = {
+  alone: {
+    each: {
+      who: 'für ein Krankenhaus, das allein trainiert',
+      advice: 'Sehen Sie sich die Krankenhäuser an, bevor Sie diesen Adapter benutzen.',
+    },
+    own: {
+      who: 'für dieses Krankenhaus allein',
+      advice: 'Für seine eigenen Fälle ist ein Modell besser, das es allein trainiert.',
+    },
+  },
+  besideNoise: {
+    who: ', und zwar ohne Rauschen',
+    advice: 'Rauschen, das Menschen verbirgt, kostet Genauigkeit und kann der Grund sein.',
+  },
+  advice:
+    'Prüfen Sie, ob die richtigen Spalten gewählt sind und ein Mensch die Antwort am Text erkennen könnte. Trainieren Sie dann mit mehr Zeilen, länger oder mit einem größeren Modell.',
+  heldOut: ', mit denen es nicht trainiert wurde',
+  chosen: ' Mit Zeilen, mit denen es trainiert wurde, sieht es besser aus, als es ist.',
+  fewWritten: 'Gemessen an {{rows}}, zu wenig, um zu sagen, wie gut es ist. ',
+  before: 'Vor dem Training war die Perplexität {{untrained}}. ',
+  beforeOnSome:
+    'Auf einem Teil dieser Zeilen war die Perplexität vor dem Training {{untrained}} und ist danach {{trained}}. ',
+  few: {
+    sentence: 'Zu wenige Testzeilen, um zu sagen, wie gut es ist: {{right}} richtig.',
+    detail: 'Auf anderen Zeilen können {{interval}} richtig sein. Testen Sie mit mindestens 200 Zeilen.',
+  },
+  guessing: {
+    sentence:
+      'Es lernt nichts: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
+    detail: '{{advice}}',
+  },
+  unclear: {
+    sentence:
+      'Ob es etwas gelernt hat, ist nicht klar: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
+    detail: 'Mehr Testzeilen können es zeigen. {{advice}}',
+  },
+  ranked: {
+    sentence:
+      'Seine Antworten sind nicht klar besser als die häufigste: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
+    detail:
+      'Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei {{ranked}} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten.',
+  },
+  gain: {
+    sentence: 'Gemeinsam wurde es besser: {{together}} gemeinsam, {{alone}} {{who}}.',
+    detail:
+      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Punkte (95-%-Intervall {{between}}).',
+  },
+  noGain: {
+    sentence: 'Gemeinsam macht keinen klaren Unterschied: {{together}} gemeinsam, {{alone}} {{who}}.',
+    detail:
+      'Auf {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Punkte und kann alles von {{between}} sein.',
+  },
+  worse: {
+    sentence: 'Gemeinsam wurde es schlechter: {{together}} gemeinsam, {{alone}} {{who}}.',
+    detail:
+      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Punkte (95-%-Intervall {{between}}). {{advice}}',
+  },
+  measured: {
+    sentence: 'Richtig bei {{share}} der Testzeilen{{heldOut}}: {{right}}.',
+    detail: 'Auf anderen Zeilen dieser Art sind {{interval}} zu erwarten (95-%-Intervall).',
+  },
+  unlearned: {
+    sentence:
+      'Es lernt nichts: Die Perplexität auf Testzeilen ist {{perplexity}} und war vor dem Training {{untrained}}.',
+    detail: '{{advice}}',
+  },
+  worsePerplexity: {
+    sentence: 'Gemeinsam wurde es schlechter: Perplexität {{perplexity}} gemeinsam, {{alone}} {{who}}.',
+    detail: 'Weniger ist besser. {{advice}}',
+  },
+  perplexity: {
+    sentence: 'Es erreicht eine Perplexität von {{perplexity}} auf Testzeilen{{heldOut}}.',
+    detail: ofPerplexity,
+  },
+  perplexityTogether: {
+    sentence: 'Die Perplexität auf Testzeilen ist {{perplexity}} gemeinsam und {{alone}} {{who}}.',
+    detail: ofPerplexity,
+  },
+};
+
+export const verdict = {
+  found_one: 'Es fand {{found}} Fall mit „{{label}}“, bei {{alarms}} unter {{others}} anderen Zeilen.',
+  found_other: 'Es fand {{found}} Fällen mit „{{label}}“, bei {{alarms}} unter {{others}} anderen Zeilen.',
+  noAlarm: 'keinem Fehlalarm',
+  alarms_one: '{{count}} Fehlalarm',
+  alarms_other: '{{count}} Fehlalarmen',
+  noCase:
+    'Keine Testzeile hat „{{label}}“, also ist nicht bekannt, ob es das findet. Es blieb bei {{alarms}} in {{rows}}.',
+  expect: 'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet (95-%-Intervalle).',
+  expectBoth:
+    'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet und {{right}} seiner Alarme stimmen (95-%-Intervalle).',
+  fewCases: 'Zu wenige Fälle, um zu sagen, wie gut es ist.',
+  chance: 'Das ist nicht klar besser als Zufall.',
+  only: 'Es sagt „{{label}}“ zu allen {{rows}}',
+  baseline: {
+    better: 'Es ist besser als Wörter zu zählen',
+    worse: 'Wörter zu zählen ist besser',
+    ahead: 'Es ist nicht klar besser als Wörter zu zählen',
+    level: 'Es ist nicht besser als Wörter zu zählen',
+    few: 'Zu wenige Zeilen, um zu sagen, ob es besser ist als Wörter zu zählen',
+  },
+  against:
+    'Dieses Modell hat {{own}}, ein Modell aus Worthäufigkeiten {{words}} ({{points}} Punkte, 95-%-Intervall {{between}}).',
+  folds:
+    'Mit {{folds}}-facher Kreuzvalidierung: Jede Zeile wurde von einem Modell beurteilt, das nicht mit ihr trainiert wurde.',
+  moved:
+    'Seine Schwelle wurde verschoben, um {{find}} von 100 Fällen zu finden; Vergleiche gelten für die Schwelle aus dem Training.',
+  unread: '{{share}} des Textes wurden abgeschnitten und nicht gelesen.',
+  suspect:
+    'Der erste Verdacht: {{share}} des Textes wurden abgeschnitten und nicht gelesen. Trainieren Sie noch einmal mit einer höheren Grenze für die Länge der Texte oder ohne.',
+};
