@@ -28,6 +28,7 @@ const patient = {
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
   'tests/cli/chat.test.ts',
+  'tests/cli/spans.test.ts',
   'tests/cli/whole-letters.test.ts',
   'tests/client/enclave-runs.test.ts',
   'tests/main/browser-shell/program.test.ts',

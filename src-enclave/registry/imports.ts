@@ -13,6 +13,7 @@ import { LeftWords } from '../data/import/left-words.ts';
 import { sampleTexts } from '../data/import/text-sample.ts';
 import { readStaging, type Staged } from '../data/import/staging.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
+import { specOf } from '../protocol/tasks/index.ts';
 import { noFacts, type ImportFacts } from '../protocol/datasets/import-facts.ts';
 import type { ImportForms } from '../protocol/datasets/import-forms.ts';
 import {
@@ -276,12 +277,14 @@ export class Imports {
     const decisions = await this.#decisions(draft);
     const { path, key } = this.#staged(draft);
     const rows: PreviewRows['rows'] = [];
+    const task = draft.answers.task?.task ?? 'classification';
+    const { offsets, labelsIn } = specOf(task).target;
     for await (const staged of readStaging(path, key)) {
-      const { first, second, outcome } = decisions.masked(staged, draft.answers.task?.task ?? 'classification');
+      const { first, second, outcome } = decisions.masked(staged, task);
       rows.push({
-        first: first.slice(0, 2000),
+        first: (offsets?.shown(outcome, first) ?? first).slice(0, 2000),
         second: second?.slice(0, 2000) ?? null,
-        outcome: outcome.slice(0, 500),
+        outcome: (offsets ? labelsIn(outcome).join(', ') : outcome).slice(0, 500),
       });
       if (rows.length === 3) break;
     }

@@ -22,7 +22,15 @@ export * from '../../src-enclave/protocol/datasets/samples.ts';
 export * from '../../src-enclave/protocol/datasets/text-lengths.ts';
 export * from '../../src-enclave/protocol/datasets/text-sample.ts';
 export * from '../../src-enclave/protocol/results/trial.ts';
-export { hasLabelSets, hasPair, hasTarget, specOf, supports, writes } from '../../src-enclave/protocol/tasks/index.ts';
+export {
+  hasLabelSets,
+  hasOffsets,
+  hasPair,
+  hasTarget,
+  specOf,
+  supports,
+  writes,
+} from '../../src-enclave/protocol/tasks/index.ts';
 export * from '../../src-enclave/protocol/results/tried-models.ts';
 export { sayPredicted } from '../../src-enclave/protocol/words/prediction-words.ts';
 export { tableFormats, type FileColumns, type TableFormat } from '../../src-enclave/protocol/results/predictions.ts';

@@ -90,6 +90,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   const longAnswer = named(names.longAnswer, (column) => isLong(column) && !isLabel(column));
   const label =
     named(names.answer, isLabel) ??
+    filled.find((column) => free(column) && column.hasSpans) ??
     named(names.answer, isListed) ??
     named(names.several, isListed) ??
     named(names.longAnswer, isLabel) ??
@@ -127,6 +128,7 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
         possible[0],
     );
     if (filled.some((column) => taken.get(column.name) === 'answer' && isListed(column))) task = 'multi-label';
+    if (label?.hasSpans) task = 'spans';
     const [first, second] = [named(names.firstOfTwo, isLong), named(names.secondOfTwo, isLong)];
     if (first !== undefined && second !== undefined) {
       for (const [name, use] of taken) if (use === 'text') taken.delete(name);

@@ -2,6 +2,7 @@
 // never values.
 
 import { areLists, labelsInCell, partAtCommas } from '../../protocol/tasks/multi-label/label-lists.ts';
+import { writtenSpans } from '../../protocol/tasks/spans/span-cell.ts';
 import { looksLikeDate, looksLikeNumber } from './header.ts';
 import type { ColumnType, SourceColumn } from './source-types.ts';
 
@@ -11,6 +12,7 @@ type Seen = {
   dates: number;
   booleans: number;
   lists: number;
+  hasSpans: boolean;
   characters: number;
   readonly hashes: Set<number>;
   /** The first cells, which may be lists of labels. */
@@ -30,6 +32,7 @@ export class ColumnStats {
         dates: 0,
         booleans: 0,
         lists: 0,
+        hasSpans: false,
         characters: 0,
         hashes: new Set<number>(),
         cells: [],
@@ -40,6 +43,7 @@ export class ColumnStats {
       seen.filled++;
       seen.characters += value.length;
       if (seen.cells.length < 500 && value.length <= 1000) seen.cells.push(value);
+      seen.hasSpans ||= /^\[\s*[[{]/.test(value) && writtenSpans(value) !== null;
       seen.hashes.add(hashOf(value));
       if (/^\[\s*(?:[[\]{"'\d-]|true|false|null)/.test(value) && value.endsWith(']')) seen.lists++;
       else if (looksLikeDate(text)) seen.dates++;
@@ -55,7 +59,7 @@ export class ColumnStats {
       type: typeOf(seen),
       distinct: seen.hashes.size,
       averageCharacters: seen.filled === 0 ? 0 : Math.round(seen.characters / seen.filled),
-      ...listedIn(seen),
+      ...(seen.hasSpans ? { hasSpans: true } : listedIn(seen)),
     }));
   }
 }

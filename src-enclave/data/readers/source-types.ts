@@ -165,6 +165,7 @@ export type SourceColumn = {
   readonly averageCharacters: number;
   /** Where its cells are lists of labels: how many different ones those have. */
   readonly listed?: number;
+  readonly hasSpans?: true;
 };
 
 export type SourceReport = {

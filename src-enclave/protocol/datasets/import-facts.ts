@@ -34,6 +34,7 @@ export const sourceFactsSchema = z.object({
       averageCharacters: z.number().nonnegative(),
       /** Where its cells are lists of labels: how many different ones those have. */
       listed: count.optional(),
+      hasSpans: z.literal(true).optional(),
       /** The class of identifier that most of its sampled values hold. */
       identifier: z.object({ class: z.string(), share: z.number() }).nullable().default(null),
     }),

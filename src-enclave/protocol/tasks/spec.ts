@@ -34,6 +34,8 @@ export type TargetSpec = {
       cell: string,
       text: string,
     ) => { readonly outcome: string; readonly remarks: readonly string[] } | { readonly wrong: string };
+    /** The text with the outcome marked in it. */
+    readonly shown: (outcome: string, text: string) => string;
     readonly moved: (outcome: string, edits: readonly Edit[]) => string;
   };
 };

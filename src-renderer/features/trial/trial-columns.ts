@@ -1,6 +1,7 @@
 // Which column of a file is learned from and which is predicted, and why a choice cannot work. Pure.
 
 import {
+  hasOffsets,
   hasPair,
   writes,
   supports,
@@ -27,11 +28,12 @@ export function columnsOf({ task, columns }: TrialView): TrialColumns {
   };
 }
 
-/** One text gets one answer, or several where the chosen column holds lists. */
+/** One text gets one answer, or several where the chosen column holds lists, or spans. */
 export function withFittingTask({ source }: TrialView, columns: TrialColumns): TrialColumns {
-  const hasLists = source.columns.some(({ name, listed }) => name === columns.answer && listed !== undefined);
-  if (hasLists) return { ...columns, task: 'multi-label', pair: null };
-  return hasLabelSets(columns.task) ? { ...columns, task: 'classification' } : columns;
+  const column = source.columns.find(({ name }) => name === columns.answer);
+  if (column?.hasSpans) return { ...columns, task: 'spans', pair: null };
+  if (column?.listed !== undefined) return { ...columns, task: 'multi-label', pair: null };
+  return hasLabelSets(columns.task) || hasOffsets(columns.task) ? { ...columns, task: 'classification' } : columns;
 }
 
 /** So many different answers in the rows that were looked at are no groups. */
@@ -45,7 +47,7 @@ export function answerProblem(
   if (answer === null) return writes(task) ? 'words' : 'no-answer';
   if (answer === text || answer === pair || text === pair) return 'same-column';
   const column = source.columns.find(({ name }) => name === answer);
-  if (column === undefined || column.listed !== undefined) return null;
+  if (column === undefined || column.listed !== undefined || column.hasSpans) return null;
   if (column.distinct < 2) return 'one-answer';
   if (column.distinct > Math.min(mostAnswers, column.filled / 2)) return 'too-many';
   return null;

@@ -1,6 +1,9 @@
 // What annotation tools export becomes plain rows, without what was rejected there.
 
 import { beforeEach, describe, expect, it } from 'vitest';
+import { suggestAnswers } from '../../../src-enclave/data/import/suggest.ts';
+import { importAnswerSchemas } from '../../../src-enclave/protocol/datasets/import-steps.ts';
+import { sourceFacts } from '../../../src-enclave/registry/source-facts.ts';
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write } from './reading.ts';
@@ -142,6 +145,22 @@ describe('CoNLL', () => {
   it('takes no table of blood groups for it', async () => {
     const table = `text\tgroup\n${'tired\tO\npale\tB\n'.repeat(60)}`;
     expect(await inspectSource(write(folder, 'a.tsv', table))).toMatchObject({ kind: 'csv' });
+  });
+});
+
+it.each([
+  ['spans', { spans: [{ start: 0, end: 3, label: 'D' }] }],
+  ['label', { label: [[0, 3, 'D']] }],
+])('suggests to learn spans from the column %s', async (column, marked) => {
+  const rows = Array.from({ length: 30 }, (_, row) => ({
+    ward: row % 2,
+    text: `Flu since ${row} days, with a cough.`,
+    ...marked,
+  }));
+  const facts = await sourceFacts(write(folder, 'a.jsonl', lines(...rows)), importAnswerSchemas.source.parse({}));
+  expect(suggestAnswers(facts, 'a.jsonl')).toMatchObject({
+    task: { task: 'spans' },
+    fields: { columns: { text: 'text', [column]: 'answer' } },
   });
 });
 

@@ -1,7 +1,7 @@
 // Stretches of a text, each with a label: named entity recognition. An outcome is the JSON of its spans, in UTF-16 units.
 
 import type { TaskSpec } from '../spec.ts';
-import { movedSpans, type Span } from './offsets.ts';
+import { markedUp, movedSpans, type Span } from './offsets.ts';
 import { checkedSpans, writtenSpans } from './span-cell.ts';
 
 const spansIn = (outcome: string): readonly Span[] => writtenSpans(outcome) ?? [];
@@ -29,6 +29,7 @@ export const spans: TaskSpec = {
         const checked = checkedSpans(cell, text);
         return 'wrong' in checked ? checked : { outcome: outcomeOf(checked.spans), remarks: checked.remarks };
       },
+      shown: (outcome, text) => markedUp(text, spansIn(outcome)),
       moved: (outcome, edits) => outcome && outcomeOf(movedSpans(spansIn(outcome), edits)),
     },
   },
