@@ -16,6 +16,7 @@ import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
 import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
+import { supports } from '../protocol/tasks/index.ts';
 
 const idOf = (title: string): string =>
   title
@@ -50,8 +51,11 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
 async function trainingOf(given: GivenFlags, chosen: Chosen, context: CliContext): Promise<TrainOptions> {
   const { task, epsilon, rounds, cut } = chosen;
   const own = Object.entries(given).filter(([name]) => name in adapterOptions || name in trainingOptions);
-  const asked = parseTrainOptions({ ...(epsilon === null && { epochs: '1' }), ...Object.fromEntries(own) }, context);
-  return await withDpRecipe({ ...asked, task, epsilon, newHead: true }, { rounds, isSplit: cut !== null });
+  const asked = parseTrainOptions(
+    { ...(epsilon === null && { epochs: '1' }), ...Object.fromEntries(own) },
+    { ...context, datasetTask: task },
+  );
+  return await withDpRecipe({ ...asked, epsilon, newHead: true }, { rounds, isSplit: cut !== null });
 }
 
 /** What the office chooses, from its flags. @throws Failure option-invalid. */
@@ -81,7 +85,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
       together: {
         fitted: arePassesOpen ? ['epochs', ...open] : [...open],
         line: chosen.together === null ? chosen.line : null,
-        ...(restarts !== null && restarts > 0 && { restarts }),
+        ...(restarts !== null && restarts > 0 && supports(chosen.task, 'restarts') && { restarts }),
         startSeconds: deadlineSeconds === null ? null : defaultDeadline.start,
         roundSeconds: deadline === null ? defaultDeadline.rounds : deadlineSeconds,
       },

@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest';
+import { choicesOf } from '../../src-enclave/cli/study-choices.ts';
+import { specOf, supports, taskNames } from '../../src-enclave/protocol/tasks/index.ts';
+import { fakeContext } from './support/fake-context.ts';
+
+const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch' };
+
+it.each(taskNames)('a study of the task %s has that task’s defaults', async (task) => {
+  const { recipe, together } = await choicesOf({ ...study, task }, fakeContext());
+  const { batch, learningRate, targets = ['q', 'v'] } = specOf(task).defaults;
+  expect(recipe).toMatchObject({ task, batch, learningRate, targets });
+  // Hospitals tell how many rows have each label for these alone.
+  expect(together?.restarts !== undefined).toBe(supports(task, 'restarts'));
+});
