@@ -84,9 +84,10 @@ export { trainsWords, type Recipe } from '../../src-enclave/protocol/study/study
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
+export { adapterSentence, optionClauses } from '../../src-enclave/protocol/options/recorded.ts';
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
 export { noisyStudy, termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';
-export { catalogues, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
+export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';

@@ -2,7 +2,7 @@
 // the table.
 
 import { z } from 'zod';
-import { sentence, type Sentence } from '../words/sentence.ts';
+import { sentence, type Sentence, clauses } from '../words/sentence.ts';
 import type { Option, PlainValue, Shape } from './option.ts';
 import { adapterOptions, trainingOptions } from './table.ts';
 
@@ -102,4 +102,13 @@ export function optionRows(
         : { code: 'values.plain', args: { value: [value].flat().map(String) } };
     return [[{ code: `options.${name}` }, kind === 'toggle' ? null : shown] as const];
   });
+}
+
+/** The same in one line; false where there is nothing to say. */
+export function optionClauses(group: Group, values: Shown): Sentence | false {
+  const rows = optionRows(group, values);
+  return (
+    rows.length > 0 &&
+    clauses(...rows.map(([name, value]) => (value ? sentence('values.named', { name, value }) : name)))
+  );
 }

@@ -4,7 +4,7 @@ import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
 import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { isReadWhole } from '../options/reading.ts';
-import { adapterSentence, optionRows } from '../options/recorded.ts';
+import { adapterSentence, optionClauses } from '../options/recorded.ts';
 import { specOf } from '../tasks/index.ts';
 import { aggregationClauses } from '../wire/aggregation-clauses.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
@@ -62,14 +62,6 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
 }
 
 function training({ recipe, rounds, steps }: StudyTerms): Rows {
-  const settings = (group: 'adapter' | 'training'): Sentence | false => {
-    // How many rows are in a step is said with the passes.
-    const rows = optionRows(group, { ...recipe, batch: null });
-    return (
-      rows.length > 0 &&
-      clauses(...rows.map(([name, value]) => (value ? sentence('values.named', { name, value }) : name)))
-    );
-  };
   const { dpSgd, epochs } = recipe;
   const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
   const drawn = dpSgd
@@ -82,8 +74,9 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
     ['passes', steps && !dpSgd && morePasses(recipe, steps, rounds)],
     ['first', steps?.head && sentence('terms.headSteps', { steps: steps.head.steps, rows: mostHeadRows })],
-    ['adapter', settings('adapter')],
-    ['training', settings('training')],
+    ['adapter', optionClauses('adapter', recipe)],
+    // How many rows are in a step is said with the passes.
+    ['training', optionClauses('training', { ...recipe, batch: null })],
   ];
 }
 

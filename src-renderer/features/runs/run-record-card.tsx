@@ -9,10 +9,14 @@ import {
   aggregationClauses,
   inWords,
   isSecure,
+  adapterSentence,
+  clauses,
+  optionClauses,
+  plannedRecipe,
+  writes,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
-import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
 import { partitionWords, rateWords, rowsOf } from './plan-words.ts';
@@ -73,7 +77,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
           <KeyValues items={[...items, ...usePlanItems(plan)]} />
         </div>
         <div>
-          <KeyValues items={[...useTrainingItems(record, plan), ...useMachineItems(record)]} />
+          <KeyValues items={[...useTrainingItems(plan), ...useMachineItems(record)]} />
         </div>
       </div>
     </Card>
@@ -127,28 +131,42 @@ function usePlanItems(plan: RunPlan): KeyValueList {
   ];
 }
 
-function useTrainingItems({ summary }: RunRecord, plan: RunPlan): KeyValueList {
-  const { t, format } = useTexts();
-  const words = useRunWords();
+function useTrainingItems(plan: RunPlan): KeyValueList {
+  const { t, format, language } = useTexts();
+  const recipe = plannedRecipe(plan);
+  const saidApart = {
+    batch: null,
+    learningRate: null,
+    seed: null,
+    ...(writes(plan.data.task) && { headLearningRate: null }),
+  };
+  const withOptions = (group: 'adapter' | 'training', said: string): string =>
+    inWords(clauses(said, optionClauses(group, { ...recipe, ...saidApart })), language);
   const { adapter, training, data, federation, seed } = plan;
   return [
     {
       term: t('common.adapter'),
       meaning: t('runs.meaning.adapter'),
-      value: t('runs.record.adapterValue', {
-        adapter: words.adapter(summary, plan),
-        parameters: format.count(adapter.trainableParameters),
-      }),
+      value: withOptions(
+        'adapter',
+        t('runs.record.adapterValue', {
+          adapter: inWords(adapterSentence(recipe), language),
+          parameters: format.count(adapter.trainableParameters),
+        }),
+      ),
     },
     federation !== null && { term: t('runs.record.partition'), value: partitionWords(federation.partition, t, format) },
     {
       term: t('runs.record.training'),
-      value: t(federation === null ? 'runs.record.trainingHere' : 'runs.record.trainingValue', {
-        count: training.epochs,
-        epochs: format.number(training.epochs),
-        batch: format.count(training.batchSize),
-        rate: rateWords(training.learningRate, format),
-      }),
+      value: withOptions(
+        'training',
+        t(federation === null ? 'runs.record.trainingHere' : 'runs.record.trainingValue', {
+          count: training.epochs,
+          epochs: format.number(training.epochs),
+          batch: format.count(training.batchSize),
+          rate: rateWords(training.learningRate, format),
+        }),
+      ),
     },
     { term: t('runs.record.seed'), meaning: t('runs.meaning.seed'), value: String(seed), isMono: true },
     data.truncated > 0 && {
