@@ -1,5 +1,6 @@
 // Rate, time left and loss of a setting in words, shared by plain lines and bars.
 
+import { toldLoss } from '../protocol/dp/dp-plan.ts';
 import { formatCount, formatDuration, formatScore, formatWholePercent } from '../report/format.ts';
 import type { SettingProgress } from './run-progress.ts';
 
@@ -11,7 +12,7 @@ export const describeLeft = (seconds: number): string =>
   `${formatDuration(Math.round(seconds)).replace('.0', '')} left`;
 
 export function describeRate(state: SettingProgress): string {
-  const parts = [`loss ${formatScore(state.loss)}`];
+  const parts = toldLoss(state.loss) === null ? [] : [`loss ${formatScore(state.loss)}`];
   if (state.stepsPerSecond !== null) {
     const isSlow = state.stepsPerSecond < 1;
     parts.push(

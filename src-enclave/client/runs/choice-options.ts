@@ -54,8 +54,8 @@ export function optionsOf(
   folder: string,
   { cores, modelsFolder, datasetTask }: ChoiceSurroundings,
 ): SimulateOptions | FoldedOptions {
-  // A trial leaves the adapter to the recipe.
-  const named = trial === undefined ? ['adapter'] : [];
+  // The form shows it, so no recipe changes it.
+  const named = ['adapter'];
   const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: named };
   const place = {
     sample: 'letters',

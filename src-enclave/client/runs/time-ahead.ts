@@ -29,13 +29,14 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
   const isLong = !writes(task) && !isInOnePiece && tokens > longTokens;
   const ofPlain = isLong && isHeadFirst && isPlain && choice.adapter === 'lora' ? 1 / 3 : 1;
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : ofPlain;
+  const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config);
   return {
     task,
     train,
     heldOut,
     isLong,
     isHeadFirst,
-    trainedShare: choice.adapter === 'head' && isHeadFirst && isPlain ? 0 : trainedShare,
+    trainedShare: choice.adapter === 'head' && isReadOnce ? 0 : trainedShare,
     passes: isSimulated && !isPlain ? choice.rounds : null,
     folds: !isSimulated && choice.crossValidates ? usualFolds : 0,
     federation: isSimulated ? choice : null,

@@ -135,7 +135,13 @@ export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
 /** Of a trial on somebody's own file, from the little that its person chooses. */
 export function trialRun({ crossValidates, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>): ChosenRun {
   const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
-  return chosenRunSchema.parse({ ...asked, ...(asked.kind === 'simulate' ? federation : { crossValidates }) });
+  // As the recipe under noise has it for the built-in encoder.
+  const trained = asked.epsilon === null ? {} : { adapter: 'head' };
+  return chosenRunSchema.parse({
+    ...asked,
+    ...trained,
+    ...(asked.kind === 'simulate' ? federation : { crossValidates }),
+  });
 }
 
 /** A run that is not started yet, with what is known of its rows. `tokens`: that are read of a row, on average. */

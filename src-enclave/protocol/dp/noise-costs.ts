@@ -10,10 +10,10 @@ import { gaussianNoise } from './gaussian-noise.ts';
 
 const measuredEpsilons = [1, 3, 8];
 
-/** Accuracy in %, means of three seeds; `noisy` at each of the ε above. */
+/** Accuracy in %; `noisy` at each of the ε above. */
 const measured = [
-  { isPair: false, labels: 2, people: 1000, commonest: 60, plain: 81.5, noisy: [68.8, 73.3, 74.7] },
-  { isPair: false, labels: 2, people: 500, commonest: 73.8, plain: 89, noisy: [75.5, 82.7, 82.7] },
+  { isPair: false, labels: 2, people: 1000, commonest: 60, plain: 81.1, noisy: [68.8, 73.3, 74.7] },
+  { isPair: false, labels: 2, people: 500, commonest: 73.8, plain: 90, noisy: [75.5, 82.7, 82.7] },
   { isPair: false, labels: 24, people: 698, commonest: 4.3, plain: 96.8, noisy: [44.7, 75.8, 84] },
   { isPair: true, labels: 2, people: 800, commonest: 54.1, plain: 98.2, noisy: [73, 80.3, 82.1] },
 ] as const;

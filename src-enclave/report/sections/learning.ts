@@ -222,7 +222,7 @@ function meanLosses({ rounds }: RunView): readonly Point[] {
 export function lossCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say } = view.say;
-  const steps = view.steps.filter((step) => step.setting === mainSetting(view));
+  const steps = view.steps.filter((step) => step.setting === mainSetting(view) && toldLoss(step.loss) !== null);
   const byHospital = groupBy(steps, (step) => step.hospital);
   const longest = Math.max(0, ...[...byHospital.values()].map((group) => group.length));
   const window = smoothingWindow(longest);

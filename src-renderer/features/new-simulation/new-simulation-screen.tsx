@@ -81,9 +81,8 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     setValue('study', comesWith.study);
   }, [comesWith?.dataset, comesWith?.study, setValue]);
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
-  const testRows = useApp(
-    ({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card.rows.test ?? 0,
-  );
+  const own = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card);
+  const testRows = own?.rows.test ?? 0;
   const folds = useFolds(!isSimulation && (fields.epsilon ?? null) === null, lengths, testRows);
   const models = useApp((state) => state.models);
   const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
@@ -92,8 +91,8 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const submit = handleSubmit(start);
   const setEpsilon = (epsilon: number | null): void => {
     const [hadNoise, hasNoise] = [(fields.epsilon ?? null) !== null, epsilon !== null];
-    // Few trained values bear noise best.
-    if (hadNoise !== hasNoise && fields.adapter === (hasNoise ? 'lora' : 'head'))
+    // Few trained values bear noise best; a model that writes has no head to train.
+    if (hadNoise !== hasNoise && own?.labels.length !== 0 && fields.adapter === (hasNoise ? 'lora' : 'head'))
       setValue('adapter', hasNoise ? 'head' : 'lora');
     setValue('epsilon', epsilon);
   };
