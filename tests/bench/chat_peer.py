@@ -13,7 +13,7 @@ base = AutoModelForCausalLM.from_pretrained(job["model"], dtype=torch.float32)
 model = get_peft_model(base, LoraConfig(r=8, lora_alpha=16, target_modules=["q_proj", "v_proj"]))
 trained = {name.replace(".default", ""): value for name, value in model.named_parameters() if value.requires_grad}
 for name, value in trained.items():
-    value.data = torch.tensor(job["initial"][name]).view_as(value)
+    value.data = torch.tensor(job["initial"][name], dtype=torch.float32).view_as(value)
 
 
 def ids_of(messages, **more):
