@@ -102,9 +102,8 @@ export class MaskedPart {
   readonly #own: Own;
   readonly #layout: ParameterLayout;
   readonly #masks: StepMasks;
-  /** Contexts whose masks are used. */
-  readonly #used = new Set<string>();
-  #last: { readonly context: string; readonly frame: Uint8Array } | null = null;
+  /** By context, the hash of what its masks have covered. */
+  readonly #covered = new Map<string, string>();
   #answered: z.infer<typeof answeredSchema> | null = null;
 
   constructor(options: MaskingOptions, sender: Sender, own: Own, shapes: ExpectedShapes) {
@@ -134,23 +133,26 @@ export class MaskedPart {
     const ids = members.map(({ id }) => id);
     const name = sha256OfJson([part, batch, labelWeights, isHeadOnly, isCount, ids, rows, adapterHash(values)]);
     const context = `${name} ${sumId(question)}`;
-    const last = this.#last;
-    if (last?.context === context) return { draw: null, frameOf: async () => last.frame };
-    if (this.#used.has(context)) throw unsafe('asked an earlier step again');
-    this.#used.add(context);
     const { draw, wordsOf } = this.#work(question, { name, place, rows });
     const frameOf: Task['frameOf'] = async (computed) => {
       const gradient = computed
         ? flatParameters(this.#layout, computed.gradient)
         : new Float32Array(this.#layout.length);
       const words = await wordsOf(gradient, computed?.loss ?? 0);
-      if (words !== null) this.#masks.hide(words, members, context);
+      if (words !== null) this.#hide(words, members, context);
       const answer = { kind: 'masked-gradient', ...this.#sender, sum: sumId(question) } as const;
-      const frame = encodeFrame(answer, words && new Map([[sumTensor, tensorOf(words)]]));
-      this.#last = { context, frame };
-      return frame;
+      return encodeFrame(answer, words && new Map([[sumTensor, tensorOf(words)]]));
     };
     return { draw, frameOf };
+  }
+
+  /** The same masks on other words would show their difference: those wait for the keys of a new connection. */
+  #hide(words: Uint32Array, members: StepSum['members'], context: string): void {
+    const digest = sha256Hex(new Uint8Array(words.buffer));
+    if ((this.#covered.get(context) ?? digest) !== digest)
+      throw new Failure('transport-closed', 'A step that was asked again came out otherwise here, and was not sent.');
+    this.#covered.set(context, digest);
+    this.#masks.hide(words, members, context);
   }
 
   #checkedRows({ members }: StepSum): readonly number[] {

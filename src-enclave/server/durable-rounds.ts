@@ -124,6 +124,8 @@ export class DurableRounds {
       state.round === before.round &&
       state.rounds === before.rounds &&
       state.left === before.left &&
+      // Under noise hospitals answer no earlier step again.
+      (this.#options.terms.recipe.privacy === undefined || state.stepping.step === before.stepping?.step) &&
       state.steering === before.steering;
     if (!isStep) return state !== before;
     return this.#options.clock.now() - this.#savedAtMs >= saveStepsEveryMs;

@@ -102,8 +102,9 @@ const hiddenChangeOf: View = async (session, own, start) => {
 const maskedStep =
   (what: 'message' | 'sum', isAmongThem = false): View =>
   async (session, own, start) => {
-    const next = (texts.findIndex((text) => text === own[0]) + own.length) % (hospitals * own.length);
-    const others = [isAmongThem ? next : 500, 520, 540].map((first) => texts.slice(first, first + own.length));
+    const next = (texts.findIndex((text) => text === own[0]) / own.length + 1) % hospitals;
+    const places = [isAmongThem ? next : hospitals, hospitals + 1, hospitals + 2];
+    const others = places.map((place) => texts.slice(place * own.length, (place + 1) * own.length));
     const gradients = [];
     for (const rows of [own, ...others]) gradients.push(await gradientOf(session, rows, start));
     return stepViews(gradients)[what];

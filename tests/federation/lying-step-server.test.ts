@@ -119,7 +119,7 @@ describe('a server that makes up the other hospitals', () => {
     expect(await found(invited)).toBeGreaterThan(0.999));
 });
 
-it('a hospital refuses small sets, small batches, steps without masks, and masks that it has used', async () => {
+it('a hospital refuses small sets, small batches, steps without masks, and other words under masks that it has used', async () => {
   const { victim, question, members, told, of } = await atFirstStep();
   const { sum: _sum, ...unmasked } = question.message;
   const refuses = async (asked: Question, why: RegExp): Promise<void> =>
@@ -129,7 +129,9 @@ it('a hospital refuses small sets, small batches, steps without masks, and masks
   await refuses(of([...members.slice(2), ...members.slice(3)]), /twice or out of order/);
   await refuses(told({ batch: 1 }), /fewer than 16 rows/);
   await refuses({ ...question, message: unmasked }, /without masks/);
-  expect(await victim.answer(question)).toBe(await victim.answer(question));
+  const first = await victim.answer(question);
   await victim.answer(told({ part: 1 }));
-  await refuses(question, /earlier step again/);
+  expect(await victim.answer(question)).toEqual(first);
+  victim.ignoresDraws = true;
+  await refuses(question, /came out otherwise/);
 });
