@@ -46,6 +46,13 @@ export function vocabularyKeys(checkpoint: Checkpoint, template: TrainedTemplate
   };
 }
 
+/** Whether it is Phi-3's tokenizer, in which a line break after a special token is no token. */
+export function swallowsSpace(checkpoint: Checkpoint): boolean {
+  const tokenizer = checkpoint.tokenizer();
+  const hasTokens = ['<s>', '</s>', '<unk>', '<|endoftext|>'].every((token) => tokenizer.tokenId(token) !== null);
+  return hasTokens && tokenizer.encode('<|end|>\n', { addSpecialTokens: false }).ids.length === 1;
+}
+
 function copiedKeys(metadata: ReadonlyMap<string, GgufValue>): GgufKeys {
   const entryOf = (key: string, value: GgufValue): GgufEntry => {
     if (typeof value !== 'object') return typeof value === 'bigint' ? Number(value) : value;
@@ -76,6 +83,7 @@ function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKey
     if (!/^▁+$/.test(content))
       types[id] = content === unknown ? tokenTypes.unknown : special ? tokenTypes.control : tokenTypes.added;
   }
+  if (new Set(tokens).size < tokens.length) throw cannotHold('gguf', 'two tokens of one spelling', 'safetensors');
   const common = { pre, tokens: { strings: tokens }, token_type: { integers: types } };
   if (!isSentencePiece) return { model: 'gpt2', ...common, merges: { strings: merges } };
   // SentencePiece joins first what has the best score: here, what the earliest merge makes.

@@ -11,7 +11,7 @@ import type { ExportFormat, Precision } from '../protocol/results/export-formats
 import { licenceFiles } from './base-files.ts';
 import { cannotHold, codeBlock, fileOf, type Exported, type ExportJob, type Trained } from './export-parts.ts';
 import { ggufFile, type GgufKeys } from './gguf-file.ts';
-import { vocabularyKeys } from './gguf-vocabulary.ts';
+import { swallowsSpace, vocabularyKeys } from './gguf-vocabulary.ts';
 import { mergedWeights, type LazyTensor } from './merged-weights.ts';
 import { blockLength, type StoredTensor } from './tensor-bytes.ts';
 import { ollamaTemplate, trainedTemplate } from './trained-template.ts';
@@ -141,7 +141,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
     'general.architecture': architecture,
     'general.type': 'model',
     // llama.cpp knows by the name that Phi-3's special tokens swallow the white space after them.
-    'general.name': checkpoint.name,
+    'general.name': `${checkpoint.name}${swallowsSpace(checkpoint) ? ' (phi3)' : ''}`,
     'general.file_type': fileTypes[precision],
     'general.quantization_version': 2,
     ...Object.fromEntries(own.map(([key, value]) => [`${architecture}.${key}`, value])),

@@ -64,7 +64,7 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
     case 'gpt2':
       return byteLevelJson(parsed.data, fileName);
     case 'llama':
-      return sentencePieceJson(parsed.data);
+      return sentencePieceJson(parsed.data, /phi-?3/i.test(String(metadata.get('general.name'))));
     default:
       throw new Failure(
         'model-unsupported',
@@ -76,10 +76,14 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
 const idsOf = (tokens: readonly string[]): Readonly<Record<string, number>> =>
   Object.fromEntries(tokens.map((token, id) => [token, id]));
 
-function addedTokens({ tokens, token_type: types }: Metadata): readonly unknown[] {
+/** `isPhi3`: its tokens swallow the white space after them, which llama.cpp too knows by the model's name alone. */
+function addedTokens({ tokens, token_type: types }: Metadata, isPhi3 = false): readonly unknown[] {
   return tokens.flatMap((content, id) => {
     const isSpecial = types[id] === CONTROL;
-    return isSpecial || types[id] === USER_DEFINED ? [{ id, content, special: isSpecial, normalized: false }] : [];
+    const rstrip = isPhi3 && !['<unk>', '<s>', '<|endoftext|>'].includes(content);
+    return isSpecial || types[id] === USER_DEFINED
+      ? [{ id, content, special: isSpecial, normalized: false, rstrip }]
+      : [];
   });
 }
 
@@ -97,12 +101,12 @@ function byteLevelJson(metadata: Metadata, fileName: string): unknown {
 }
 
 /** Llama 2 and Mistral: as transformers builds their tokenizer from the same fields (integrations/ggml.py). */
-function sentencePieceJson(metadata: Metadata): unknown {
+function sentencePieceJson(metadata: Metadata, isPhi3: boolean): unknown {
   const { tokens, merges, scores, add_space_prefix: hasSpaceFirst, add_bos_token: addsBos } = metadata;
   const { bos_token_id: bosId = 1, unknown_token_id: unknownId = 0 } = metadata;
   const space = '▁';
   return {
-    added_tokens: addedTokens(metadata),
+    added_tokens: addedTokens(metadata, isPhi3),
     normalizer: {
       type: 'Sequence',
       normalizers: [
