@@ -152,13 +152,18 @@ class Classifier:
         return {"spans": found}
 
     def __call__(self, *texts):
-        """The label of one text or pair, and the probability of each label; or the spans of one text."""
+        """The label or labels of one text or pair, and the probability of each label; or the spans of one text."""
         if self.card.get("pooling") == "tokens":
             return self.spans(*texts)
         rows = numpy.array([self.logits(*window) for window in self.windows(texts)], numpy.float64)
         logits = (numpy.logaddexp.reduce(4 * rows) - math.log(len(rows))) / 4
         if self.words:
             logits += word_logits(self.words, *texts)
+        if self.card.get("problem_type") == "multi_label_classification":
+            rules = self.decision.get("labels") or [{"scale": 1, "shift": 0, "threshold": 0.5}] * len(logits)
+            shares = [(1 + math.tanh((rule["scale"] * logit + rule["shift"]) / 2)) / 2 for rule, logit in zip(rules, logits)]
+            given = [name for name, share, rule in zip(self.card["labels"], shares, rules) if share >= rule["threshold"]]
+            return {"labels": given, "probabilities": dict(zip(self.card["labels"], shares))}
         label, probabilities = decide(logits.tolist(), self.decision)
         return {"label": self.card["labels"][label], "probabilities": dict(zip(self.card["labels"], probabilities))}
 

@@ -13,6 +13,9 @@ export function labelsOf({ sidecar, published, definition }: Trained): readonly 
   );
 }
 
+export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
+  head.kind === 'classification' && head.isMultiLabel === true;
+
 /** cloister.json and decision.json, as docs/adapter-format.md describes them. */
 export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const { sidecar, decision } = trained;
@@ -34,6 +37,7 @@ export function outsideOfModel(trained: Trained): readonly string[] {
       : []),
     ...(definition.words === null ? [] : ['word counts are added']),
     ...(decision === null ? [] : ['probabilities are calibrated']),
+    ...(decision?.labels ? ['each label has a threshold of its own'] : []),
     ...(decision?.finding ? [`the label goes by a threshold of ${decision.finding.threshold.toPrecision(3)}`] : []),
   ];
 }

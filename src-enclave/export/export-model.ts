@@ -15,7 +15,6 @@ import {
   type ExportFormat,
   type Precision,
 } from '../protocol/results/export-formats.ts';
-import { specOf } from '../protocol/tasks/index.ts';
 import { adapterFolder, openAnswerer } from '../runs/open-adapter.ts';
 import { exportCard, givesAway, originOfRun, type Origin } from './export-card.ts';
 import { cannotHold, fileOf, type Exported, type ExportJob, type Trained } from './export-parts.ts';
@@ -79,9 +78,6 @@ export async function exportModel(options: ExportOptions, controls: WriteControl
   const trained: Trained = await openAnswerer({ ...options, weights: 'stored' });
   try {
     expectMergeable(format, trained);
-    const { sidecar } = trained;
-    if (sidecar && !['class', 'text', 'spans'].includes(specOf(sidecar.task).target.kind))
-      throw cannotHold(format, `the task ${sidecar.task}`, null);
     const made = formats[format]({ trained, precision, nameOf });
     const adapter =
       folder === null || run === null

@@ -14,7 +14,7 @@ import { lowerGraph } from '../tensor/lowering.ts';
 import { operators } from '../tensor/operators.ts';
 import { forAnySize, integers, node } from './any-size.ts';
 import { licenceFiles, tokenizerJson } from './base-files.ts';
-import { classifierFiles, outsideOfModel } from './classifier-files.ts';
+import { classifierFiles, isMultiLabel, outsideOfModel } from './classifier-files.ts';
 import {
   cannotHold,
   codeBlock,
@@ -102,26 +102,27 @@ function network(trained: Trained): { readonly model: OnnxModel; readonly data: 
 }
 
 /** With `probabilities`, calibrated. Word counts are an input that has to be given: without them the answer would be another. */
-function withProbabilities(model: OnnxModel, { definition, decision }: Trained): OnnxModel {
+function withProbabilities(model: OnnxModel, trained: Trained): OnnxModel {
+  const { definition, decision } = trained;
   const classes = classesOf(definition.head);
   const hasWords = definition.words !== null;
-  const shifts = new Float32Array(classes);
+  const scales = Float32Array.from(
+    { length: classes },
+    (_, label) => (decision?.labels?.[label] ?? decision)?.scale ?? 1,
+  );
+  const shifts = scales.map((_, label) => decision?.labels?.[label]?.shift ?? 0);
   if (decision?.finding) shifts[decision.finding.label] = decision.finding.shift;
   return {
     inputs: [...model.inputs, ...(hasWords ? [byClass('word_logits', definition.head)] : [])],
     nodes: [
       ...model.nodes,
       node('Sum', ['logits', ...(hasWords ? ['word_logits'] : [])], 'summed'),
-      node('Mul', ['summed', 'scale'], 'scaled'),
+      node('Mul', ['summed', 'scales'], 'scaled'),
       node('Add', ['scaled', 'shifts'], 'shifted'),
-      node('Softmax', ['shifted'], 'probabilities'),
+      node(isMultiLabel(trained) ? 'Sigmoid' : 'Softmax', ['shifted'], 'probabilities'),
     ],
     outputs: [...model.outputs, byClass('probabilities', definition.head)],
-    initializers: [
-      ...model.initializers,
-      floats('scale', [], Float32Array.of(decision?.scale ?? 1)),
-      floats('shifts', [classes], shifts),
-    ],
+    initializers: [...model.initializers, floats('scales', [classes], scales), floats('shifts', [classes], shifts)],
   };
 }
 

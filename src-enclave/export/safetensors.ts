@@ -8,7 +8,7 @@ import { gemma3TextFields } from '../model/families/gemma3.ts';
 import { isTokenHead } from '../model/model-definition.ts';
 import { isStoredTurned, turned } from '../model/weights/renamed-store.ts';
 import { baseJson, licenceFiles, tokenizerJson } from './base-files.ts';
-import { classifierFiles, labelsOf, outsideOfModel } from './classifier-files.ts';
+import { classifierFiles, isMultiLabel, labelsOf, outsideOfModel } from './classifier-files.ts';
 import {
   cannotHold,
   codeBlock,
@@ -116,7 +116,7 @@ function classifier(trained: Trained): Kind {
       architectures: [classOf(config, isByToken ? 'TokenClassification' : 'SequenceClassification')],
       id2label: Object.fromEntries(labels.entries()),
       label2id: Object.fromEntries(labels.map((label, id) => [label, id])),
-      problem_type: 'single_label_classification',
+      problem_type: `${isMultiLabel(trained) ? 'multi' : 'single'}_label_classification`,
     },
     files: classifierFiles(trained),
     loading: [

@@ -12,8 +12,9 @@ import { openGguf } from '../../src-enclave/model/weights/gguf.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { completionStart } from '../../src-enclave/model/objectives/next-token.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { decide } from '../../src-enclave/tasks/multi-label/decision.ts';
 import { largestDifference } from '../support/golden-models.ts';
-import { engineLogits, exported, lora, opened, trainedModel, type Training } from './trained-models.ts';
+import { engineLogits, exported, lora, opened, severalLabels, trainedModel, type Training } from './trained-models.ts';
 
 const ids = [5, 19, 33, 70, 41, 8];
 const ia3 = {
@@ -87,13 +88,13 @@ it('a GGUF LoRA has the scale of rsLoRA in B, and the rows of q in pairs', async
   file.close();
 });
 
-it.each(['llama_rope3', 'qwen3', 'gemma3'])(
+it.each(['llama_rope3', 'qwen3', 'gemma3', 'phi3'])(
   'the GGUF file of %s splits texts and writes prompts as in training',
   async (family) => {
     const adapter = await trainedModel(family);
     const { checkpoint } = await opened({ adapter });
     const file = openCheckpoint(join(await exported(adapter, { format: 'gguf' }), 'model.gguf'));
-    const text = "She didn't take 1250 mg of Metformin.\n\n  Größe: 发热";
+    const text = "She didn't take 1250 mg of Metformin.\n\n  Größe: 发热<|end|>\nSo.";
     const [theirs, ours] = [file, checkpoint].map(
       (one) => one.tokenizer().encode(text, { addSpecialTokens: true }).ids,
     );
@@ -176,6 +177,19 @@ it.each<[string, Training]>([
       expect(found('probabilities', 1)).toBeCloseTo(1 / (1 + Math.exp(3 * (no - yes) - 0.4)), 4);
     }
   }
+  await session.release();
+});
+
+it('ONNX of several labels gives each its own sigmoid', async () => {
+  const adapter = await trainedModel('bert', severalLabels);
+  const session = await InferenceSession.create(join(await exported(adapter, { format: 'onnx' }), 'model.onnx'));
+  const row = (values: readonly number[]) => new Tensor('int64', BigInt64Array.from(values, BigInt), [1, ids.length]);
+  const inputs = { input_ids: row(ids), attention_mask: row(ids.map(() => 1)), token_type_ids: row(ids.map(() => 0)) };
+  const { probabilities } = await session.run(inputs);
+  const expected = decide(await engineLogits({ adapter }, ids), severalLabels.decision ?? null).probabilities;
+  expect([0, 1].map((label) => probabilities?.data[label])).toEqual(
+    Array.from(expected, (share) => expect.closeTo(share, 5)),
+  );
   await session.release();
 });
 

@@ -16,7 +16,7 @@ import { predictTexts } from '../../src-enclave/runs/predict/predict-texts.ts';
 import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
 import { largestDifference } from '../support/golden-models.ts';
 import { longLetters } from '../support/long-letters.ts';
-import { engineLogits, exported, lora, opened, trainedModel, type Training } from './trained-models.ts';
+import { engineLogits, exported, lora, opened, severalLabels, trainedModel, type Training } from './trained-models.ts';
 
 const { CLOISTER_LLAMA_SERVER: llamaServer, CLOISTER_PYTHON: python } = process.env;
 const question = "She didn't take 1250 mg of Metformin.\nWhy?";
@@ -258,6 +258,15 @@ for case in given:
         probabilities: { no: expect.closeTo(no, 4), yes: expect.closeTo(yes, 4) },
       })),
     );
+  });
+
+  it('classify.py gives each of several labels by its own threshold', async () => {
+    const { found, predicted } = await inBoth(await trainedModel('bert', severalLabels), [[one]]);
+    const [no = 0, yes = 0] = predicted.flatMap((own) => (own.kind === 'labels' ? own.probabilities : []));
+    expect(predicted).toMatchObject([{ labels: [0] }]);
+    expect(found).toEqual([
+      { labels: ['no'], probabilities: { no: expect.closeTo(no, 4), yes: expect.closeTo(yes, 4) } },
+    ]);
   });
 
   it('classify.py finds the spans that Cloister finds', async () => {

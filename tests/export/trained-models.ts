@@ -54,7 +54,15 @@ const headed =
 function tokenizerOf(family: string) {
   if (family === 'llama_rope3')
     return { style: 'llama3', chat_template: headed, bos_token: '<|begin_of_text|>', eos_token: '<|eot_id|>' };
-  if (/gemma|phi/.test(family))
+  // Phi-3's tokens swallow the line break after them.
+  if (family === 'phi3')
+    return {
+      style: 'sentencepiece_bpe',
+      chat_template: headed.replaceAll(']\\n', ']<|end|>\\n'),
+      bos_token: '<s>',
+      eos_token: '</s>',
+    };
+  if (family === 'gemma3')
     return { style: 'sentencepiece_bpe', chat_template: headed, bos_token: '<s>', eos_token: '</s>' };
   return { style: 'qwen', chat_template: chatMl, eos_token: '<|im_end|>' };
 }
@@ -89,10 +97,11 @@ async function baseModel(family: string): Promise<string> {
       });
     }
     const { style, ...chat } = tokenizerOf(family);
-    writeFileSync(
-      join(folder, 'tokenizer.json'),
-      readFileSync(fixture('tokenizers', `tiny_${style}_style.tokenizer.json`)),
-    );
+    const tokenizer = json(fixture('tokenizers', `tiny_${style}_style.tokenizer.json`));
+    const flags = { special: true, normalized: false, single_word: false, lstrip: false, rstrip: true };
+    const ofPhi = ['<|end|>', '<|endoftext|>'].map((content, place) => ({ id: 1256 + place, content, ...flags }));
+    const added = [tokenizer['added_tokens'], family === 'phi3' ? ofPhi : []].flat();
+    writeFileSync(join(folder, 'tokenizer.json'), JSON.stringify({ ...tokenizer, added_tokens: added }));
     writeFileSync(
       join(folder, 'tokenizer_config.json'),
       JSON.stringify({ ...chat, tokenizer_class: 'PreTrainedTokenizerFast' }),
@@ -114,6 +123,27 @@ export type Training = {
   readonly sidecar?: Partial<AdapterSidecar>;
   /** Else the family's miniature. */
   readonly base?: string;
+};
+
+export const severalLabels: Training = {
+  pooling: 'pooler',
+  sidecar: {
+    task: 'multi-label',
+    problem_type: 'multi_label_classification',
+    window: 32,
+    maxTokens: 65_536,
+    whole: true,
+  },
+  decision: {
+    schema: 1,
+    rows: 50,
+    scale: 1,
+    finding: null,
+    labels: [
+      { scale: 2, shift: -1, threshold: 0.01 },
+      { scale: 0.5, shift: 2, threshold: 0.99 },
+    ],
+  },
 };
 
 /** The folder of the adapter, which names its base. Call it inside a test. */
