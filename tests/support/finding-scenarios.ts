@@ -11,6 +11,9 @@ import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { besideShared } from '../../src-enclave/training/evaluation/paired.ts';
 import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
 import { writtenMetrics } from '../../src-enclave/training/evaluation/written-metrics.ts';
+import { multiLabelEvaluator } from '../../src-enclave/tasks/multi-label/evaluator.ts';
+import { createRandom } from '../../src-enclave/base/random.ts';
+import { classOf } from '../../src-enclave/model/objectives/objective.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { simulateEvents } from './run-events.ts';
 import { scoredRows } from './scored-rows.ts';
@@ -108,12 +111,44 @@ function writingEvents(): readonly RunEvent[] {
   });
 }
 
+/** A simulation with several labels for each text, the last of them rare. */
+function labelSetEvents(): readonly RunEvent[] {
+  const codes = ['I10', 'E11.9', 'N18.3', 'J44.9', 'Q90.9'];
+  const evaluator = multiLabelEvaluator(codes);
+  const judge = (apart: number) => {
+    const random = createRandom(1, 'codes');
+    const truth = Array.from({ length: 300 }, () =>
+      [...codes.keys()].filter((code) => random.integer(2 + code ** 3) === 0),
+    );
+    const logits = truth.map((own) => codes.map((_, code) => random.normal() + (own.includes(code) ? apart : 0)));
+    const texts = truth.map((own) => ({ ids: [1], typeIds: [], target: { kind: 'labels', labels: own } as const }));
+    return { ...evaluator.judge(logits, texts, evaluator.fitDecision(logits, texts)), texts };
+  };
+  const shared = judge(2.5);
+  const federated = besideWords(shared, judge(2), { test: shared.texts, evaluator });
+  const own = judge(1.5);
+  const alone = {
+    ...own.metrics,
+    ...besideShared(own.said, { ...shared, labels: codes, truth: shared.texts.map(classOf) }),
+  };
+  return simulateEvents({ dataName: 'notes.csv', stepsPerRound: 8, testRows: 300 }).map((event): RunEvent => {
+    if (event.kind === 'started')
+      return { ...event, plan: { ...event.plan, data: { ...event.plan.data, task: 'multi-label', labels: codes } } };
+    if (event.kind === 'result')
+      return { ...event, task: 'multi-label', federated, localOnly: meanMetrics([alone]), centralised: undefined };
+    if (event.kind !== 'evaluation') return event;
+    const ofShared = event.split === 'test' ? federated : judge(0.8 * (event.round ?? 0)).metrics;
+    return { ...event, metrics: event.setting === 'localOnly' ? alone : ofShared, confusion: null };
+  });
+}
+
 export const findingScenarios: readonly Scenario[] = [
   {
     name: 'run-writes',
     place: `#/runs/${id}`,
     state: () => withRun(writingEvents(), 'finished'),
   },
+  { name: 'run-several-labels', place: `#/runs/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   {
     name: 'run-export',

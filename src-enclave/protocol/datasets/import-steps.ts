@@ -7,6 +7,7 @@ import type { ImportFacts, RecordDates } from './import-facts.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
 import { taskSchema } from '../results/run-events.ts';
 import { hasLabelSets, hasPair, hasTarget, specOf, writes } from '../tasks/index.ts';
+import { areLists } from '../tasks/multi-label/label-lists.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 
@@ -254,6 +255,8 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   else if (!writes(task)) {
     if (reading.labels === null) block('too-many-answers', { most: mostLabels });
     else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
+    else if (specOf(task).target.kind === 'class' && areLists(reading.labels.map(({ label }) => label)))
+      block('answer-lists');
     else {
       const alike = new Set(reading.labels.map(({ label }) => label.normalize('NFKC').toLowerCase()));
       const others = reading.labels.length - alike.size;

@@ -149,7 +149,7 @@ export function labelsCard(view: RunView): Html | null {
     const total = hospital.labelCounts.reduce((sum, count) => sum + count, 0);
     return {
       name: hospital.id,
-      note: numbers.count(total),
+      note: numbers.count(hospital.examples),
       parts: hospital.labelCounts.map((count, index) => ({
         style: seriesStyle(index),
         value: total > 0 ? count / total : 0,

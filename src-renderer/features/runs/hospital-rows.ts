@@ -21,8 +21,7 @@ export type HospitalRow = {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
-function shareOf(labelCounts: readonly number[]): number | null {
-  const all = sum(labelCounts);
+function shareOf(labelCounts: readonly number[], all: number): number | null {
   return labelCounts.length === 2 && all > 0 ? (labelCounts[1] ?? 0) / all : null;
 }
 
@@ -45,7 +44,7 @@ export function hospitalRows({ plan, points, summary }: RunRecord): readonly Hos
     ...hospitals.map(({ id, examples, labelCounts }): HospitalRow => ({
       id,
       examples,
-      share: shareOf(labelCounts),
+      share: shareOf(labelCounts, examples),
       comparison: compareWithAlone(together, alone.get(id)),
     })),
     {
@@ -53,6 +52,7 @@ export function hospitalRows({ plan, points, summary }: RunRecord): readonly Hos
       examples: sum(hospitals.map(({ examples }) => examples)),
       share: shareOf(
         Array.from({ length: labels }, (_, label) => sum(hospitals.map((one) => one.labelCounts[label] ?? 0))),
+        sum(hospitals.map(({ examples }) => examples)),
       ),
       comparison: compareWithAlone(together, summary.localOnly),
     },

@@ -10,7 +10,7 @@ type LabelPickProps = { readonly study: StudyView; readonly labels: LabelChoice 
 
 export function LabelPick({ study, labels }: LabelPickProps): ReactElement | null {
   const { t, format } = useTexts();
-  const { matched, foreign, map, choose } = labels;
+  const { matched, foreign, map, mayLeaveOut, choose } = labels;
   if (foreign.length === 0) return null;
   return (
     <div className="stack">
@@ -25,7 +25,7 @@ export function LabelPick({ study, labels }: LabelPickProps): ReactElement | nul
           <Select
             key={label}
             label={label}
-            placeholder={t('studies.agree.pickLabel')}
+            placeholder={t(mayLeaveOut ? 'importing.fields.uses.leave-out' : 'studies.agree.pickLabel')}
             options={study.terms.recipe.labels.map((answer) => ({ id: answer, label: answer }))}
             value={map[label] ?? null}
             onChange={(answer) => choose(label, answer)}

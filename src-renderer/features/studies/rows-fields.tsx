@@ -95,9 +95,10 @@ export function useRows(study: StudyView): Rows {
 }
 
 /** Why the labels of the rows cannot be learned from yet. */
-function useLabelProblem({ isReading, others, foreign, map }: LabelChoice): string | undefined {
+function useLabelProblem({ isReading, others, foreign, map, mayLeaveOut }: LabelChoice): string | undefined {
   const { t, format } = useTexts();
   if (isReading) return t('studies.agree.labelsReading');
+  if (mayLeaveOut) return undefined;
   if (others > 0) return t('studies.agree.labelsHidden', { count: others, labels: format.count(others) });
   return foreign.some((label) => map[label] === undefined) ? t('studies.agree.blockedLabels') : undefined;
 }

@@ -1,7 +1,13 @@
 // Which answer of the study each label of the chosen rows stands for: what is spelt alike is known, a person says the rest.
 
 import { useEffect, useState } from 'react';
-import type { ColumnChoice, ColumnLabels, LabelMap, StudyView } from '../../../src-main/contract/index.ts';
+import {
+  hasLabelSets,
+  type ColumnChoice,
+  type ColumnLabels,
+  type LabelMap,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { sortLabels } from './label-map.ts';
 
@@ -9,6 +15,8 @@ export type LabelChoice = {
   readonly matched: readonly string[];
   /** Those that a person says the answer of. */
   readonly foreign: readonly string[];
+  /** Of several labels for each row, those that are not the study's are left out. */
+  readonly mayLeaveOut: boolean;
   /** How many there are besides that are too long to be shown: texts, perhaps. */
   readonly others: number;
   readonly isReading: boolean;
@@ -45,6 +53,7 @@ export function useLabelMap(
   const sorted = sortLabels(own, ofStudy);
   return {
     ...(ofStudy.length === 0 ? { matched: [], foreign: [] } : sorted),
+    mayLeaveOut: hasLabelSets(terms.recipe.task) && own.some((label) => sorted.matched.includes(label) || label in map),
     others: ofTable?.others ?? 0,
     isReading: table !== null && ofTable === null,
     map: Object.fromEntries(
