@@ -143,7 +143,7 @@ describe('the program with a model hub', () => {
     expect(await refuse(several)).toMatch(/Name the file to use: a\.gguf, b\.gguf\./);
     expect(await refuse(several, '--file', 'b.gguf')).toMatch(/damaged or not what its name says/);
     const other = await startTestHub({ ...files, 'config.json': '{"model_type":"t5"}' });
-    expect(await refuse(other)).toMatch(/supported are: bert, [a-z0-9, -]*llama/);
+    expect(await refuse(other)).toMatch(/supported are: bert, [a-z0-9_, -]*llama/);
     expect(other.requests.filter(({ path }) => path.endsWith('model.safetensors'))).toEqual([]);
     const wrong = await startTestHub(files, { corrupts: new Set(['model.safetensors']) });
     expect(await refuse(wrong)).toMatch(/not what the hub's listing says/);
