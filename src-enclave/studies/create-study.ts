@@ -36,7 +36,7 @@ import { beginFrom } from '../runs/plan/earlier-adapter.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { hasLinearHead } from '../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
-import { writes, expectSupport } from '../protocol/tasks/index.ts';
+import { writes, expectSupport, specOf } from '../protocol/tasks/index.ts';
 import { hasMeanToRead } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 import { recipeOptions } from '../protocol/options/recorded.ts';
@@ -120,7 +120,7 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
     if (chosen.split !== undefined) expectCut(chosen.split.cut, checkpoint.config.layers);
     const classes = chosen.labels.length;
     if (chosen.split) expectSupport(chosen.task, 'split');
-    if (!writes(chosen.task) && classes < 2)
+    if (!writes(chosen.task) && classes < (specOf(chosen.task).target.kind === 'class' ? 2 : 1))
       throw new Failure(
         'option-invalid',
         '--labels is needed: the answers of the study, in order, separated by commas.',

@@ -84,12 +84,16 @@ it('keeps spans on their words through an import', async () => {
   const data = await openStewardData(join(folder, 'home'));
   onTestFinished(() => data.close());
   const answers = questionAnswers();
-  const card = await importFile(data, writeMarkedNotes(folder, 40, ', with the hope that they would be well'), {
-    ...answers,
-    task: answers.task && { ...answers.task, task: 'spans' },
-    permission: { when: 'later' },
-    fields: { columns: { text: 'text', spans: 'answer' } },
-  });
+  const card = await importFile(
+    data,
+    writeMarkedNotes(folder, 40, { ending: ', with the hope that they would be well' }),
+    {
+      ...answers,
+      task: answers.task && { ...answers.task, task: 'spans' },
+      permission: { when: 'later' },
+      fields: { columns: { text: 'text', spans: 'answer' } },
+    },
+  );
   expect(card.labels).toEqual(['Disease', 'Drug', 'NAME']);
   const examples = await data.datasets.someRows(card, 40);
   const marked = examples.flatMap(({ first, annotations = [] }) =>

@@ -10,8 +10,8 @@ const slots = [
   [' and gave ', 'Drug', ['aspirin', 'insulin', 'morphine']],
 ] as const;
 
-/** As `text` and `spans`; returns the file's path. @param ending Of each sentence. */
-export function writeMarkedNotes(folder: string, rows: number, ending = ''): string {
+/** As `text` and `spans`; returns the file's path. `ending` is that of each sentence; `only` the one label to mark. */
+export function writeMarkedNotes(folder: string, rows: number, { ending = '', only = '' } = {}): string {
   const random = createRandom(1, 'marked notes');
   const lines = Array.from({ length: rows }, (_, row) => {
     let text = ' ';
@@ -20,7 +20,7 @@ export function writeMarkedNotes(folder: string, rows: number, ending = ''): str
       for (const [before, label, words] of slots) {
         const start = text.length + before.length;
         text += `${before}${words[random.integer(words.length)]}`;
-        spans.push({ start, end: text.length, label });
+        if (only === '' || label === only) spans.push({ start, end: text.length, label });
       }
       text += ` for ${2 + random.integer(900)} days${ending}. `;
     }

@@ -53,6 +53,8 @@ export function checkData(
     complain('task', `is needed with --data: one of ${taskSchema.options.join(', ')}`);
     return;
   }
+  if (options.labels?.length === 1 && specOf(options.task).target.kind === 'class')
+    complain('labels', 'must be at least two different labels, separated by commas');
   if (options.labelTable !== null && !hasLabelSets(options.task))
     complain('labelTable', 'goes with --task multi-label');
   if ((options.labelTable === null) !== (options.join === null))

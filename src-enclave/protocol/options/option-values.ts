@@ -87,9 +87,8 @@ export const partition = z.string().transform((text, context): PartitionChoice =
 
 export const labels = z.string().transform((text, context): readonly string[] => {
   const values = text.split(',').map((label) => label.trim());
-  if (values.length >= 2 && values.every((label) => label !== '') && new Set(values).size === values.length)
-    return values;
-  return refuse(context, 'must be at least two different labels, separated by commas');
+  if (values.every((label) => label !== '') && new Set(values).size === values.length) return values;
+  return refuse(context, 'must be different labels, separated by commas');
 });
 
 export const targets = z.string().transform((text, context): 'all' | readonly string[] => {

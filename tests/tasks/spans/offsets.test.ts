@@ -30,6 +30,7 @@ describe('a cell of spans', () => {
 
   it('counts a byte order mark where the quotes say so', () => {
     expect(read('asthma today', { ...span(1, 7), text: 'asthma' })).toBe('[asthma](D) today');
+    expect(read('a\r\nb\r\nflu', { ...span(5, 8), text: 'flu' })).toBe('a\r\nb\r\n[flu](D)');
   });
 
   it('has each Chinese character for a word', () => {

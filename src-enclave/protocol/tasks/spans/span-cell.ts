@@ -49,8 +49,6 @@ const countings = (text: string): readonly (readonly Edit[])[] => [
   [],
   undone(countedAsOne(text, /\r\n|[\u{10000}-\u{10FFFF}]/gu)),
   undone(countedAsOne(text, /\r\n/g)),
-  // A byte order mark that was counted.
-  undone([{ start: 0, end: 0, length: 1 }, ...toCodePoints(text)]),
 ];
 
 /** The spans in UTF-16 units, in order, each of whole words and none within another. */
@@ -66,9 +64,12 @@ export function checkedSpans(cell: string, text: string): Checked {
     typeof span.text !== 'string' || bare(span.text) === bare(text.slice(span.start, span.end));
   const fits = (span: Written): boolean => isQuoted(span) && starts.has(span.start) && ends.has(span.end);
   const hasQuotes = written.every((span) => typeof span.text === 'string');
-  const counted = countings(text)
-    .slice(0, hasQuotes ? undefined : -1)
-    .map((edits) => written.map((span) => ({ ...span, ...moved(span, edits) })));
+  // Quotes tell whether a byte order mark was counted.
+  const counted = (hasQuotes ? [0, 1] : [0]).flatMap((mark) =>
+    countings(text).map((edits) =>
+      written.map((span) => ({ ...span, ...moved({ start: span.start - mark, end: span.end - mark }, edits) })),
+    ),
+  );
   const spans =
     counted.find((all) => all.every(fits)) ?? counted.find((all) => all.every(isQuoted)) ?? counted[0] ?? [];
   const remarks = new Set<Remark>();
