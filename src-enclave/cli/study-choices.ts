@@ -16,7 +16,7 @@ import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
 import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
-import { supports } from '../protocol/tasks/index.ts';
+import { supports, hasLabelSets } from '../protocol/tasks/index.ts';
 
 const idOf = (title: string): string =>
   title
@@ -86,6 +86,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
         fitted: arePassesOpen ? ['epochs', ...open] : [...open],
         line: chosen.together === null ? chosen.line : null,
         ...(restarts !== null && restarts > 0 && supports(chosen.task, 'restarts') && { restarts }),
+        ...(restarts !== null && restarts > 0 && hasLabelSets(chosen.task) && { fitsHead: true }),
         startSeconds: deadlineSeconds === null ? null : defaultDeadline.start,
         roundSeconds: deadline === null ? defaultDeadline.rounds : deadlineSeconds,
       },

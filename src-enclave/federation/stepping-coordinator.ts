@@ -124,7 +124,8 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   protected planLength(): void {
     const { stepping } = this.state;
     const length = this.plan.lengthFor(rowsOf(stepping));
-    const headSteps = labelsOf(stepping).length === 0 ? 0 : (this.plan.head?.steps ?? 0);
+    const { head } = this.plan;
+    const headSteps = head && (head.isUnweighed || labelsOf(stepping).length > 0) ? head.steps : 0;
     this.change({
       ...length,
       planned: length.steps,

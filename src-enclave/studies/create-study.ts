@@ -51,6 +51,8 @@ export type StudyChoices = Omit<
   readonly recipe: Omit<Recipe, keyof Reading> & { readonly maxTokens: number | null };
   /** Hospitals train together step by step; what follows from their rows. In rounds unless given. */
   readonly together?: Pick<Steps, 'fitted' | 'restarts'> & {
+    /** The head is fitted first although there are no `restarts`. */
+    readonly fitsHead?: boolean;
     /** Mbit/s of the slowest hospital's line: it may speak for rounds. Null where a person chose steps. */
     readonly line: number | null;
     /** How long the first step waits for hospitals that have not joined; null: until all have. */
@@ -144,14 +146,20 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
       const session = new ModelSession(definition, executor);
       if (from === undefined) await startPrefix(session, checkpoint.tokenizer(), initial);
       // Where nobody chose a learning rate.
-      if (together?.restarts !== undefined && from === undefined && hasLinearHead(definition))
+      if ((together?.fitsHead ?? together?.restarts !== undefined) && from === undefined && hasLinearHead(definition))
         head = await planHeadSteps(session, initial);
     } finally {
       await executor.dispose();
     }
     const adapter = splitParameters(definition.layout, initial);
     const adapterBytes = encodeTensorFrame(null, adapter).length;
-    const { line, startSeconds = null, roundSeconds = null, ...length } = together ?? { fitted: [], line: null };
+    const {
+      line,
+      fitsHead: _fitsHead,
+      startSeconds = null,
+      roundSeconds = null,
+      ...length
+    } = together ?? { fitted: [], line: null };
     const isTooSlow =
       line !== null && studyProposal({ ...rest, adapterBytes }, length.fitted, line).together === 'rounds';
     const passes = rest.rounds * recipe.epochs;

@@ -44,7 +44,6 @@ it.each([
   ['train', '--epsilon 8 --labels E11,I10,J45'],
   ['train', '--shielded --epochs 1'],
   ['simulate', '--hospitals 3 --partition dirichlet:0.5'],
-  ['simulate', '--hospitals 3 --no-local --together steps --aggregate secure'],
   ['simulate', '--hospitals 3 --no-local --together steps --epsilon 8'],
   ['simulate', '--hospitals 3 --no-local --rounds 4 --epochs 3 --together rounds --head-learning-rate 0.05'],
   ['simulate', '--hospitals 2 --no-local --method split --rounds 1 --epochs 1'],
@@ -53,6 +52,15 @@ it.each([
   expect(federated?.byLabel?.map(({ label }) => label)).toEqual(['E11', 'I10', 'J45']);
   // Giving all labels to every row reaches 0.68.
   expect(federated?.microF1).toBeGreaterThan(0.8);
+});
+
+it.each(['mean', 'secure'])('fits the head first where hospitals train in steps, combined as %s', async (rule) => {
+  // With the few steps of one pass alone, it learns next to nothing.
+  const { federated } = await resultOf(
+    'simulate',
+    `--model tiny --hospitals 3 --no-local --partition dirichlet:0.3 --together steps --rounds 1 --epochs 1 --batch 64 --aggregate ${rule}`,
+  );
+  expect(federated?.microF1).toBeGreaterThan(0.9);
 });
 
 it('is measured again, reported and put to use with the thresholds that training chose', async () => {

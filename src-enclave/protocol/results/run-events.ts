@@ -80,6 +80,8 @@ export const headStepsSchema = z.strictObject({
   /** On half the squares of its weights, beside a loss that is summed over all rows. */
   penalty: z.number().nonnegative(),
   tensors: z.array(z.string().max(400)).min(1).max(8),
+  /** No label weighs more than another, so hospitals need not tell how many rows have each. */
+  isUnweighed: z.literal(true).optional(),
 });
 export type HeadSteps = z.infer<typeof headStepsSchema>;
 

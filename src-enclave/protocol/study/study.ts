@@ -81,7 +81,7 @@ const stepsSchema = z.strictObject({
    * go on as they began.
    */
   restarts: z.int().min(1).max(10).optional(),
-  /** Absent: the head is trained with the adapter from the first step on. It needs `restarts`, for how many rows have each label. */
+  /** Absent: the head is trained with the adapter from the first step on. To weigh labels it needs `restarts`, for their counts. */
   head: headStepsSchema.optional(),
   /** Learning rates of tensors that do not have the recipe's `learningRate`. */
   rates: z.record(line, z.number().positive()),

@@ -73,7 +73,14 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
   return [
     ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
     ['passes', steps && !dpSgd && morePasses(recipe, steps, rounds)],
-    ['first', steps?.head && sentence('terms.headSteps', { steps: steps.head.steps, rows: mostHeadRows })],
+    [
+      'first',
+      steps?.head &&
+        sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
+          steps: steps.head.steps,
+          rows: mostHeadRows,
+        }),
+    ],
     ['adapter', optionClauses('adapter', recipe)],
     // How many rows are in a step is said with the passes.
     ['training', optionClauses('training', { ...recipe, batch: null })],

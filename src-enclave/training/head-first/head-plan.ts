@@ -4,6 +4,7 @@ import { expectDefined } from '../../base/expect.ts';
 import type { HeadSteps } from '../../protocol/results/run-events.ts';
 import type { ModelSession } from '../model-session.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
+import { classesOf, targetKindOf } from '../../model/model-definition.ts';
 
 const steps = 60;
 /** Adam moves every weight by about its rate, and so a logit by the rate times the L1 norm of a vector: by this much. */
@@ -20,7 +21,8 @@ export async function planHeadSteps(session: ModelSession, initial: Float32Array
   const [vector] = await session.vectors([{ ids, typeIds: [], target: classTarget(0) }], initial);
   const norm = expectDefined(vector, 'vector').reduce((sum, value) => sum + Math.abs(value), 0);
   const rate = Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm)));
+  const [penalty, tensors] = [(spreadTimesRate / rate) ** 2, [...headParameterNames]];
   // Each of several labels is a regression of its own.
-  const classes = head.kind === 'classification' && !head.isMultiLabel ? head.classes : 1;
-  return { steps, rate, penalty: (spreadTimesRate / rate) ** 2 / classes, tensors: [...headParameterNames] };
+  if (targetKindOf(head) === 'labels') return { steps, rate, penalty, tensors, isUnweighed: true };
+  return { steps, rate, penalty: penalty / classesOf(head), tensors };
 }

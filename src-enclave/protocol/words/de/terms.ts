@@ -45,6 +45,7 @@ export const terms = {
   dpBatches: '32 bis 512 Menschen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
   headSteps:
     '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen. Alle Krankenhäuser erfahren ungefähr, wie selten jedes Label in den Zeilen aller ist',
+  headStepsUnweighed: '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen',
   leavesRound: 'je Runde: der Adapter ({{size, bytes}}), aus wie vielen Beispielen er lernte und der mittlere Verlust',
   leavesNoisyRound:
     'je Runde: der Adapter ({{size, bytes}}), mit Rauschen, das jeden Menschen verbirgt, und aus wie vielen Beispielen er lernte',

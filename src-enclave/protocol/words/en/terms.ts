@@ -46,6 +46,7 @@ export const terms = {
   dpBatches: '32 to 512 people at a time; passes over them in a round: {{epochs}}',
   headSteps:
     '{{steps}} steps more of the head alone, each over up to {{rows}} of your rows. All hospitals are told roughly how rare each label is among the rows of all',
+  headStepsUnweighed: '{{steps}} steps more of the head alone, each over up to {{rows}} of your rows',
   leavesRound: 'each round: the adapter ({{size, bytes}}), how many examples it learned from, and the mean loss',
   leavesNoisyRound:
     'each round: the adapter ({{size, bytes}}), with noise that hides each person, and how many examples it learned from',
