@@ -57,10 +57,10 @@ async function labelReader(
 ) {
   const samples = new Map<string, string[]>();
   for await (const { fields, row } of readRecords(path, options, { signal })) {
-    // Texts are not held: what is that long is no list of labels.
     for (const [name, cell] of fields) {
       const cells = samples.get(name) ?? [];
       samples.set(name, cells);
+      // What is that long is no list of labels.
       if (cell.trim() !== '' && cell.length < 2000) cells.push(cell.trim());
     }
     if (row >= sampledRows) break;
@@ -72,7 +72,7 @@ async function labelReader(
   const columns = chosen.map((column) => {
     const cells = samples.get(column) ?? [];
     const ticks = cells.filter((cell) => yes.test(cell) || no.test(cell)).length;
-    const isTicked = chosen.length > 1 ? 2 * ticks > cells.length : false;
+    const isTicked = chosen.length > 1 ? 2 * ticks > cells.length : ticks > 0 && ticks === cells.length;
     // Beside other columns of codes, each holds one.
     const hasCommas = chosen.length === 1 && partAtCommas(cells);
     if (hasCommas) notes.push(noteOf('labels-commas', { column }));

@@ -22,7 +22,7 @@ export async function planHeadSteps(session: ModelSession, initial: Float32Array
   const norm = expectDefined(vector, 'vector').reduce((sum, value) => sum + Math.abs(value), 0);
   const rate = Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm)));
   const [penalty, tensors] = [(spreadTimesRate / rate) ** 2, [...headParameterNames]];
-  // Each of several labels is a regression of its own.
-  if (targetKindOf(head) === 'labels') return { steps, rate, penalty, tensors, isUnweighed: true };
+  // Each of several labels is a regression of its own; held-out rows of CodiEsp chose the factor.
+  if (targetKindOf(head) === 'labels') return { steps, rate, penalty: 2 * penalty, tensors, isUnweighed: true };
   return { steps, rate, penalty: penalty / classesOf(head), tensors };
 }

@@ -84,6 +84,10 @@ it.each<readonly [string, () => Promise<TaskDataset>]>([
   expect(dataset.notes).toContainEqual(expect.objectContaining({ code: 'labels-none', args: { count: 3 } }));
 });
 
+it('takes one column of yes and no for one label', async () => {
+  expect((await load(ticked('1', '0'), { label: 'I10' })).labels).toEqual(['I10']);
+});
+
 it('keeps a comma within a label where semicolons part them', async () => {
   const { labels } = await load(inCells((own) => own.map((code) => `${code}, chronic`).join(';')));
   expect(labels).toEqual(codes.map((code) => `${code}, chronic`));
