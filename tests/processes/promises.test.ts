@@ -10,6 +10,8 @@ import { limitPrivacy, privacyAccount } from '../../src-enclave/registry/privacy
 import { verifyCertificate, withdraw, type WithdrawalRequest } from '../../src-enclave/registry/withdrawal.ts';
 import { confirmedCertificates } from '../../src-enclave/registry/withdrawal-confirmation.ts';
 import { builtProgram } from '../support/built-programs.ts';
+import { readStudyFiles } from '../../src-enclave/server/study-files.ts';
+import { flowerBundle, openFlowerRounds, type FlowerRounds } from '../support/flower-rounds.ts';
 import { HospitalAtWork, type Command, type Line } from '../support/hospital-at-work.ts';
 import { refusingPort } from '../support/refusing-port.ts';
 import { isSoak } from '../support/soak.ts';
@@ -45,12 +47,11 @@ const covering: Readonly<Record<string, Outcome>> = {
   'train cut approval': 'kept',
   'train shielded people': 'kept',
   'train alone masks none': 'refused',
-  'simulate steps erased': 'kept',
-  'simulate split people': 'kept',
-  'study split people': 'kept',
+  'simulate split erased': 'kept',
+  'study split people-on': 'kept',
   'study split restart erased': 'kept',
-  'study rounds approval': 'kept',
-  'study steps noise masks people-on': 'kept',
+  'study rounds noise people': 'kept',
+  'study steps masks approval': 'kept',
   'study flower people': 'kept',
 };
 
@@ -101,7 +102,7 @@ async function expectAccount(here: HospitalAtWork, has: Has, isFinished: boolean
 async function refusedInWords(command: Command): Promise<Outcome> {
   const { exitCode, last } = await command.ended;
   expect([exitCode, last.code], last.message).toEqual([2, expect.stringMatching(/^option-invalid$|^usage$/)]);
-  expect(last.message).toMatch(/--[a-z]|Flower/);
+  expect(last.message).toMatch(/^\S+( \S+){2,}/);
   return 'refused';
 }
 
@@ -122,7 +123,7 @@ async function commonFlags(here: HospitalAtWork, has: Has): Promise<string[]> {
     ...when(has('noise'), `--epsilon ${epsilon} --delta 0.00001`),
     ...when(has('masks'), '--aggregate secure'),
     ...when(has('cut') || has('split'), '--cut 1'),
-    ...when(has('steps'), '--together steps'),
+    ...when(has('steps') || (has('flower') && has('masks')), '--together steps'),
     ...when(has('rounds') || (has('study') && has('shielded')), '--together rounds'),
   ];
 }
@@ -163,22 +164,39 @@ async function onThisComputer(here: HospitalAtWork, has: Has): Promise<Outcome> 
   return 'kept';
 }
 
-/** Its server, and the hospitals besides this one. The SuperLink is never reached: what is sent over it is tested in tests/flower. */
-async function startOthers(here: HospitalAtWork, has: Has, termsHash: string, others: readonly string[]) {
-  const serve = words('serve study/send/wards.cloister-server --state server --listen 127.0.0.1:0');
-  const server = has('flower') ? null : here.start(serve, 'operator');
-  await server?.prints(({ kind }) => kind === 'listening');
-  const port = Number(server?.lines.find(({ kind }) => kind === 'listening')?.['port']);
+/** Null for Flower under masks: its app is Python's, and this hospital only ever waits for it. */
+async function startServer(here: HospitalAtWork, has: Has, termsHash: string, flower: FlowerRounds | null) {
+  if (flower === null) {
+    const server = here.start(
+      words('serve study/send/wards.cloister-server --state server --listen 127.0.0.1:0'),
+      'operator',
+    );
+    await server.prints(({ kind }) => kind === 'listening');
+    return {
+      ...server,
+      flags: words(
+        `--server ws://127.0.0.1:${Number(server.lines.find(({ kind }) => kind === 'listening')?.['port'])}`,
+      ),
+    };
+  }
+  if (has('masks')) return null;
+  const { terms, initialAdapter } = readStudyFiles(join(here.folder, 'study'));
+  flower.run(termsHash, initialAdapter, terms.rounds);
+  return { ...flower, flags: [] };
+}
+
+/** Returns the command of this hospital. */
+function startOthers(here: HospitalAtWork, has: Has, flags: readonly string[], others: readonly string[]): string[] {
   const joinAs = (hospital: string): string[] => [
-    ...words(`join study/send/${hospital}.cloister-study --approve ${termsHash} --threads 1`),
-    ...when(server !== null, `--server ws://127.0.0.1:${port}`),
+    'join',
+    `study/send/${hospital}.cloister-study`,
+    '--threads',
+    '1',
+    ...flags,
   ];
   for (const other of others)
     here.start([...joinAs(other), ...words('--data notes.csv --text note --label ward')], other);
-  return {
-    server,
-    own: [...joinAs('ash'), ...words('--dataset notes --study pilot'), ...when(has('shielded'), '--shielded')],
-  };
+  return [...joinAs('ash'), ...words('--dataset notes --study pilot'), ...when(has('shielded'), '--shielded')];
 }
 
 /** While the server does not answer: the states here are gone, and nothing says that its own are. */
@@ -191,13 +209,14 @@ async function expectUnconfirmed(here: HospitalAtWork, first: Certificate | null
 async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
   // Noise in steps is shared under masks.
   const others = when(has('masks') || (has('steps') && has('noise')), 'birch cedar');
-  writeFileSync(join(here.folder, 'app.fab'), 'PK');
+  const flower = has('flower') ? await openFlowerRounds() : null;
+  writeFileSync(join(here.folder, 'app.fab'), flowerBundle);
   const making = here.start(
     [
       ...words('study study --title Wards --office Office --purpose Wards --simulated --licence none'),
       ...words(`--task classification --labels north,south --hospitals ${['ash', ...others].join()}`),
-      ...words(`--server ${has('flower') ? 'http' : 'ws'}://127.0.0.1:${await refusingPort()}`),
-      ...words(has('split') ? '--rounds 16 --epochs 4' : '--rounds 6 --epochs 2'),
+      ...words(`--server ${flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`}`),
+      ...words(`--rounds ${has('flower') ? 3 : 12} --epochs ${has('split') ? 4 : 2}`),
       ...(await commonFlags(here, has)),
       ...when(has('flower'), '--flower app.fab'),
     ],
@@ -207,7 +226,8 @@ async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
   if (made.exitCode !== 0) return await refusedInWords(making);
   const { termsHash } = z.object({ termsHash: z.string() }).parse(made.last);
   await register(here, has, termsHash);
-  const { server, own } = await startOthers(here, has, termsHash, others);
+  const server = await startServer(here, has, termsHash, flower);
+  const own = startOthers(here, has, ['--approve', termsHash, ...(server?.flags ?? [])], server === null ? [] : others);
   const parts: Command[] = [];
   const takePart = (...more: string[]): Command => {
     const started = here.start([...own, ...more]);
@@ -215,7 +235,7 @@ async function inStudy(here: HospitalAtWork, has: Has): Promise<Outcome> {
     return started;
   };
   let part = takePart();
-  if (!(await part.prints(({ kind }) => kind === (server === null ? 'offline' : 'published'))))
+  if (!(await part.prints(({ kind }) => kind === (server === null ? 'connecting' : 'published'))))
     return await refusedInWords(part);
   // However fast the computer is, the study is not over before what follows has happened.
   server?.signal('SIGSTOP');

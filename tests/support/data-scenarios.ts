@@ -215,6 +215,15 @@ export const dataScenarios: readonly Scenario[] = [
     state: () => withData({ registered: [datasetEntry()], certificates: [certificate()] }),
   },
   {
+    name: 'withdraw-unconfirmed',
+    place: '#/withdraw/discharge-letters-2021-24',
+    state: () => {
+      const open = certificate();
+      open.certificate.fromNowOn.hiddenStates = [{ run: 'study-wards-ash', isDeleted: false }];
+      return withData({ registered: [datasetEntry()], certificates: [open] });
+    },
+  },
+  {
     name: 'activity-audit',
     place: '#/activity',
     state: () =>

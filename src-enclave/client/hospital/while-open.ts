@@ -12,6 +12,7 @@ import type { InvitationBody } from '../../protocol/study/study.ts';
 import { expectRegistered } from '../../registry/permission.ts';
 import { suitingArithmetic } from '../../runs/compute/model-computing.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
+import { areVoided, hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import type { DataQuestions } from './data-questions.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { openHospitalModel, type HospitalModel } from './hospital-model.ts';
@@ -67,6 +68,9 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
   expectRegistered(terms, job.data.dataset);
   const folder = await HospitalFolder.open(job.folder, checked, new Date());
   try {
+    const states = join(folder.path, hiddenStatesFolder);
+    // Those of withdrawn rows do not wait for the server to be reached.
+    if (areVoided(states)) await removeParts(states);
     // Before it is kept.
     privacyHere(terms, job);
     const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms: terms.recipe.privacy });
