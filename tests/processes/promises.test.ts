@@ -43,11 +43,9 @@ const all = Object.entries(ways).flatMap(([command, own]) =>
 type Outcome = 'kept' | 'refused';
 
 const covering: Readonly<Record<string, Outcome>> = {
-  'train alone windows noise restart none': 'kept',
-  'train cut approval': 'kept',
-  'train shielded people': 'kept',
+  'train cut windows noise restart none': 'kept',
   'train alone masks none': 'refused',
-  'simulate split erased': 'kept',
+  'simulate shielded people': 'kept',
   'study split people-on': 'kept',
   'study split restart erased': 'kept',
   'study rounds noise people': 'kept',
