@@ -164,6 +164,7 @@ export function sentencesOfStudyPage(
   return [
     `Trained until ${longDayOf(finishedAtMs)}. Page made on ${longDayOf(nowMs)} with Cloister ${version}, from what it wrote down.`,
     `${progress.rounds.at(-1)?.hospitals} hospitals trained together in ${progress.rounds.length} of ${terms.rounds} rounds.`,
+    `Rounds that learned from this hospital’s rows: ${progress.rounds.length}; passes over them: ${progress.rounds.length * recipe.epochs}.`,
     `${agreement.fileName}: ${count(agreement.trainRows)} rows to learn from, ${count(agreement.testRows)} to test with, which it never learned from.`,
     `${bytes(relayTotal)} left this computer, all sealed for the study’s server. 0 bytes of them were rows.`,
     `${model.name} ${model.sha256}`,

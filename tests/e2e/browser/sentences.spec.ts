@@ -184,6 +184,21 @@ test('every number on the page for colleagues of a study is that of its record',
   const adapterHash = 'a'.repeat(64);
   const events: readonly HospitalEvent[] = [
     { kind: 'verified', proof, isAgain: false },
+    ...rounds.flatMap(({ round }): HospitalEvent[] => [
+      {
+        kind: 'step',
+        round,
+        step: 1,
+        steps: 1,
+        passes: study.terms.recipe.epochs,
+        loss: 1,
+        learningRate: 1,
+        gradientNorm: 1,
+        tokens: 1,
+        seconds: 1,
+      },
+      { kind: 'contributed', round, examples: 1, loss: 1 },
+    ]),
     ...rounds.map(({ round, hospitals, loss }) => ({
       kind: 'published' as const,
       round,
