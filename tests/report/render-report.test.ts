@@ -232,7 +232,7 @@ describe('renderReport', () => {
     const page = renderReport(events);
     expect(page).toContain('perplexity is 1,515 together, 1,508 for a hospital');
     expect(page).toMatch(/<td class="number">\+6\.41<\/td>/u);
-    expect(page).not.toContain('Learning rate, head');
+    expect(page).not.toContain('Learning rate of the head');
   });
 
   it('has no loss of a round in which hospitals told none', () => {

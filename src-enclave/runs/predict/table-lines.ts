@@ -10,37 +10,9 @@ import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
 import type { Cell } from './table-formats.ts';
 import { labelsCell, trueLabels } from './label-lines.ts';
+import { wordsOf } from '../../protocol/words/sentence.ts';
 
-const words = {
-  en: {
-    row: 'row',
-    id: 'id',
-    label: 'label',
-    answer: 'answer',
-    passage: 'passage',
-    truth: 'true label',
-    note: 'note',
-    span: ['start', 'end', 'label', 'text', 'probability'],
-    noSpan: 'nothing found',
-    empty: 'not answered: no text',
-    'too-long': 'not answered: longer than the model can read',
-    truncated: 'only the beginning was read',
-  },
-  de: {
-    row: 'Zeile',
-    id: 'Kennung',
-    label: 'Antwort',
-    answer: 'Antwort',
-    passage: 'Textstelle',
-    truth: 'wahre Antwort',
-    note: 'Hinweis',
-    span: ['Anfang', 'Ende', 'Label', 'Text', 'Wahrscheinlichkeit'],
-    noSpan: 'nichts gefunden',
-    empty: 'nicht beantwortet: kein Text',
-    'too-long': 'nicht beantwortet: länger, als das Modell lesen kann',
-    truncated: 'nur der Anfang wurde gelesen',
-  },
-} as const;
+const words = wordsOf('table');
 
 type Column = readonly [head: string, cell: (row: NewRow, prediction: Prediction) => Cell];
 
@@ -57,7 +29,7 @@ export function predictionTable(model: ModelFacts, given: PredictedColumns, lang
     return { heads: headsOf(columns), linesOf: (row, said) => [cellsOf(columns, row, said)] };
   const say = words[language];
   const [first, last] = [columns.slice(0, given.id === null ? 1 : 2), columns.slice(-1)];
-  const own = [...say.span, ...(given.label === null ? [] : [say.truth])];
+  const own = [...Object.values(say.span), ...(given.label === null ? [] : [say.truth])];
   return {
     heads: [...headsOf(first), ...own, ...headsOf(last)],
     linesOf: (row, said) => {

@@ -119,3 +119,18 @@ export const predicted = {
   otherLength: 'Diese Texte haben etwa {{tokens}} Token; die des Trainings hatten etwa {{trainedTokens}}.',
   alike: 'In Wörtern und Länge gleichen die Texte denen des Trainings.',
 };
+
+export const table = {
+  row: 'Zeile',
+  id: 'Kennung',
+  label: 'Antwort',
+  answer: 'Antwort',
+  passage: 'Textstelle',
+  truth: 'wahre Antwort',
+  note: 'Hinweis',
+  span: { start: 'Anfang', end: 'Ende', label: 'Label', text: 'Text', probability: 'Wahrscheinlichkeit' },
+  noSpan: 'nichts gefunden',
+  empty: 'nicht beantwortet: kein Text',
+  'too-long': 'nicht beantwortet: länger, als das Modell lesen kann',
+  truncated: 'nur der Anfang wurde gelesen',
+};

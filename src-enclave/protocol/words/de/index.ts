@@ -9,7 +9,7 @@ import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
 import { terms } from './terms.ts';
 import { finding, verdict } from './findings.ts';
-import { numbers, cases, labels, written, calibration, predicted } from './figures.ts';
+import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
 import { sourceKinds } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { recovery } from './recovery.ts';
@@ -33,6 +33,7 @@ export const de: Texts<Catalogue> = {
   recovery,
   refusals,
   sourceKinds,
+  table,
   terms,
   values,
   verdict,

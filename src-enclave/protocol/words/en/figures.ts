@@ -122,3 +122,19 @@ export const predicted = {
     'These texts have about {{tokens}} tokens; those that the model was trained on had about {{trainedTokens}}.',
   alike: 'In words and length, the texts are like those that it was trained on.',
 } as const;
+
+/** The table that `predict` writes. */
+export const table = {
+  row: 'row',
+  id: 'id',
+  label: 'label',
+  answer: 'answer',
+  passage: 'passage',
+  truth: 'true label',
+  note: 'note',
+  span: { start: 'start', end: 'end', label: 'label', text: 'text', probability: 'probability' },
+  noSpan: 'nothing found',
+  empty: 'not answered: no text',
+  'too-long': 'not answered: longer than the model can read',
+  truncated: 'only the beginning was read',
+} as const;
