@@ -140,6 +140,11 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
   };
   const isLearnedFrom = kind !== 'evaluate';
   const related = relatedIn(data);
+  const learnerOf = (name: string) => ({
+    dataset,
+    run: name,
+    ...(datasets.placeOf(name)?.hasOwnAccount !== true && { related }),
+  });
   /** Steps by party, as far as this opening knows. */
   const paid = new Map<string, number>();
   let lastBegun = 0;
@@ -192,16 +197,16 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
       if (run !== null) expectNotStopped(data, run, request);
     },
     expectBudget: async (planned) => {
-      if (run !== null && isLearnedFrom) await expectBudgetFor(log, { dataset, run, related }, planned);
+      if (run !== null && isLearnedFrom) await expectBudgetFor(log, learnerOf(run), planned);
     },
     spend: async (learning) => {
       if (run === null || !isLearnedFrom) return;
-      const learner = { dataset, run, related };
       // Without noise, a budget that is set meanwhile is looked for every few seconds.
       const [party, steps] =
         learning === null ? ['', Math.floor(nowMs() / budgetLookMs)] : [learning.party, learning.steps];
       const before = paid.get(party);
       if (before !== undefined && steps <= before) return;
+      const learner = learnerOf(run);
       // The others of a study would wait for one that cannot go on to the end.
       if (kind === 'join' && before === undefined && !(await hasPaid(log, run)))
         await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);

@@ -27,6 +27,7 @@ import { misreadWarning } from './misreadings.ts';
 import { rowsOf } from './card-facts.ts';
 
 const versionRow = z.object({ state: datasetStateSchema, card: z.string() });
+const yesOrNo = z.number().transform((answer) => answer === 1);
 const useRow = datasetUseSchema.omit({ models: true });
 
 export type RegisteredVersion = { readonly card: DatasetCard; readonly state: z.infer<typeof datasetStateSchema> };
@@ -66,10 +67,13 @@ const usePlace = z.object({
   kind: datasetUseSchema.shape.kind,
   /** Null for what was used before this was written down. */
   folder: z.string().nullable(),
-  hasEnded: z.number().transform((answer) => answer === 1),
+  hasEnded: yesOrNo,
+  /** It began in a release in which no datasets shared a privacy account. */
+  hasOwnAccount: yesOrNo,
 });
 export type UsePlace = z.infer<typeof usePlace>;
-const places = 'select run, study, kind, folder, ended_at_ms is not null as hasEnded from dataset_use';
+const places = `select run, study, kind, folder, ended_at_ms is not null as hasEnded, has_own_account as hasOwnAccount
+  from dataset_use`;
 
 export class DatasetRegistry {
   readonly #vault: Pick<Vault, 'database' | 'content'>;

@@ -62,4 +62,12 @@ export const migrations: readonly Migration[] = [
   create table account_entry (place integer primary key, hash text not null unique, event text not null);
 `,
   },
+  // Runs that began before datasets about the same people had one account go on under the budget of their own dataset alone.
+  {
+    version: 7,
+    sql: `
+  alter table dataset_use add column has_own_account integer not null default 0;
+  update dataset_use set has_own_account = 1;
+`,
+  },
 ];

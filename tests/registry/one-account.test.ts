@@ -98,6 +98,11 @@ it('is one for datasets with people or texts in common, also after the first was
   await train(data, 'strangers');
   await register(data, 'same-texts', rekeyed(rows.slice(0, 60)));
   await expect(train(data, 'same-texts')).rejects.toThrow(/with the same people as first\) does not last/);
+  // As the migration marks a run that an earlier release began.
+  data.vault.database.run(`update dataset_use set has_own_account = 1 where dataset = 'same-texts'`);
+  const earlier = await datasetAccess(data, nowMs)({ dataset: 'same-texts', study: 'pilot', kind: 'train' });
+  await earlier.begin({ run: data.datasets.usesOf('same-texts')[0]?.run ?? '', folder: null, isResumed: true });
+  await earlier.expectBudget(null);
 
   await data.log.use(
     async (log) => await withdraw({ scope: 'dataset', dataset: 'first' }, { ...data, log, hospital: 'Ash', nowMs }),
