@@ -150,7 +150,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
         dataset={data.dataset}
         hospitals={isSimulation ? (fields.hospitals ?? initial.hospitals) : 1}
         adapter={fields.adapter ?? initial.adapter}
-        isSplit={isSimulation && fields.method?.kind === 'split'}
+        method={isSimulation ? (fields.method ?? initial.method) : null}
         value={fields.epsilon ?? null}
         onChange={setEpsilon}
       />

@@ -1,6 +1,7 @@
 // Whether noise hides the people in the rows of a run.
 
 import type { ReactElement } from 'react';
+import { fewestInSum } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
@@ -13,13 +14,14 @@ type PeopleCardProps = {
   readonly dataset: string | null;
   readonly hospitals: number;
   readonly adapter: string;
-  readonly isSplit: boolean;
+  /** Null: all rows are in one place. */
+  readonly method: { readonly kind: string; readonly isMasked?: boolean | undefined } | null;
   /** ε; null: no noise. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
 };
 
-export function PeopleCard({ dataset, hospitals, adapter, isSplit, value, onChange }: PeopleCardProps): ReactElement {
+export function PeopleCard({ dataset, hospitals, adapter, method, value, onChange }: PeopleCardProps): ReactElement {
   const { t, format } = useTexts();
   const registered = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset)?.card ?? null);
   const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample) ?? null);
@@ -27,7 +29,8 @@ export function PeopleCard({ dataset, hospitals, adapter, isSplit, value, onChan
   const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
   const rows = registered === null ? sample?.train : registered.rows.train;
   const people = rows === undefined ? null : Math.min(rows, registered?.statistics.people || rows);
-  const noise = isSplit || hospitals === 1 ? 'once' : 'each';
+  const isShared = method?.isMasked === true && hospitals >= fewestInSum;
+  const noise = method === null || method.kind === 'split' ? 'once' : isShared ? 'shares' : 'each';
   return (
     <Card title={t('privacy.choice.title')}>
       <div className="stack">
