@@ -93,7 +93,7 @@ describe('cloister doctor', () => {
     setProxies({});
     const { exitCode, text } = await doctor('--server', `ws://127.0.0.1:${await refusingPort()}`);
     expect(exitCode).toBe(2);
-    expect(text).toMatch(/^FAILED {7}Server: 127\.0\.0\.1:\d+ cannot be reached/m);
+    expect(text).toMatch(/^FAILED {7}Server: 127\.0\.0\.1:\d+ refuses: nothing listens/m);
     expect(text).toMatch(/\nFailed: Server\. /);
   });
 
