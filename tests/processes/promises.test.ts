@@ -101,6 +101,8 @@ async function refusedInWords(command: Command): Promise<Outcome> {
   const { exitCode, last } = await command.ended;
   expect([exitCode, last.code], last.message).toEqual([2, expect.stringMatching(/^option-invalid$|^usage$/)]);
   expect(last.message).toMatch(/^\S+( \S+){2,}/);
+  // A flag that was misspelt here would pass for a refusal; who trains alone has no sum to mask.
+  expect(last.message).not.toMatch(/unknown option '(?!--aggregate')/);
   return 'refused';
 }
 
@@ -138,7 +140,7 @@ async function onThisComputer(here: HospitalAtWork, has: Has): Promise<Outcome> 
     ),
     ...(await commonFlags(here, has)),
     ...when(has('split'), '--method split'),
-    ...when(has('shielded'), '--shielded'),
+    ...when(has('shielded'), has('train') ? '--shielded' : '--method shielded'),
   ]);
   if (!(await run.prints(learns))) return await refusedInWords(run);
   if (has('restart')) {
