@@ -28,6 +28,7 @@ export class FramesTransport implements Transport {
   #run: string | null = null;
   #arrived: Uint8Array[] = [];
   #sent: Uint8Array[] = [];
+  #hasAnswered = false;
   #isClosed = false;
 
   constructor(node: FlowerNode) {
@@ -54,8 +55,10 @@ export class FramesTransport implements Transport {
 
   async #answer(): Promise<void> {
     if (this.#taken === null) return;
-    await this.#node.answer(this.#taken, { arrays: arraysOf(this.#sent) });
-    [this.#taken, this.#sent] = [null, []];
+    // The first message may be one that an earlier connection began to answer, and a SuperLink drops second answers: the join waits.
+    const frames = this.#hasAnswered ? this.#sent.splice(0) : [];
+    await this.#node.answer(this.#taken, { arrays: arraysOf(frames) });
+    [this.#taken, this.#hasAnswered] = [null, true];
   }
 
   async #pull(signal: AbortSignal): Promise<void> {

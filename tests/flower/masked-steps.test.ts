@@ -81,7 +81,7 @@ async function takePart(id: string, link: SuperLinkInMemory, folder: string): Pr
   }
 }
 
-it('end with the adapter of the own server, though a message is lost and the app is started again', async () => {
+it('end with the adapter of the own server, though an answer is cut and the app is started again', async () => {
   const folder = temporaryFolder();
   const [database, ownDatabase] = [StudyDatabase.open(join(folder, 'app')), StudyDatabase.open(join(folder, 'own'))];
   const opening = { terms, initialAdapter, folder, policyVersion: 0, clock: systemClock };
@@ -116,7 +116,7 @@ it('end with the adapter of the own server, though a message is lost and the app
       if (isLost || stepping?.step !== 2) continue;
       isLost = true;
       link.fault = (call, when) => {
-        if (call !== 'pull-messages' || when !== 'after') return;
+        if (call !== 'push-messages' || when !== 'after') return;
         link.fault = () => {};
         cut();
       };
