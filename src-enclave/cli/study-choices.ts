@@ -9,7 +9,7 @@ import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
 import { parseTrainOptions, parse } from './parse-options.ts';
-import { defaultCombining, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
+import { defaultAggregation, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
@@ -67,7 +67,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
   const { open, restarts } = training;
   const hospitals = chosen.hospitals.split(',').map((name) => name.trim());
   const together = chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : 'steps');
-  const aggregation = ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultCombining : 'fedavg');
+  const aggregation = ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg');
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
   const split = cut === null ? null : { cut, format: chosen.states, noise: chosen.noise };

@@ -18,7 +18,7 @@ export type MessageOf<Kind extends FederationMessage['kind']> = Extract<Federati
 
 export abstract class CommonCoordinator<State extends CoordinatorState = CoordinatorState> {
   protected readonly clock: Clock;
-  protected readonly combining: AggregationRule | undefined;
+  protected readonly aggregation: AggregationRule | undefined;
   /** Who joined since this process started: connections do not survive it. */
   protected readonly joined = new Set<string>();
   protected outbox: Outbox;
@@ -26,11 +26,11 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   #adapter: NamedTensors;
 
   constructor(
-    { clock, combining, initialAdapter }: Pick<CoordinatorOptions, 'clock' | 'combining' | 'initialAdapter'>,
+    { clock, aggregation, initialAdapter }: Pick<CoordinatorOptions, 'clock' | 'aggregation' | 'initialAdapter'>,
     state: State,
   ) {
     this.clock = clock;
-    this.combining = combining;
+    this.aggregation = aggregation;
     this.outbox = new Outbox(state.participants, []);
     this.#state = state;
     this.#adapter = copyOf(initialAdapter);

@@ -23,7 +23,7 @@ export type CoordinatorOptions = {
   /** Its wall clock is used, since deadlines outlive the process. */
   readonly clock: Clock;
   /** How contributions become one. FedAvg weighted by examples unless given. */
-  readonly combining?: AggregationRule | undefined;
+  readonly aggregation?: AggregationRule | undefined;
   /** In memory unless given. */
   readonly contributions?: ContributionStore | undefined;
 };
@@ -51,6 +51,6 @@ export type SteppingPlan = {
 
 /**
  * `quorum`: how many hospitals must be there for steps to go on without the others. `deadlineMs`: how long a step waits for who is
- * missing. `combining`: only `clip` and `mostRows` matter here.
+ * missing. `aggregation`: only `clip` and `mostRows` matter here.
  */
 export type StepCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'> & { readonly stepping: SteppingPlan };

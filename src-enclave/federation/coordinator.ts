@@ -46,7 +46,7 @@ export class Coordinator extends CommonCoordinator {
    */
   static restore(
     { state, adapter, memory, contributions: kept = new Map<string, NamedTensors>() }: SavedCoordinator,
-    { contributions = new Map(kept), ...options }: Pick<CoordinatorOptions, 'clock' | 'combining' | 'contributions'>,
+    { contributions = new Map(kept), ...options }: Pick<CoordinatorOptions, 'clock' | 'aggregation' | 'contributions'>,
   ): Coordinator {
     const isWhole =
       adapterHash(adapter) === state.adapterHash &&
@@ -183,7 +183,7 @@ export class Coordinator extends CommonCoordinator {
     const store = this.#contributions;
     const contributions = receipts.map(({ participant, examples }) => ({
       participant,
-      examples: Math.min(examples, this.combining?.mostRows ?? examples),
+      examples: Math.min(examples, this.aggregation?.mostRows ?? examples),
       // Read when it is its turn: memory does not grow with the number of hospitals.
       get tensors() {
         return expectDefined(store.get(participant), 'contribution');
@@ -203,8 +203,8 @@ export class Coordinator extends CommonCoordinator {
   }
 
   #combine(contributions: readonly Contribution[]): CombinedRound {
-    if (this.combining === undefined) return { adapter: federatedAverage(contributions), state: null, standouts: [] };
-    return combineRound(this.adapter, contributions, this.combining, stateOf(this.#memory, this.state.round - 1));
+    if (this.aggregation === undefined) return { adapter: federatedAverage(contributions), state: null, standouts: [] };
+    return combineRound(this.adapter, contributions, this.aggregation, stateOf(this.#memory, this.state.round - 1));
   }
 
   /** How many the open round waits for: not for who has sent what is no number, unless it sends anew. */

@@ -8,7 +8,7 @@ import { hasOnlyFiniteValues } from './tensor-checks.ts';
 import { unsteered } from './coordinator-snapshot.ts';
 
 /** @throws RangeError for options that no coordinator can work with. */
-export function initialState(options: Omit<CoordinatorOptions, 'combining' | 'contributions'>): CoordinatorState {
+export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | 'contributions'>): CoordinatorState {
   const { planHash, initialAdapter, deadlineMs, clock, quorum } = options;
   const participants = [...new Set(options.participants)].sort();
   if (participants.length === 0 || participants.length !== options.participants.length)

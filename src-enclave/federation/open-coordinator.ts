@@ -22,14 +22,14 @@ export function openCoordinator(
   stepping: SteppingPlan | null,
   saved: SavedCoordinator | null,
 ): AnyCoordinator {
-  const { clock, combining, contributions } = options;
+  const { clock, aggregation, contributions } = options;
   if (stepping !== null) {
-    const Stepping = combining?.secure === true ? MaskedCoordinator : StepCoordinator;
+    const Stepping = aggregation?.secure === true ? MaskedCoordinator : StepCoordinator;
     return saved === null
       ? new Stepping({ ...options, stepping })
-      : Stepping.restore<SteppingCoordinator>(saved, { clock, combining, stepping });
+      : Stepping.restore<SteppingCoordinator>(saved, { clock, aggregation, stepping });
   }
-  if (combining?.secure === true)
-    return saved === null ? new SumCoordinator(options) : SumCoordinator.restore(saved, { clock, combining });
-  return saved === null ? new Coordinator(options) : Coordinator.restore(saved, { clock, combining, contributions });
+  if (aggregation?.secure === true)
+    return saved === null ? new SumCoordinator(options) : SumCoordinator.restore(saved, { clock, aggregation });
+  return saved === null ? new Coordinator(options) : Coordinator.restore(saved, { clock, aggregation, contributions });
 }

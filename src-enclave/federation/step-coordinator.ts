@@ -54,7 +54,7 @@ export class StepCoordinator extends SteppingCoordinator {
     this.change({
       shares: withRows(
         stepping.shares,
-        { participant, rows: Math.min(rows, this.combining?.mostRows ?? rows), labels },
+        { participant, rows: Math.min(rows, this.aggregation?.mostRows ?? rows), labels },
         { ...this.plan, ...stepping },
       ),
     });
@@ -104,7 +104,7 @@ export class StepCoordinator extends SteppingCoordinator {
     this.#setAway(missing, true);
     if (this.#gradients.size < Math.min(fewestInStep, quorum)) return this.openStep(stepping.step);
     const combine = isHeadStep(stepping, round) ? combineHeadStep : combineStep;
-    const { mean, loss, shares } = combine(this.state.stepping.shares, this.#gradients, this.combining?.clip);
+    const { mean, loss, shares } = combine(this.state.stepping.shares, this.#gradients, this.aggregation?.clip);
     this.change({ shares });
     this.#gradients.clear();
     this.learn(mean, loss);
@@ -123,7 +123,7 @@ export class StepCoordinator extends SteppingCoordinator {
       const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);
       this.outbox.tell({ kind: 'contribution-accepted', participant, ...own, bytesUp, bytesDown });
     }
-    for (const found of outliersOf(stepping.shares, round, this.combining?.clip)) this.noteOutlier(found);
+    for (const found of outliersOf(stepping.shares, round, this.aggregation?.clip)) this.noteOutlier(found);
     this.change({ shares: stepping.shares.map((share) => ({ ...share, examples: 0, lossSum: 0 })) });
     return { hospitals: counted.length, examples, loss };
   }

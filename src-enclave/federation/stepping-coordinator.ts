@@ -52,7 +52,7 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   static restore<Coordinator extends SteppingCoordinator>(
     this: new (options: StepCoordinatorOptions) => Coordinator,
     { state, adapter, memory }: SavedCoordinator,
-    options: Pick<StepCoordinatorOptions, 'clock' | 'stepping' | 'combining'>,
+    options: Pick<StepCoordinatorOptions, 'clock' | 'stepping' | 'aggregation'>,
   ): Coordinator {
     const { stepping } = state;
     if (stepping === undefined || memory === undefined || adapterHash(adapter) !== state.adapterHash)

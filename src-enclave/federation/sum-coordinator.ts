@@ -50,7 +50,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
   /** Goes on from a snapshot; participants join again. @throws Failure run-invalid for a damaged one. */
   static restore(
     { state, adapter, memory = new Map() }: Pick<CoordinatorSnapshot, 'state' | 'adapter' | 'memory'>,
-    options: Pick<SumCoordinatorOptions, 'clock' | 'combining'>,
+    options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation'>,
   ): SumCoordinator {
     const { summing, quorum } = state;
     const words = wordsOf(memory.get(maskedSum));
@@ -179,7 +179,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
   }
 
   get #mostRows(): number {
-    return mostRowsOf(this.combining, this.state.previous);
+    return mostRowsOf(this.aggregation, this.state.previous);
   }
 
   #advance(sum: SecureSum): boolean {
@@ -264,9 +264,9 @@ export class SumCoordinator extends CommonCoordinator<State> {
 
   /** A server optimiser needs no more than the mean. */
   #combine({ adapter, examples }: Totals): NamedTensors {
-    const { combining } = this;
-    if (combining?.server === undefined) return adapter;
-    const { clip: _clip, ...how } = combining;
+    const { aggregation } = this;
+    if (aggregation?.server === undefined) return adapter;
+    const { clip: _clip, ...how } = aggregation;
     const state = stateOf(this.#memory, this.state.round - 1);
     const combined = combineRound(this.adapter, [{ participant: 'all', examples, tensors: adapter }], how, state);
     this.#memory = combined.state === null ? new Map() : memoryOf(combined.state);

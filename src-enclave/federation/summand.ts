@@ -12,9 +12,9 @@ const firstMostRows = 100_000;
 
 /** With more than there are, changes would lose digits: none has more than all had in the round before. */
 export const mostRowsOf = (
-  combining: Pick<AggregationRule, 'mostRows'> | undefined,
+  aggregation: Pick<AggregationRule, 'mostRows'> | undefined,
   previous: { readonly examples: number } | null,
-): number => Math.min(combining?.mostRows ?? Infinity, previous?.examples ?? firstMostRows);
+): number => Math.min(aggregation?.mostRows ?? Infinity, previous?.examples ?? firstMostRows);
 
 /** No honest training moves a value so far in one round. */
 const range = 8;

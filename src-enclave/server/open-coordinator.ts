@@ -48,7 +48,7 @@ export function openStudyCoordinator(
     deadlineMs: terms.deadlineSeconds === null || isSplit ? null : terms.deadlineSeconds * 1000,
     clock,
     contributions,
-    combining: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
+    aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
   };
   return [openCoordinator(options, steppingOf(terms), saved), contributions];
 }

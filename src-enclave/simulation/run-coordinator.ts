@@ -25,11 +25,11 @@ export function runCoordinator(
 ): AnyCoordinator {
   const { plan, definition, initial } = prepared;
   const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
-  const combining = aggregation === 'fedavg' ? undefined : aggregation;
+  const rule = aggregation === 'fedavg' ? undefined : aggregation;
   const stepping = steppingOf(prepared);
   const completed = shared?.round ?? 0;
   const hasMemory =
-    stepping !== null || combining?.server !== undefined || combining?.secure || combining?.adjustsLosses;
+    stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
   if (saved === null && completed > 0 && hasMemory)
     throw new Failure(
       'run-invalid',
@@ -44,7 +44,7 @@ export function runCoordinator(
     initialAdapter: shared?.adapter ?? splitParameters(definition.layout, initial),
     deadlineMs: null,
     clock,
-    combining,
+    aggregation: rule,
   };
   // Where a server trains behind a cut, runs of earlier versions name the hospitals instead of it.
   const state = saved && { ...saved.state, participants: participants.toSorted(), quorum: participants.length };

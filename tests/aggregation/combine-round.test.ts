@@ -8,7 +8,7 @@ import { federatedAverage } from '../../src-enclave/aggregation/fedavg.ts';
 import { changeNorm } from '../../src-enclave/aggregation/norm-clipping.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { defaultCombining, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { defaultAggregation, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { adapterOf, bitsOf, contributionsOf, headName } from './contributions.ts';
 
 const start = adapterOf(9);
@@ -22,7 +22,7 @@ const withLast = (tensors: NamedTensors): Contribution[] => [
 
 describe('combineRound', () => {
   it('is federated averaging to the bit where nothing stands out', () => {
-    const { adapter, standouts, state } = combineRound(start, honest, defaultCombining, null);
+    const { adapter, standouts, state } = combineRound(start, honest, defaultAggregation, null);
     expect(bitsOf(adapter)).toEqual(bitsOf(federatedAverage(honest)));
     expect(standouts).toEqual([]);
     expect(state).toBeNull();
@@ -32,7 +32,7 @@ describe('combineRound', () => {
     const { adapter, standouts } = combineRound(
       start,
       withLast(changed(start, (value) => value + 1e4)),
-      defaultCombining,
+      defaultAggregation,
       null,
     );
     const [found] = standouts;
@@ -53,7 +53,7 @@ describe('combineRound', () => {
         ];
       }),
     );
-    const { adapter, standouts } = combineRound(start, withLast(far), defaultCombining, null);
+    const { adapter, standouts } = combineRound(start, withLast(far), defaultAggregation, null);
     expect(standouts).toMatchObject([{ participant: 'h7', kind: 'large' }]);
     const [plain, honestly] = [federatedAverage(withLast(far)), federatedAverage(honest)];
     expect(changeNorm(honestly, adapter)).toBeLessThan(0.6 * changeNorm(honestly, plain));
@@ -63,18 +63,18 @@ describe('combineRound', () => {
     const many = honest.map((contribution, index) =>
       index === 0 ? { ...contribution, examples: 16_000 } : contribution,
     );
-    expect(combineRound(start, many, defaultCombining, null).standouts).toEqual([]);
+    expect(combineRound(start, many, defaultAggregation, null).standouts).toEqual([]);
   });
 
   it('leaves out who gave back what it had got, and names it', () => {
-    const { adapter, standouts } = combineRound(start, withLast(start), defaultCombining, null);
+    const { adapter, standouts } = combineRound(start, withLast(start), defaultAggregation, null);
     expect(standouts).toEqual([{ participant: 'h7', kind: 'unchanged', times: 0 }]);
     expect(bitsOf(adapter)).toEqual(bitsOf(federatedAverage(honest.slice(0, -1))));
   });
 
   it('stays where it is when nobody changed anything', () => {
     const idle = honest.map((contribution) => ({ ...contribution, tensors: start }));
-    expect(changeNorm(start, combineRound(start, idle, defaultCombining, null).adapter)).toBeLessThan(1e-6);
+    expect(changeNorm(start, combineRound(start, idle, defaultAggregation, null).adapter)).toBeLessThan(1e-6);
   });
 
   it.each<AggregationRule>([

@@ -14,7 +14,7 @@ import { coordinateMedian } from '../../src-enclave/aggregation/median.ts';
 import { trimmedMean } from '../../src-enclave/aggregation/trimmed-mean.ts';
 import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { defaultCombining } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { defaultAggregation } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { adapterOf, bitsOf, contributionsOf, moduleName } from './contributions.ts';
 
 const rules: readonly (readonly [string, (contributions: readonly Contribution[]) => NamedTensors])[] = [
@@ -25,7 +25,7 @@ const rules: readonly (readonly [string, (contributions: readonly Contribution[]
   ['Multi-Krum', (contributions) => multiKrum(contributions, 1, 4)],
   ['Bulyan', (contributions) => bulyan(contributions, 1)],
   ['the mean of products', averageProducts],
-  ['the default', (contributions) => combineRound(adapterOf(0), contributions, defaultCombining, null).adapter],
+  ['the default', (contributions) => combineRound(adapterOf(0), contributions, defaultAggregation, null).adapter],
 ];
 
 describe.each(rules)('%s', (_, combine) => {

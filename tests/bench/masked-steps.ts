@@ -14,7 +14,7 @@ import { openCoordinator } from '../../src-enclave/federation/open-coordinator.t
 import { StepPart } from '../../src-enclave/federation/step-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { defaultCombining } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { defaultAggregation } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
@@ -46,10 +46,10 @@ type Cost = { slowestMs: number; allMs: number; up: number; down: number; asked:
 /** Each call takes one step of 16 rows. */
 function federationOf(count: number, isMasked: boolean): () => Promise<Cost> {
   const ids = Array.from({ length: count }, (_, place) => `hospital-${place}`);
-  const aggregation = { ...defaultCombining, ...(isMasked && { secure: true as const }) };
+  const aggregation = { ...defaultAggregation, ...(isMasked && { secure: true as const }) };
   const plan = steppingPlan({ task: 'pair', rounds: 1, passes: 100, batch: 16, open: [], isMasked });
   const study = { participants: ids, rounds: 1, quorum: 3, planHash, initialAdapter, deadlineMs: null, clock };
-  const coordinator = openCoordinator({ ...study, combining: aggregation }, { ...plan, rateOf: () => 2e-3 }, null);
+  const coordinator = openCoordinator({ ...study, aggregation }, { ...plan, rateOf: () => 2e-3 }, null);
   const terms = { aggregation, hospitals: ids, minimumHospitals: 3 };
   let questions: readonly OutgoingFrame[] = [];
   const hospitals = new Map(

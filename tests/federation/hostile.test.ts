@@ -8,7 +8,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import type { CoordinatorEvent } from '../../src-enclave/federation/coordinator-step.ts';
 import { Coordinator } from '../../src-enclave/federation/coordinator.ts';
 import { StepCoordinator } from '../../src-enclave/federation/step-coordinator.ts';
-import { defaultCombining, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { defaultAggregation, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import {
   contribute,
@@ -45,9 +45,9 @@ const attacks: Readonly<Record<string, (own: NamedTensors, start: NamedTensors) 
 /** How far from the common goal the hospitals end, and what was told on the way. */
 function endOf(
   attack: string,
-  combining: AggregationRule | undefined,
+  aggregation: AggregationRule | undefined,
 ): { error: number; told: CoordinatorEvent[]; status: string } {
-  const coordinator = toyCoordinator({ participants, rounds: 10, quorum: 5, combining });
+  const coordinator = toyCoordinator({ participants, rounds: 10, quorum: 5, aggregation });
   for (const id of participants) deliver(coordinator, id, join(id));
   const told: CoordinatorEvent[] = [];
   let status = '';
@@ -66,7 +66,7 @@ function endOf(
 }
 
 describe('rounds with one hostile hospital of eight', () => {
-  const calm = endOf('nothing', defaultCombining);
+  const calm = endOf('nothing', defaultAggregation);
 
   it('end as they would without any clipping when nobody is', () => {
     expect(calm.error).toBe(endOf('nothing', undefined).error);
@@ -80,7 +80,7 @@ describe('rounds with one hostile hospital of eight', () => {
     ['free', 'unchanged'],
     ['broken', 'not-finite'],
   ])('end near where they would: %s', (attack, what) => {
-    const { error, told, status } = endOf(attack, defaultCombining);
+    const { error, told, status } = endOf(attack, defaultAggregation);
     expect(error).toBeLessThan(calm.error + 0.1);
     const found = told.flatMap((event) => (event.kind === 'contribution-stands-out' ? [event] : []));
     expect(new Set(found.map(({ participant }) => participant))).toEqual(new Set([bad]));
@@ -89,7 +89,7 @@ describe('rounds with one hostile hospital of eight', () => {
   });
 
   it('bear one that pulls everything to zero', () => {
-    expect(endOf('zero', defaultCombining).error).toBeLessThan(calm.error + 0.5);
+    expect(endOf('zero', defaultAggregation).error).toBeLessThan(calm.error + 0.5);
   });
 
   it('are lost to a huge one without clipping', () => {
@@ -99,12 +99,12 @@ describe('rounds with one hostile hospital of eight', () => {
 
 describe('a server optimiser', () => {
   it('goes on from a snapshot with the bits of an undisturbed run', () => {
-    const combining: AggregationRule = { rule: 'mean', server: { kind: 'fedadam', rate: 0.05 } };
+    const aggregation: AggregationRule = { rule: 'mean', server: { kind: 'fedadam', rate: 0.05 } };
     const run = (isRestarted: boolean): unknown => {
-      let coordinator = toyCoordinator({ rounds: 4, combining });
+      let coordinator = toyCoordinator({ rounds: 4, aggregation });
       for (let round = 1; round <= 4; round++)
         for (const id of ['a', 'b', 'c']) {
-          if (isRestarted) coordinator = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock(), combining });
+          if (isRestarted) coordinator = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock(), aggregation });
           deliver(coordinator, id, join(id));
           deliver(coordinator, id, contribute(id, round, honest(coordinator.adapter, id, round)));
         }
@@ -125,7 +125,7 @@ describe('steps with one hostile hospital of eight', () => {
       initialAdapter: toyAdapter(),
       deadlineMs: null,
       clock: fakeClock(),
-      combining: defaultCombining,
+      aggregation: defaultAggregation,
       stepping: {
         lengthFor: () => ({ batch: 16, steps, rateShare: 1 }),
         leastRows: 4,

@@ -18,7 +18,7 @@ import { fakeClock, join, memoryJournal, planHash, toyAdapter, toyTraining } fro
 const hospitals = ['a', 'b', 'c', 'd'];
 const hourMs = 3_600_000;
 const summing = { journal: null, peersSecret: null, fewest: 3, clip: 2 };
-const combining = { rule: 'mean', mostRows: 1000, secure: true } as const;
+const aggregation = { rule: 'mean', mostRows: 1000, secure: true } as const;
 
 function coordinatorOf(options: Partial<SumCoordinatorOptions> = {}): SumCoordinator {
   return new SumCoordinator({
@@ -29,7 +29,7 @@ function coordinatorOf(options: Partial<SumCoordinatorOptions> = {}): SumCoordin
     initialAdapter: toyAdapter(),
     deadlineMs: null,
     clock: fakeClock(),
-    combining,
+    aggregation,
     ...options,
   });
 }
@@ -71,7 +71,7 @@ class Network {
     this.#parts.delete(id);
   }
 
-  restartServer(options: Pick<SumCoordinatorOptions, 'clock' | 'combining'>): void {
+  restartServer(options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation'>): void {
     const { state, ...tensors } = this.coordinator.snapshot();
     const saved = coordinatorStateSchema.parse(JSON.parse(JSON.stringify(state)));
     this.coordinator = SumCoordinator.restore({ state: saved, ...tensors }, options);
@@ -178,7 +178,7 @@ describe('whoever is killed after any message', () => {
       for (const id of hospitals) network.start(id);
       for (let message = 0; message < after; message++) await network.step();
       const isOver = network.coordinator.state.round > 1;
-      if (who === 'the server') network.restartServer({ clock, combining });
+      if (who === 'the server') network.restartServer({ clock, aggregation });
       else network.start('b');
       await network.settle();
       expect(network.coordinator.status()).toContain('complete');

@@ -12,7 +12,7 @@ import { runFederation } from '../../src-enclave/federation/local-federation.ts'
 import type { Stepping } from '../../src-enclave/federation/step-part.ts';
 import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
 import { sha256OfJson } from '../../src-enclave/base/digest.ts';
-import { defaultCombining } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { defaultAggregation } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import {
   resolveRunOptions,
   simulateSchema,
@@ -105,7 +105,7 @@ async function inRounds({ prepared, options }: Ready, attack: string | null): Pr
       const tensors = isHostile ? expectDefined(attacks[attack], attack)(trained, adapter) : trained;
       contributions.push({ participant, examples: own.length, tensors });
     }
-    ({ adapter } = combineRound(adapter, contributions, defaultCombining, null));
+    ({ adapter } = combineRound(adapter, contributions, defaultAggregation, null));
   }
   return adapter;
 }

@@ -1,7 +1,7 @@
 // What does not go together, for train, simulate and study alike. It is told before anything is read.
 
 import type { z } from 'zod';
-import { aggregationProblem, defaultCombining, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
+import { aggregationProblem, defaultAggregation, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
 import { acceleratorProblem } from './accelerator-options.ts';
 import type { commandOptions } from './commands.ts';
 import type { ChosenIn } from './option-schemas.ts';
@@ -113,5 +113,5 @@ export function meansRounds(choices: Choices, given: readonly string[]): boolean
 /** What `--aggregate` says. In steps, noise is shared under masks, and Flower carries nothing else. */
 export function ruleOf({ aggregate = null, together, epsilon, flower = null }: Choices): AggregationRule | null {
   const needsMasks = together === 'steps' && (epsilon !== null || flower !== null);
-  return needsMasks ? { ...(aggregate ?? defaultCombining), secure: true } : aggregate;
+  return needsMasks ? { ...(aggregate ?? defaultAggregation), secure: true } : aggregate;
 }

@@ -2,7 +2,7 @@
 // which are null in a schema and filled in by resolveRunOptions.
 
 import type { z } from 'zod';
-import { defaultCombining, type Aggregation } from '../wire/aggregation-rule.ts';
+import { defaultAggregation, type Aggregation } from '../wire/aggregation-rule.ts';
 import type { DpSchedule } from '../dp/dp-plan.ts';
 import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
 import type { MaskStyle } from '../datasets/masking.ts';
@@ -163,7 +163,7 @@ function waysOf(choices: SimulateChoices, given: readonly string[]): Ways {
   const { together, method } = choices;
   return {
     together: together ?? (meansRounds(choices, given) ? 'rounds' : null),
-    aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultCombining),
+    aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultAggregation),
   };
 }
 

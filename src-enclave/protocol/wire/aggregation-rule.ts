@@ -10,7 +10,7 @@ const meanRules = ['mean', 'lora-product'] as const;
 const robustRules = ['median', 'trimmed-mean', 'krum', 'multi-krum', 'bulyan'] as const;
 const serverKinds = ['fedavgm', 'fedadagrad', 'fedyogi', 'fedadam'] as const;
 
-export const combiningSchema = z.strictObject({
+export const aggregationRuleSchema = z.strictObject({
   rule: z.enum([...meanRules, ...robustRules]),
   /** How many of the hospitals may be hostile. For trimmed-mean, krum, multi-krum and bulyan. */
   hostile: z.int().min(1).max(2500).optional(),
@@ -29,10 +29,10 @@ export const combiningSchema = z.strictObject({
   /** Secure aggregation: the server learns the sum of what hospitals have, and no part of it. */
   secure: z.literal(true).optional(),
 });
-export type AggregationRule = z.infer<typeof combiningSchema>;
+export type AggregationRule = z.infer<typeof aggregationRuleSchema>;
 
 /** `fedavg`: the plain mean, as studies and runs have it that were begun before there was a choice. */
-export const aggregationSchema = z.union([z.literal('fedavg'), combiningSchema]);
+export const aggregationSchema = z.union([z.literal('fedavg'), aggregationRuleSchema]);
 export type Aggregation = z.infer<typeof aggregationSchema>;
 
 /** The server learns sums only. */
@@ -44,7 +44,7 @@ const defaultClip = 2;
 /** What is so many times beyond the clip comes from no honest training, and does not count at all. */
 export const hopeless = 2.5;
 
-export const defaultCombining: AggregationRule = { rule: 'mean', clip: defaultClip };
+export const defaultAggregation: AggregationRule = { rule: 'mean', clip: defaultClip };
 
 function fewestContributions({ rule, hostile = 1 }: Pick<AggregationRule, 'rule' | 'hostile'>): number {
   switch (rule) {
@@ -177,7 +177,7 @@ export function aggregationNames(aggregation: Aggregation): string {
  * `median,fedadam:0.01`. Issues are sentences without a subject, as those of options are.
  */
 export const aggregationText = z.string().transform((text, context): AggregationRule => {
-  let [combining, isClipped]: [Partial<AggregationRule>, boolean] = [{}, true];
+  let [parsed, isClipped]: [Partial<AggregationRule>, boolean] = [{}, true];
   for (const word of text.split(',')) {
     const [name = '', numberText, ...rest] = word.trim().split(':');
     if (!isName(name) || rest.length > 0)
@@ -187,12 +187,12 @@ export const aggregationText = z.string().transform((text, context): Aggregation
       return refuse(context, `must be given without a number for ${name}`);
     const number = numberText === undefined ? (usual ?? 0) : Number(numberText || Number.NaN);
     const part = partOf(name, number);
-    if (Object.keys(part).some((field) => Object.hasOwn(combining, field)))
+    if (Object.keys(part).some((field) => Object.hasOwn(parsed, field)))
       return refuse(context, `must not have ${name} beside another of its kind`);
-    combining = { ...combining, ...part };
+    parsed = { ...parsed, ...part };
     if (name === 'unclipped') isClipped = false;
   }
-  const checked = combiningSchema.safeParse({ ...(isClipped ? defaultCombining : { rule: 'mean' }), ...combining });
+  const checked = aggregationRuleSchema.safeParse({ ...(isClipped ? defaultAggregation : { rule: 'mean' }), ...parsed });
   if (!checked.success)
     return refuse(context, 'must have a number that its method can use, such as krum:1 or fedadam:0.01');
   return checked.data;

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeInvitation, parseStudySecret, readInvitation } from '../../../src-enclave/channel/invitation.ts';
 import type { HospitalJob } from '../../../src-enclave/protocol/study/hospital-job.ts';
-import { defaultCombining } from '../../../src-enclave/protocol/wire/aggregation-rule.ts';
+import { defaultAggregation } from '../../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { studyFiles, type StudyTerms } from '../../../src-enclave/protocol/study/study.ts';
 import { createStudy, type StudyChoices } from '../../../src-enclave/studies/create-study.ts';
 import { writeSmallData } from '../cli-data.ts';
@@ -51,7 +51,7 @@ export async function makeStudyOnDisk(folder: string, choices: Partial<StudyChoi
     rounds: 5,
     deadlineSeconds: null,
     // The server trains where a study is split.
-    aggregation: choices.recipe?.split === undefined ? defaultCombining : 'fedavg',
+    aggregation: choices.recipe?.split === undefined ? defaultAggregation : 'fedavg',
     channel: 'keystream',
     model,
     licence: 'none',

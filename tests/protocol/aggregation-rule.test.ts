@@ -5,15 +5,15 @@ import { describe, expect, it } from 'vitest';
 import {
   aggregationNames,
   aggregationProblem,
-  combiningSchema,
+  aggregationRuleSchema,
   aggregationText,
-  defaultCombining,
+  defaultAggregation,
 } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 
 describe('combining, as a person writes it', () => {
   it.each([
-    ['mean', defaultCombining],
-    ['fedavg', defaultCombining],
+    ['mean', defaultAggregation],
+    ['fedavg', defaultAggregation],
     ['fedavg,unclipped', { rule: 'mean' }],
     ['median', { rule: 'median', clip: 2 }],
     ['trimmed-mean:2, unclipped', { rule: 'trimmed-mean', hostile: 2 }],
@@ -24,7 +24,7 @@ describe('combining, as a person writes it', () => {
     ['median,adjusted,ffa-lora', { rule: 'median', clip: 2, adjustsLosses: true, factors: 'b' }],
   ] as const)('%s', (text, wanted) => {
     expect(aggregationText.parse(text)).toEqual(wanted);
-    expect(combiningSchema.parse(wanted)).toEqual(wanted);
+    expect(aggregationRuleSchema.parse(wanted)).toEqual(wanted);
     expect(aggregationText.parse(aggregationNames(wanted))).toEqual(wanted);
   });
 
