@@ -62,7 +62,7 @@ const enclavePrograms = {
   enclave: 'src-enclave/client/client-enclave.ts',
   hospital: 'src-enclave/client/hospital/hospital-process.ts',
   accelerator: 'src-enclave/client/accelerator-process.ts',
-  trial: 'src-enclave/client/trial-process.ts',
+  probe: 'src-enclave/client/probe-process.ts',
   'document-worker': 'src-enclave/data/readers/document-worker.ts',
   'onnx-worker': 'src-enclave/engine/onnx/worker.ts',
   'wasm-worker': 'src-enclave/engine/wasm/worker.ts',

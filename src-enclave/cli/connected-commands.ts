@@ -22,7 +22,7 @@ async function findWhatIsFast({
   threads,
 }: SimulateOptions | TrainOptions): Promise<void> {
   if (engine !== 'auto' || arithmetic !== 'auto') return;
-  const { probeGpu, tryIntegersApart } = await import('../host/trials.ts');
+  const { probeGpu, tryIntegersApart } = await import('../host/probes.ts');
   const { areIntegersTried } = await import('../engine/choose-arithmetic.ts');
   if (!(await areIntegersTried(storeRoot))) await tryIntegersApart(storeRoot);
   await probeGpu(storeRoot, threads);

@@ -124,8 +124,8 @@ function detectorsHere(context: CliContext): Detectors {
 /** Loads the engines: only where a trial is made. */
 function trialHere(context: CliContext): TryTraining {
   return async (sample, signal) => {
-    const { trainingTrial } = await import('../runs/compute/probe-training.ts');
-    return await trainingTrial(context)(sample, signal);
+    const { trainingProbe } = await import('../runs/compute/probe-training.ts');
+    return await trainingProbe(context)(sample, signal);
   };
 }
 

@@ -22,7 +22,7 @@ import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import { embeddedModels } from '../runs/run-model.ts';
 import { lengthMeter } from '../runs/plan/text-lengths.ts';
 import { train } from '../runs/train.ts';
-import { trainingTrial } from '../runs/compute/probe-training.ts';
+import { trainingProbe } from '../runs/compute/probe-training.ts';
 import { wordDetectors } from '../runs/word-detectors.ts';
 import { describeCrossing } from './crossing-failures.ts';
 import { noted, openActivity, withActivity } from './activity.ts';
@@ -120,7 +120,7 @@ async function openEnclave(
     emit,
     nowMs: () => Date.now(),
     paths,
-    tryTraining: trainingTrial({ cores: surroundings.cores, storeRoot: folders.models }),
+    tryTraining: trainingProbe({ cores: surroundings.cores, storeRoot: folders.models }),
     measureLengths,
     detectors: wordDetectors({ dataRoot, cores: surroundings.cores, storeRoot: folders.models }),
     // It has done its work; where it is worked on again, its time will come.

@@ -4,14 +4,14 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { integersSchema, type Integers } from '../protocol/results/run-events.ts';
-import { tryIntegers, type IntegerTrial } from './integer-probe.ts';
+import { tryIntegers, type IntegerProbe } from './integer-probe.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 
 /** Less gained than this is not worth the rounding: beside float32, and for 8 bits beside 16, which round a hundred times finer. */
 const [largestShare, largestShareOfInt16] = [0.9, 0.75];
 /**
  * From the numbers of float32, as a share of their length. Rounding moves a product by 2 · 10⁻⁴ in 16 bits and by 1 to 2 % in 7, and the
- * trial has eight in a row. Sums that overflow are wrong by far more.
+ * probe has eight in a row. Sums that overflow are wrong by far more.
  */
 const tolerances: Readonly<Record<Integers, number>> = { int16: 0.002, int8: 0.1 };
 /** Of a model's texts. A little more than the built-in model's, which learns as well in 7 bits. */
@@ -26,9 +26,9 @@ const answerSchema = z.object({
 
 const fileIn = (folder: string): string => join(folder, '.arithmetic.json');
 
-function ranked(trial: IntegerTrial): Integers[] {
+function ranked(probe: IntegerProbe): Integers[] {
   const ratioOf = (integers: Integers): number => {
-    const found = trial[integers];
+    const found = probe[integers];
     return found !== undefined && found.distance < tolerances[integers] ? found.ratio : Infinity;
   };
   const order: Integers[] =
@@ -46,15 +46,15 @@ export async function areIntegersTried(folder: string): Promise<boolean> {
   return knownHere(await keptAnswer(fileIn(folder), answerSchema)) !== null;
 }
 
-/** The better first: from the file that a folder keeps of it, or found out and kept there. `trial` stands in for the self-test. */
+/** The better first: from the file that a folder keeps of it, or found out and kept there. `probe` stands in for the self-test. */
 export async function fasterIntegers(
   folder: string,
-  trial: typeof tryIntegers = tryIntegers,
+  probe: typeof tryIntegers = tryIntegers,
 ): Promise<readonly Integers[]> {
   const known = await keptAnswer(fileIn(folder), answerSchema);
   const here = knownHere(known);
   if (here !== null) return here;
-  const faster = ranked(await trial().catch(() => ({})));
+  const faster = ranked(await probe().catch(() => ({})));
   await keepAnswer(fileIn(folder), { ...known, faster: { ...known?.faster, [process.versions.v8]: faster } });
   return faster;
 }

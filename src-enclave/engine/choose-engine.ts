@@ -34,7 +34,7 @@ export function createExecutor({ engine, arithmetic }: Computing, weights: Weigh
 }
 
 /** Whether an engine loads and passes the self-test; what it threw instead, if it did. */
-async function trial(kind: EngineKind): Promise<{ readonly isRight: boolean; readonly error?: unknown }> {
+async function probe(kind: EngineKind): Promise<{ readonly isRight: boolean; readonly error?: unknown }> {
   try {
     const executor =
       kind === 'tfjs'
@@ -84,7 +84,7 @@ export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRo
 const answerSchema = z.object({ engine: z.literal(automatic[0]) });
 
 /** The first choice is tried once on a computer; another one is not kept, since what was in the way may be gone next time. */
-export async function chooseEngineOnce(storeRoot: string, test: typeof trial = trial): Promise<EngineKind> {
+export async function chooseEngineOnce(storeRoot: string, test: typeof probe = probe): Promise<EngineKind> {
   const file = join(storeRoot, '.engine.json');
   const known = await keptAnswer(file, answerSchema);
   if (known !== null) return known.engine;
@@ -94,7 +94,7 @@ export async function chooseEngineOnce(storeRoot: string, test: typeof trial = t
 }
 
 /** The first GPU that the runtime knows and that computes right. `test` stands in for the self-test. */
-export async function chooseGpu(test: typeof trial = trial): Promise<GpuProvider> {
+export async function chooseGpu(test: typeof probe = probe): Promise<GpuProvider> {
   const { listSupportedBackends } = await import('onnxruntime-node');
   const known = new Set(listSupportedBackends().map(({ name }) => name));
   for (const kind of gpuProviderSchema.options) if (known.has(kind) && (await test(kind)).isRight) return kind;
@@ -108,7 +108,7 @@ export async function chooseGpu(test: typeof trial = trial): Promise<GpuProvider
  * The first engine that computes right on this computer. `test` stands in for the self-test.
  * @throws Failure engine-failed when none does.
  */
-export async function chooseEngine(test: typeof trial = trial): Promise<EngineKind> {
+export async function chooseEngine(test: typeof probe = probe): Promise<EngineKind> {
   let error: unknown;
   for (const kind of automatic) {
     const result = await test(kind);

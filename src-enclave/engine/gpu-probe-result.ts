@@ -1,5 +1,5 @@
 // What was found out about the GPU of this computer: kept beside the models until a driver or the runtime changes. It is
-// found out in a process of its own (host/trials.ts), since a driver can take its process with it; whoever computes reads it here.
+// found out in a process of its own (host/probes.ts), since a driver can take its process with it; whoever computes reads it here.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { release } from 'node:os';

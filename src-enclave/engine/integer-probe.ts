@@ -17,7 +17,7 @@ const rows = texts * tokens;
 /** The first ones fetch memory, and V8 compiles what they use most once more. */
 const laps = 8;
 
-/** Picked from a few thousand: to draw each would take longer than the trial. */
+/** Picked from a few thousand: to draw each would take longer than the probe. */
 function normalNumbers(length: number, deviation: number): Float32Array {
   const random = createRandom(length, 'arithmetic');
   const drawn = Array.from({ length: 2 ** 12 }, () => deviation * random.normal());
@@ -92,13 +92,13 @@ type Found = {
   readonly ratio: number;
 };
 /** Without those that cannot compute here. */
-export type IntegerTrial = Partial<Record<Integers, Found>>;
+export type IntegerProbe = Partial<Record<Integers, Found>>;
 
 /** The shortest, since other work only ever adds time, and the numbers of the last. */
 type Laps = { readonly ms: number; readonly y: Float32Array; readonly slopes: Float32Array };
 
 /** Computes all in turns. @throws where float32 cannot. */
-export async function tryIntegers(): Promise<IntegerTrial> {
+export async function tryIntegers(): Promise<IntegerProbe> {
   const weights = frozenMatrices();
   const { program, inputs } = network();
   const ways = arithmeticSchema.options.map((arithmetic) => {
@@ -119,10 +119,10 @@ export async function tryIntegers(): Promise<IntegerTrial> {
       }
   for (const { executor } of ways) await executor.dispose();
   const plain = expectDefined(seen.get('float32'), 'float32');
-  const trial: IntegerTrial = {};
+  const probe: IntegerProbe = {};
   for (const [arithmetic, { ms, y, slopes }] of seen) {
     const distance = Math.max(relativeDistance(y, plain.y), relativeDistance(slopes, plain.slopes));
-    if (arithmetic !== 'float32') trial[arithmetic] = { distance, ratio: ms / plain.ms };
+    if (arithmetic !== 'float32') probe[arithmetic] = { distance, ratio: ms / plain.ms };
   }
-  return trial;
+  return probe;
 }

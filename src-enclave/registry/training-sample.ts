@@ -4,7 +4,7 @@ import { throwIfCancelled } from '../base/failure.ts';
 import type { FindingDecisions } from '../data/import/finding-decisions.ts';
 import { readStaging, type Staged } from '../data/import/staging.ts';
 import type { Example } from '../data/task-data.ts';
-import type { TrainingTrial } from '../protocol/datasets/import-facts.ts';
+import type { TrainingProbe } from '../protocol/datasets/import-facts.ts';
 import type { Task } from '../protocol/results/run-events.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 
@@ -15,7 +15,7 @@ type TrainingSample = {
 };
 
 /** Trains a few steps. @throws Failure model-missing, engine-failed, cancelled. */
-export type TryTraining = (sample: TrainingSample, signal?: AbortSignal) => Promise<TrainingTrial>;
+export type TryTraining = (sample: TrainingSample, signal?: AbortSignal) => Promise<TrainingProbe>;
 
 const sampleRows = 512;
 /** A sample of a large source is taken from its beginning. */

@@ -17,7 +17,7 @@ type SavingOptions = {
   readonly log: ServerLog;
 };
 
-const trialBytes = 65_536;
+const probeBytes = 65_536;
 
 export class Saving {
   readonly #options: SavingOptions;
@@ -64,7 +64,7 @@ export class Saving {
     try {
       if (code === 'disk-full' && (await freeDiskBytes(folder)) < neededBytes)
         throw new Failure('disk-full', this.#trouble.sentence);
-      writeTrial(join(folder, 'trial'));
+      writeProbe(join(folder, 'trial'));
     } catch (error) {
       throw asFailure(error, 'writing the state of the study', 'wait');
     }
@@ -73,11 +73,11 @@ export class Saving {
   }
 }
 
-function writeTrial(path: string): void {
+function writeProbe(path: string): void {
   try {
     const file = openSync(path, 'w', 0o600);
     try {
-      writeSync(file, Buffer.alloc(trialBytes));
+      writeSync(file, Buffer.alloc(probeBytes));
       fsyncSync(file);
     } finally {
       closeSync(file);

@@ -11,7 +11,7 @@ type ProductFiles = {
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
-  readonly trialModule: string;
+  readonly probeModule: string;
   readonly rendererFolder: string;
 };
 
@@ -24,7 +24,7 @@ export function productFiles(moduleFile: string): ProductFiles {
       enclaveModule: join(root, 'src-enclave', 'client', 'client-enclave.ts'),
       hospitalModule: join(root, 'src-enclave', 'client', 'hospital', 'hospital-process.ts'),
       acceleratorModule: join(root, 'src-enclave', 'client', 'accelerator-process.ts'),
-      trialModule: join(root, 'src-enclave', 'client', 'trial-process.ts'),
+      probeModule: join(root, 'src-enclave', 'client', 'probe-process.ts'),
       rendererFolder: join(root, 'dist', 'renderer'),
     };
   }
@@ -32,7 +32,7 @@ export function productFiles(moduleFile: string): ProductFiles {
     enclaveModule: join(folder, 'enclave.js'),
     hospitalModule: join(folder, 'hospital.js'),
     acceleratorModule: join(folder, 'accelerator.js'),
-    trialModule: join(folder, 'trial.js'),
+    probeModule: join(folder, 'probe.js'),
     rendererFolder: join(folder, 'renderer'),
   };
 }
@@ -42,7 +42,7 @@ export type BrowserShellOptions = {
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
-  readonly trialModule?: string;
+  readonly probeModule?: string;
   readonly exportsFolder: string;
 };
 

@@ -83,7 +83,7 @@ export class CloisterApp {
       enclaveModule: join(import.meta.dirname, 'enclave.js'),
       hospitalModule: join(import.meta.dirname, 'hospital.js'),
       acceleratorModule: join(import.meta.dirname, 'accelerator.js'),
-      trialModule: join(import.meta.dirname, 'trial.js'),
+      probeModule: join(import.meta.dirname, 'probe.js'),
       locale: systemLocale(),
       words: () => this.#words(),
       window: () => this.#main?.window ?? null,

@@ -17,7 +17,7 @@ type ElectronShellOptions = {
   readonly enclaveModule: string;
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
-  readonly trialModule: string;
+  readonly probeModule: string;
   readonly locale: string;
   readonly words: () => Words;
   /** Null before it is open and after it closed. */
@@ -53,7 +53,7 @@ export function electronShell(options: ElectronShellOptions): Shell {
     enclaveModule,
     hospitalModule,
     acceleratorModule,
-    trialModule: options.trialModule,
+    probeModule: options.probeModule,
     proxyOf,
     fetch: systemFetch(options.proxyLogin),
     chooseModel: (kind) =>

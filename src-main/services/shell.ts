@@ -13,7 +13,7 @@ export type Shell = {
   readonly hospitalModule: string;
   readonly acceleratorModule: string;
   /** Without one, no GPU is tried. */
-  readonly trialModule?: string;
+  readonly probeModule?: string;
   /** Address of the proxy that the system names for a server; empty for none. Null: what the environment names. */
   readonly proxyOf: ((server: string) => Promise<string>) | null;
   readonly fetch: typeof fetch;

@@ -28,9 +28,9 @@ it.each([
   ['each by a tolerance of its own', answer(0.3, 0.7, 0.03), ['int8']],
   ['none that are wrong', answer(0.3, 0.3, 0.7), []],
   ['none that give no numbers', answer(0.3, 0.3, Number.NaN), []],
-  ['none where the trial fails', never, []],
-])('of integers it takes %s', async (_, trial, wanted) => {
-  expect(await fasterIntegers(temporaryFolder(), trial)).toEqual(wanted);
+  ['none where the probe fails', never, []],
+])('of integers it takes %s', async (_, probe, wanted) => {
+  expect(await fasterIntegers(temporaryFolder(), probe)).toEqual(wanted);
 });
 
 it.each([

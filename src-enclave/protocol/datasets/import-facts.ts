@@ -88,7 +88,7 @@ export type SplitFacts = z.infer<typeof splitFactsSchema>;
  * What a few steps of training on the dataset's own texts took on this computer; `trainingCostOf` reckons a round from it.
  * Measured when `imports.estimate` asks for it, and kept until the rows are read again.
  */
-const trainingTrialSchema = z.object({
+const trainingProbeSchema = z.object({
   model: z.string(),
   adapter: z.string(),
   steps: z.int().positive(),
@@ -102,7 +102,7 @@ const trainingTrialSchema = z.object({
   /** Of the adapter: what a hospital sends in a round, before encryption. */
   adapterBytes: count,
 });
-export type TrainingTrial = z.infer<typeof trainingTrialSchema>;
+export type TrainingProbe = z.infer<typeof trainingProbeSchema>;
 
 const recordDatesSchema = z.object({
   approvalEnds: z.string().nullable(),
@@ -121,7 +121,7 @@ export const importFactsSchema = z.object({
   singly: z.record(z.string(), count).default({}),
   split: splitFactsSchema.nullable(),
   /** Null: not tried yet. */
-  training: trainingTrialSchema.nullable().default(null),
+  training: trainingProbeSchema.nullable().default(null),
   /** Of the records that the permission step names. */
   records: recordDatesSchema.nullable(),
 });

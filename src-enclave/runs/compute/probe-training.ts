@@ -4,7 +4,7 @@ import { openCheckpoint, type Checkpoint } from '../../model/checkpoint.ts';
 import { isEncoder } from '../../model/config.ts';
 import { createModelStore } from '../../model/store/model-store.ts';
 import { Failure } from '../../base/failure.ts';
-import type { TrainingTrial } from '../../protocol/datasets/import-facts.ts';
+import type { TrainingProbe } from '../../protocol/datasets/import-facts.ts';
 import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
 import { computingFor } from './model-computing.ts';
@@ -20,14 +20,14 @@ import { encodeExamples } from '../../tasks/index.ts';
 const steps = 3;
 
 /** With the options that `cloister train` has where nobody chooses others. */
-export function trainingTrial({
+export function trainingProbe({
   cores,
   storeRoot,
 }: {
   readonly cores: number;
   readonly storeRoot: string;
 }): TryTraining {
-  return async ({ task, labels, examples }, signal): Promise<TrainingTrial> => {
+  return async ({ task, labels, examples }, signal): Promise<TrainingProbe> => {
     const options = resolveRunOptions('train', trainSchema.parse({}), {
       cores,
       storeRoot,

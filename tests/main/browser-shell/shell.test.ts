@@ -70,14 +70,14 @@ test('the parts of the product lie beside the built program, or in the checkout'
     enclaveModule: join('/app', 'dist', 'enclave.js'),
     hospitalModule: join('/app', 'dist', 'hospital.js'),
     acceleratorModule: join('/app', 'dist', 'accelerator.js'),
-    trialModule: join('/app', 'dist', 'trial.js'),
+    probeModule: join('/app', 'dist', 'probe.js'),
     rendererFolder: join('/app', 'dist', 'renderer'),
   });
   expect(productFiles(join('/app', 'src-main', 'browser-shell', 'main.ts'))).toEqual({
     enclaveModule: join('/app', 'src-enclave', 'client', 'client-enclave.ts'),
     hospitalModule: join('/app', 'src-enclave', 'client', 'hospital', 'hospital-process.ts'),
     acceleratorModule: join('/app', 'src-enclave', 'client', 'accelerator-process.ts'),
-    trialModule: join('/app', 'src-enclave', 'client', 'trial-process.ts'),
+    probeModule: join('/app', 'src-enclave', 'client', 'probe-process.ts'),
     rendererFolder: join('/app', 'dist', 'renderer'),
   });
 });

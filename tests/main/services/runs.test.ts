@@ -52,9 +52,9 @@ describe('a run', () => {
 
   it('begins after the graphics processor was tried', async () => {
     vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
-    const trialModule = join(temporaryFolder(), 'trial.mjs');
-    await writeFile(trialModule, "process.send({ graphics: 'webgpu' });");
-    const { api, home } = await open({ trialModule });
+    const probeModule = join(temporaryFolder(), 'probe.mjs');
+    await writeFile(probeModule, "process.send({ graphics: 'webgpu' });");
+    const { api, home } = await open({ probeModule });
     await api.runs.startSample();
     expect(await knownGpu(join(home, 'models'))).toBe('webgpu');
   });

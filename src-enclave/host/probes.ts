@@ -1,4 +1,4 @@
-// Finds out what computes fast on this computer, in a process of its own: a graphics driver may take that down, and what a trial
+// Finds out what computes fast on this computer, in a process of its own: a graphics driver may take that down, and what a probe
 // took of memory ends with it.
 
 import { fileURLToPath } from 'node:url';
@@ -15,16 +15,16 @@ const longestMs = 20_000;
 const driverVariables = ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
 const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 
-type Trial = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
+type ProbeOptions = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
 
 /** Null where the process ends without one, or takes too long. */
 async function answerOf(
   args: readonly string[],
   {
     fork = nodeFork,
-    modulePath = fileURLToPath(ownModule(import.meta.url, '../client/trial-process.ts', 'trial')),
+    modulePath = fileURLToPath(ownModule(import.meta.url, '../client/probe-process.ts', 'probe')),
     milliseconds = longestMs,
-  }: Trial,
+  }: ProbeOptions,
 ): Promise<unknown> {
   const drivers = driverVariables.flatMap((name) =>
     process.env[name] === undefined ? [] : [[name, process.env[name]]],
@@ -49,13 +49,13 @@ async function answerOf(
 }
 
 /** Once for each driver (engine/gpu-probe-result.ts); no answer is a no. Does nothing where there is no such device. */
-export async function probeGpu(storeRoot: string, threads: number, trial: Trial = {}): Promise<void> {
+export async function probeGpu(storeRoot: string, threads: number, probe: ProbeOptions = {}): Promise<void> {
   if ((await knownGpu(storeRoot)) !== undefined) return;
-  const answer = await answerOf(['graphics', storeRoot, String(threads)], trial);
+  const answer = await answerOf(['graphics', storeRoot, String(threads)], probe);
   await keepGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
 }
 
 /** The process keeps its answer in the store; where it has none, whoever needs one finds it out. */
-export async function tryIntegersApart(storeRoot: string, trial: Trial = {}): Promise<void> {
-  await answerOf(['integers', storeRoot], trial);
+export async function tryIntegersApart(storeRoot: string, probe: ProbeOptions = {}): Promise<void> {
+  await answerOf(['integers', storeRoot], probe);
 }

@@ -3,7 +3,7 @@ import { knownGpu } from '../../src-enclave/engine/gpu-probe-result.ts';
 import { areIntegersTried } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../src-enclave/engine/choose-engine.ts';
 import type { Fork } from '../../src-enclave/host/enclave-process.ts';
-import { probeGpu, tryIntegersApart } from '../../src-enclave/host/trials.ts';
+import { probeGpu, tryIntegersApart } from '../../src-enclave/host/probes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** A process that says this at once, or ends without a word, or says nothing. */
@@ -31,12 +31,12 @@ function withDriver(path: string): void {
   onTestFinished(() => void vi.unstubAllEnvs());
 }
 
-const trial = { modulePath: '', milliseconds: 10 };
+const probe = { modulePath: '', milliseconds: 10 };
 
 it('asks once for each driver, and runs take what was found', async () => {
   withDriver('/drivers/one');
   const [folder, { fork, started }] = [temporaryFolder(), process({ graphics: 'webgpu' })];
-  for (let time = 0; time < 2; time++) await probeGpu(folder, 1, { ...trial, fork });
+  for (let time = 0; time < 2; time++) await probeGpu(folder, 1, { ...probe, fork });
   expect(started()).toBe(1);
   const choice = { engine: 'auto', arithmetic: 'auto', storeRoot: folder } as const;
   expect(await resolveComputing(choice)).toEqual({ engine: 'webgpu', arithmetic: 'float32' });
@@ -50,18 +50,18 @@ it('asks once for each driver, and runs take what was found', async () => {
 });
 
 it.each(['ends', 'hangs', { graphics: null }, { graphics: 'abacus' }])(
-  'keeps “no” where the trial says %o',
+  'keeps “no” where the probe says %o',
   async (answer) => {
     withDriver('/drivers/one');
     const folder = temporaryFolder();
-    await probeGpu(folder, 1, { ...trial, fork: process(answer).fork });
+    await probeGpu(folder, 1, { ...probe, fork: process(answer).fork });
     expect(await knownGpu(folder)).toBeNull();
   },
 );
 
 it('a process tries integers for this one; one that ends early leaves the question open', async () => {
   const folder = temporaryFolder();
-  await tryIntegersApart(folder, { ...trial, fork: process('ends').fork });
+  await tryIntegersApart(folder, { ...probe, fork: process('ends').fork });
   expect(await areIntegersTried(folder)).toBe(false);
   await tryIntegersApart(folder, { milliseconds: 200_000 });
   expect(await areIntegersTried(folder)).toBe(true);

@@ -1,4 +1,4 @@
-// Where the GPU or integers are tried (host/trials.ts): in a process of its own, without any data.
+// Where the GPU or integers are tried (host/probes.ts): in a process of its own, without any data.
 
 import { fasterIntegers } from '../engine/choose-arithmetic.ts';
 import { openParentPort } from './enclave-port.ts';
