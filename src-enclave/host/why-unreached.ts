@@ -1,5 +1,6 @@
 // Why a hospital's relay has no connection, in a sentence with its remedy. Names and passwords of a proxy never get in.
 
+import { inWords, sentence } from '../protocol/words/sentence.ts';
 import { basicLogin } from './proxy-address.ts';
 
 export type WhyUnreached = { readonly code: 'server-unreachable' | 'proxy-login'; readonly message: string };
@@ -13,7 +14,7 @@ export function explainAnswer(status: number, server: string): WhyUnreached {
   };
 }
 
-export const whereLoginsGo =
+const whereLoginsGo =
   'In the installed app it goes into Settings › Proxy, for the command line into HTTPS_PROXY as http://NAME:PASSWORD@HOST:PORT';
 
 /** The proxy answered 407. @param schemes How it wants to be asked. */
@@ -24,10 +25,8 @@ export function explainLogin(
 ): WhyUnreached {
   const { host } = new URL(server);
   const isKnown = schemes.length === 0 || schemes.some((scheme) => scheme.toLowerCase() === 'basic');
-  const found =
-    basicLogin(url) === null
-      ? `The proxy ${shown} wants a name and a password before it connects to ${host} (407)`
-      : `The proxy ${shown} does not accept the name and the password that it got for ${host} (407)`;
+  const cause = basicLogin(url) === null ? 'proxy-password' : 'proxy-password-wrong';
+  const found = inWords(sentence(`networkChecks.server.failed.${cause}`, { proxy: shown, host })).replace(/\.$/, '');
   return {
     code: 'proxy-login',
     message: isKnown

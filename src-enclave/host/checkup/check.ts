@@ -3,7 +3,7 @@
 
 import type { CheckCause, CheckLine } from '../../protocol/contracts/app-records.ts';
 import type { Catalogue } from '../../protocol/words/en/index.ts';
-import { wordsFor } from '../../protocol/words/sentence.ts';
+import { wordsFor, wordsOf } from '../../protocol/words/sentence.ts';
 
 export type CheckState = 'ok' | 'caution' | 'failed' | 'not-checked';
 
@@ -60,6 +60,13 @@ export const notChecked = (found: string, reason: CheckReason | null = null): Fi
 
 /** As the app's contract calls it. */
 export const verdictOf = (state: CheckState): CheckLine['verdict'] => (state === 'ok' ? 'proved' : state);
+
+export const machineWords = wordsOf('machineChecks').en;
+
+/** @param moreWhy What a terminal says beside the words that the app has too. */
+export function textsOf<Id extends keyof typeof machineWords>(id: Id, moreWhy = ''): CheckTexts<Id> {
+  return { id, title: machineWords[id].title, why: joined(machineWords[id].why, moreWhy) };
+}
 
 type More = { readonly found?: string | false; readonly fix?: string | false };
 const joined = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');

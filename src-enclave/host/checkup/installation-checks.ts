@@ -1,7 +1,7 @@
 // Is this installation whole: can it tell a genuine server from any other, and does the system keep its secrets? What looks
 // is taken as arguments: in the desktop app another process does it, which has the parts that are looked at.
 
-import { type Check, caution, codeOf, failed, fine, makeCheck } from './check.ts';
+import { type Check, caution, codeOf, failed, fine, machineWords, makeCheck, textsOf } from './check.ts';
 
 export type InstallationTests = {
   /** How many roots of trust are whole. Throws where one is not. */
@@ -12,16 +12,7 @@ export type InstallationTests = {
   readonly hasKeystore: () => Promise<boolean>;
 };
 
-const rootsTexts = {
-  id: 'roots',
-  title: 'Roots of trust',
-  why: 'By these keys of the makers of attested hardware Cloister knows a genuine server.',
-} as const;
-const evidenceTexts = {
-  id: 'evidence',
-  title: 'Proof of a server',
-  why: 'A server of a study proves what it runs before anything is sent to it. Where no proof can be checked, no study can be joined.',
-} as const;
+const evidenceTexts = textsOf('evidence', 'Where no proof can be checked, no study can be joined.');
 const keystoreTexts = {
   id: 'system-keystore',
   title: 'System keystore',
@@ -33,7 +24,7 @@ const fix =
 
 async function lookAtRoots(roots: InstallationTests['roots']) {
   try {
-    return fine(`All ${await roots()} keys are those that Cloister came with.`);
+    return fine(machineWords.roots.proved({ keys: await roots() }));
   } catch (error) {
     return failed(`A key is missing, or was changed (${codeOf(error)}).`, fix);
   }
@@ -41,7 +32,7 @@ async function lookAtRoots(roots: InstallationTests['roots']) {
 
 async function lookAtEvidence(document: InstallationTests['document']) {
   try {
-    return fine(`A test document of ${await document()} is accepted, and is not taken for a genuine one.`);
+    return fine(machineWords.evidence.proved({ day: await document() }));
   } catch (error) {
     return failed(`A test document is judged wrongly (${codeOf(error)}).`, fix);
   }
@@ -61,7 +52,7 @@ export async function checkInstallation({
   hasKeystore,
 }: InstallationTests): Promise<readonly Check[]> {
   return [
-    await makeCheck(rootsTexts, () => lookAtRoots(roots)),
+    await makeCheck(textsOf('roots'), () => lookAtRoots(roots)),
     await makeCheck(evidenceTexts, () => lookAtEvidence(document)),
     await makeCheck(keystoreTexts, () => lookAtKeystore(hasKeystore)),
   ];

@@ -3,27 +3,17 @@
 
 import { describeBytes } from '../../base/disk-space.ts';
 import { failedPrimitives, knownAnswers } from '../../channel/self-test.ts';
-import { type Check, caution, codeOf, failed, fine, makeCheck } from './check.ts';
+import { type Check, caution, codeOf, failed, fine, machineWords, makeCheck, textsOf } from './check.ts';
 import { type MemoryFacts, memoryFacts, type ProcessorFacts, processorFacts } from './machine-facts.ts';
 
 /** The name of the engine, and whether its results are those of the reference. */
 export type EngineTest = () => Promise<{ readonly name: string; readonly agrees: boolean }>;
 
 const processorTexts = { id: 'processor', title: 'Processor', why: 'It decides how long a round takes.' } as const;
-const memoryTexts = {
-  id: 'memory',
-  title: 'Memory',
-  why: 'When memory is short, the system ends programs, or becomes very slow.',
-} as const;
 const primitivesTexts = {
   id: 'primitives',
   title: 'Cryptography',
   why: 'The channel rests on these. A library that computes something else must not be trusted with a record.',
-} as const;
-const engineTexts = {
-  id: 'engine',
-  title: 'Arithmetic engine',
-  why: 'Training is arithmetic. A wrong result here would make every number wrong.',
 } as const;
 
 function lookAtProcessor({ state, cores, model, avx2 }: ProcessorFacts) {
@@ -37,10 +27,10 @@ function lookAtProcessor({ state, cores, model, avx2 }: ProcessorFacts) {
 }
 
 function lookAtMemory({ state, freeBytes, totalBytes }: MemoryFacts) {
-  const found = `${describeBytes(freeBytes)} of ${describeBytes(totalBytes)} is free.`;
-  if (state === 'ok') return fine(found);
+  const sizes = { freeBytes: describeBytes(freeBytes), totalBytes: describeBytes(totalBytes) };
+  if (state === 'ok') return fine(machineWords.memory.proved(sizes));
   return caution(
-    `Only ${found}`,
+    machineWords.memory.caution(sizes),
     'Please close programs on this computer that use much memory, or fit more: Cloister should have at least 2 GB free.',
   );
 }
@@ -59,7 +49,7 @@ async function lookAtEngine(test: EngineTest) {
     'Please install Cloister again, and check whether a security program holds back or changes its native files (onnxruntime); on Windows, whether the Visual C++ runtime is installed.';
   try {
     const { name, agrees } = await test();
-    if (agrees) return fine(`${name} gives the results of the reference, within rounding.`);
+    if (agrees) return fine(machineWords.engine.proved({ engine: name }));
     return failed(`${name} runs, and its results differ from the reference.`, fix);
   } catch (error) {
     // Whatever keeps it from running: a library that is missing, a worker that ended, a model it refuses.
@@ -73,8 +63,8 @@ export async function checkMachine(
 ): Promise<readonly Check[]> {
   return [
     await makeCheck(processorTexts, () => lookAtProcessor(facts.processor)),
-    await makeCheck(memoryTexts, () => lookAtMemory(facts.memory)),
+    await makeCheck(textsOf('memory'), () => lookAtMemory(facts.memory)),
     await makeCheck(primitivesTexts, () => lookAtPrimitives(facts.brokenPrimitives)),
-    await makeCheck(engineTexts, () => lookAtEngine(engine)),
+    await makeCheck(textsOf('engine'), () => lookAtEngine(engine)),
   ];
 }

@@ -235,15 +235,7 @@ export const trust: Texts<typeof english> = {
     avx2: { yes: 'ja', no: 'nein', unknown: 'nicht bekannt' },
     lines: {
       ...catalogues.de.networkChecks,
-      engine: {
-        title: 'Rechenwerk',
-        why: 'Training ist Rechnen. Ein falsches Ergebnis hier machte jede Zahl falsch.',
-        proved: '{{engine}} liefert die Ergebnisse der Vergleichsrechnung, bis auf Rundung.',
-        caution: '{{engine}} antwortet, aber langsamer, als es sollte.',
-        failed: '{{engine}} startet nicht, oder seine Ergebnisse weichen von der Vergleichsrechnung ab.',
-        'not-checked': 'Das Rechenwerk wurde nicht erprobt.',
-        fix: 'Das Rechenwerk von Cloister besteht seinen Selbsttest nicht. Bitte Cloister neu installieren und prüfen, ob ein Schutzprogramm seine Programmdateien zurückhält oder verändert.',
-      },
+      ...catalogues.de.machineChecks,
       disk: {
         title: 'Platte',
         why: 'Läufe werden Schritt für Schritt gesichert. Eine volle Platte hält sie an.',
@@ -253,15 +245,6 @@ export const trust: Texts<typeof english> = {
         'not-checked': 'Das System sagt nicht, wie viel frei ist.',
         fix: 'Cloister braucht mindestens 2 GB freien Platz auf der Platte mit seinem Datenordner.',
       },
-      memory: {
-        title: 'Speicher',
-        why: 'Wird der Speicher knapp, beendet das System Programme oder wird sehr langsam.',
-        proved: '{{freeBytes}} von {{totalBytes}} sind frei.',
-        caution: 'Nur {{freeBytes}} von {{totalBytes}} sind frei.',
-        failed: '{{freeBytes}} von {{totalBytes}} sind frei: zu wenig zum Trainieren.',
-        'not-checked': 'Das System sagt nicht, wie viel frei ist.',
-        fix: 'Bitte auf diesem Computer Programme schließen, die viel Speicher brauchen, oder mehr einbauen. Cloister sollte mindestens 2 GB frei haben.',
-      },
       processor: {
         title: 'Prozessor',
         why: 'Entscheidet, wie lange eine Runde dauert.',
@@ -270,24 +253,6 @@ export const trust: Texts<typeof english> = {
         failed: '{{model}}, {{cores}} Kerne: nicht unterstützt.',
         'not-checked': 'Das System sagt nicht, welchen Prozessor es hat.',
         fix: 'Training ist auf diesem Prozessor langsam. Ist dies eine virtuelle Maschine, geben Sie ihr bitte mindestens 2 Kerne und reichen Sie AVX2 durch.',
-      },
-      roots: {
-        title: 'Vertrauensanker',
-        why: 'An diesen Schlüsseln der Hersteller attestierter Hardware erkennt Cloister einen echten Server.',
-        proved: 'Alle {{keys}} Schlüssel sind die, mit denen Cloister kam.',
-        caution: 'Ein Schlüssel muss bald ersetzt werden.',
-        failed: 'Ein Schlüssel fehlt oder wurde verändert. Kein Server einer Studie kann geprüft werden.',
-        'not-checked': 'Die Schlüssel wurden nicht angesehen.',
-        fix: 'Bitte installieren Sie Cloister neu und prüfen Sie, ob ein Sicherheitsprogramm Dateien seines Ordners „assets“ zurückhält oder verändert.',
-      },
-      evidence: {
-        title: 'Nachweis eines Servers',
-        why: 'Ein Server einer Studie weist nach, was auf ihm läuft, bevor etwas an ihn gesendet wird.',
-        proved: 'Ein Testdokument vom {{day}} wird angenommen und nicht für ein echtes gehalten.',
-        caution: 'Ein Testdokument wird unter Vorbehalt angenommen.',
-        failed: 'Ein Testdokument wird falsch beurteilt. Keiner Studie kann beigetreten werden.',
-        'not-checked': 'Es wurde kein Dokument angesehen.',
-        fix: 'Bitte installieren Sie Cloister neu und prüfen Sie, ob ein Sicherheitsprogramm Dateien seines Ordners „assets“ zurückhält oder verändert.',
       },
       keystore: {
         title: 'Schlüsselspeicher',

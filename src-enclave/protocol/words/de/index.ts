@@ -12,6 +12,7 @@ import { finding, verdict } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
 import { sourceKinds } from './sources.ts';
 import { refusals } from './refusals.ts';
+import { machineChecks } from './machine-checks.ts';
 import { recovery } from './recovery.ts';
 
 type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
@@ -24,6 +25,7 @@ export const de: Texts<Catalogue> = {
   finding,
   importProblems,
   labels,
+  machineChecks,
   networkChecks,
   noise,
   notes,

@@ -11,6 +11,7 @@ import { finding, verdict } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
 import { sourceKinds } from './sources.ts';
 import { refusals } from './refusals.ts';
+import { machineChecks } from './machine-checks.ts';
 import { recovery } from './recovery.ts';
 
 export const en = {
@@ -21,6 +22,7 @@ export const en = {
   finding,
   importProblems,
   labels,
+  machineChecks,
   networkChecks,
   noise,
   notes,
