@@ -1,5 +1,5 @@
 // The menus, once: the native menu bar, the title bar's menus and the keyboard all read this table. The words:
-// menu-words.ts. `Mod` is Ctrl, or ⌘ on macOS.
+// protocol/words/en/desktop.ts. `Mod` is Ctrl, or ⌘ on macOS.
 
 export type MenuAction =
   | 'start-simulation'

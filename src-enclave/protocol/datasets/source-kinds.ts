@@ -49,41 +49,9 @@ export const encodings = [
 /** Windows-1252 is Latin-1 with letters where Latin-1 has control characters. */
 export type Encoding = (typeof encodings)[number];
 
-export const encodingNames: Readonly<Record<Encoding, string>> = {
-  'utf-8': 'UTF-8',
-  'utf-8-bom': 'UTF-8 with byte order mark',
-  'utf-16le': 'UTF-16 (little endian)',
-  'utf-16be': 'UTF-16 (big endian)',
-  'windows-1252': 'Windows-1252',
-  'latin-1': 'Latin-1',
-  'iso-8859-15': 'Latin-9 (ISO 8859-15)',
-  macintosh: 'Mac Roman',
-  ibm850: 'DOS (code page 850)',
-  ibm437: 'DOS (code page 437)',
-  'windows-1250': 'Windows-1250 (Central Europe)',
-  'windows-1251': 'Windows-1251 (Cyrillic)',
-  'windows-1253': 'Windows-1253 (Greek)',
-  'windows-1254': 'Windows-1254 (Turkish)',
-  gb18030: 'GB18030 (Chinese)',
-  big5: 'Big5 (Chinese, traditional)',
-  'shift-jis': 'Shift JIS (Japanese)',
-  'euc-kr': 'EUC-KR (Korean)',
-};
-
-const inGerman: Readonly<Partial<Record<Encoding, string>>> = {
-  'utf-8-bom': 'UTF-8 mit Byte-Reihenfolge-Marke',
-  ibm850: 'DOS (Codepage 850)',
-  ibm437: 'DOS (Codepage 437)',
-  'windows-1250': 'Windows-1250 (Mitteleuropa)',
-  'windows-1251': 'Windows-1251 (Kyrillisch)',
-  'windows-1253': 'Windows-1253 (Griechisch)',
-  'windows-1254': 'Windows-1254 (Türkisch)',
-  gb18030: 'GB18030 (Chinesisch)',
-  big5: 'Big5 (Chinesisch, traditionell)',
-  'shift-jis': 'Shift JIS (Japanisch)',
-  'euc-kr': 'EUC-KR (Koreanisch)',
-};
+const namesIn = wordsOf('encodings');
+export const encodingNames: Readonly<Record<Encoding, string>> = namesIn.en;
 
 /** To choose from, in the language of the window. */
 export const encodingOptions = (language: 'en' | 'de'): readonly { readonly id: Encoding; readonly label: string }[] =>
-  encodings.map((id) => ({ id, label: (language === 'de' ? inGerman[id] : undefined) ?? encodingNames[id] }));
+  encodings.map((id) => ({ id, label: namesIn[language][id] }));

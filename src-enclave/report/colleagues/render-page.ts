@@ -13,7 +13,9 @@ import { figuresTable, byLabelTable } from '../sections/cases.ts';
 import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
 import { labelTable } from '../../protocol/words/label-words.ts';
 import type { PageFacts } from './page-facts.ts';
-import { pageWords, type PageWords } from './page-words.ts';
+import { de } from '../words/page-de.ts';
+import { en } from '../words/page-en.ts';
+import type { PageWords } from './page-words.ts';
 
 /** So many kinds of mistakes are told. */
 const mostMixes = 3;
@@ -107,7 +109,7 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
 
 /** A self-contained page without script, in the language of the facts. */
 export function renderColleaguesPage(facts: PageFacts): string {
-  const words = pageWords[facts.language];
+  const words = { en, de }[facts.language];
   const { heads } = words;
   const main = html`<div class="title">
       <p class="crumbs">${words.kicker}</p>

@@ -5,7 +5,6 @@ import { common } from './common.ts';
 import { components } from './components.ts';
 import { errors } from './errors.ts';
 import { joining } from './joining.ts';
-import { menu } from './menu.ts';
 import { app } from './app.ts';
 import { exporting } from './exporting.ts';
 import { governance } from './governance.ts';
@@ -32,7 +31,7 @@ export const de = {
   common,
   components,
   errors,
-  menu,
+  menu: catalogues.de.desktop.menu,
   app,
   exporting,
   governance,

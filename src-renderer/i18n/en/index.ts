@@ -12,7 +12,6 @@ import { help } from './help.ts';
 import { importing } from './importing.ts';
 import { home } from './home.ts';
 import { joining } from './joining.ts';
-import { menu } from './menu.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
 import { data } from './data.ts';
@@ -41,7 +40,7 @@ export const en = {
   importing,
   home,
   joining,
-  menu,
+  menu: catalogues.en.desktop.menu,
   method,
   models,
   data,

@@ -1,3 +1,5 @@
+import { encodings as english } from '../en/sources.ts';
+
 export const sourceKinds = {
   csv: 'Tabelle (CSV)',
   'json-lines': 'JSON',
@@ -8,4 +10,19 @@ export const sourceKinds = {
   'text-folder': 'Ordner mit Briefen',
   'table-folder': 'Ordner mit Tabellen',
   conll: 'CoNLL',
+};
+
+export const encodings = {
+  ...english,
+  'utf-8-bom': 'UTF-8 mit Byte-Reihenfolge-Marke',
+  ibm850: 'DOS (Codepage 850)',
+  ibm437: 'DOS (Codepage 437)',
+  'windows-1250': 'Windows-1250 (Mitteleuropa)',
+  'windows-1251': 'Windows-1251 (Kyrillisch)',
+  'windows-1253': 'Windows-1253 (Griechisch)',
+  'windows-1254': 'Windows-1254 (Türkisch)',
+  gb18030: 'GB18030 (Chinesisch)',
+  big5: 'Big5 (Chinesisch, traditionell)',
+  'shift-jis': 'Shift JIS (Japanisch)',
+  'euc-kr': 'EUC-KR (Koreanisch)',
 };

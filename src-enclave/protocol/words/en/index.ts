@@ -9,9 +9,10 @@ import { notes } from './notes.ts';
 import { terms } from './terms.ts';
 import { finding, verdict } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
-import { sourceKinds } from './sources.ts';
+import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
+import { desktop } from './desktop.ts';
 import { recovery } from './recovery.ts';
 
 export const en = {
@@ -19,6 +20,8 @@ export const en = {
   aggregation,
   calibration,
   cases,
+  desktop,
+  encodings,
   finding,
   importProblems,
   labels,

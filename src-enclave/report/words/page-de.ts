@@ -1,0 +1,134 @@
+// The page for colleagues in German.
+
+import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
+import { hasPair, specOf } from '../../protocol/tasks/index.ts';
+import { adapterName } from '../adapter-name.ts';
+import type { PageFacts, TakenOut } from '../colleagues/page-facts.ts';
+import { toolsFor, type PageWords } from '../colleagues/page-words.ts';
+
+const { count, tenths, day, list, or, bytes, epsilon } = toolsFor('de');
+const rows = (number: number): string => `${count(number)} ${number === 1 ? 'Zeile' : 'Zeilen'}`;
+const answers = ({ labels }: PageFacts): string => or(labels.slice(0, 12).map((label) => `„${label}“`));
+const out = ({ certificate, atMs, rows: taken, rounds, isUnconfirmed }: TakenOut): string => {
+  const used =
+    rounds === null
+      ? 'Keine Runde hatte sie benutzt.'
+      : rounds.first === rounds.last
+        ? `Runde ${rounds.first} hatte sie benutzt; was sie gelernt hat, bleibt gelernt.`
+        : `Die Runden ${rounds.first} bis ${rounds.last} hatten sie benutzt; was sie gelernt haben, bleibt gelernt.`;
+  return `${rows(taken)} am ${day(atMs)} (Bescheinigung ${certificate}). ${used}${isUnconfirmed ? ' Dass nicht mehr aus ihnen gelernt wird, ist noch nicht bestätigt.' : ''}`;
+};
+
+export const de: PageWords = {
+  kicker: 'Für Kolleginnen und Kollegen und die Ethikkommission',
+  made: ({ madeAtMs, finishedAtMs, version }) =>
+    `${finishedAtMs === null ? 'Nicht abgeschlossen' : `Trainiert bis ${day(finishedAtMs)}`}. Seite erstellt am ${day(madeAtMs)} mit Cloister ${version}, aus dem, was es aufgezeichnet hat.`,
+  simulated: ({ kind }) =>
+    kind === 'study'
+      ? 'Simulierte Studie: Ihr Server hat nichts über seine Hardware bewiesen.'
+      : 'Simuliert: Alle Krankenhäuser waren auf einem Computer.',
+  noResult: 'Es gibt noch kein Testergebnis.',
+  heads: {
+    learned: 'Was gelernt wurde',
+    data: 'Mit wessen Daten',
+    good: 'Wie gut es ist',
+    wrong: 'Wo es falsch liegt',
+    left: 'Was diesen Computer verließ',
+    takenOut: 'Wer herausgenommen wurde',
+    notProved: 'Was nicht bewiesen ist',
+    card: 'Angaben zum Modell',
+  },
+  learned: (facts) => [
+    facts.kind === 'sample'
+      ? hasPair(facts.task)
+        ? 'Zu erkennen, ob die Antwort auf eine bekannte medizinische Frage auch die Frage eines Menschen beantwortet.'
+        : 'An einem Entlassbrief zu erkennen, ob in diesem Aufenthalt eine Venenthrombose oder Lungenembolie gefunden wurde.'
+      : specOf(facts.task).words.de.learned(answers(facts)),
+    facts.hospitals === 0
+      ? 'Es wurde auf einem Computer trainiert.'
+      : `${facts.hospitals === null ? 'Krankenhäuser' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtuelle '}Krankenhäuser`} trainierten gemeinsam in ${count(facts.rounds.done)} von ${count(facts.rounds.planned)} Runden.`,
+    ...(facts.used === null
+      ? []
+      : [
+          `Runden, die aus den Zeilen dieses Krankenhauses lernten: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; Durchgänge durch sie: ${tenths(facts.used.passes)}`}.`,
+        ]),
+  ],
+  data: ({ kind, data, hospitals }) => [
+    `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
+    {
+      sample: 'Sie sind ein Beispiel, das mit dem Programm kam. Kein Patient eines Krankenhauses ist darunter.',
+      own: `Sie sind ein registrierter Datensatz dieses Krankenhauses${hospitals === 0 ? '' : ', auf diesem Computer an virtuelle Krankenhäuser verteilt'}.`,
+      trial:
+        'Sie sind eine Datei dieses Krankenhauses, ohne Studie ausprobiert. Identifizierende Angaben wurden maskiert.',
+      study:
+        'Sie sind die Zeilen dieses Krankenhauses. Die der anderen blieben dort; hier ist nichts über sie bekannt.',
+    }[kind],
+  ],
+  worseOff: (hospitals) =>
+    `Für ${list(hospitals)} ist es schlechter als das, was ${hospitals.length === 1 ? 'dieses Krankenhaus' : 'jedes dieser Krankenhäuser'} allein trainiert hätte.`,
+  groups: 'Nach Gruppen, auf Testzeilen',
+  groupColumns: ['Gruppe', 'Richtig', '95-%-Intervall'],
+  noGroups:
+    'Die Daten haben keine Spalte für Gruppen von Menschen; niemand weiß also, ob es für jede gleich gut ist.',
+  noMistakes: 'Es lag bei keiner Testzeile falsch.',
+  left: ({ left }) => {
+    if (left === null) return ['Nichts hat diesen Computer verlassen.'];
+    const { what, leastRows, isMasked, hasNoise, isFlower } = left;
+    const sent = {
+      adapters: 'Es waren Adapter, Anzahlen und das, was eine Verbindung braucht.',
+      gradients: `Es waren Gradienten${leastRows === null ? '' : ` aus jeweils mindestens ${count(leastRows)} Zeilen`}, Anzahlen und das, was eine Verbindung braucht.${hasNoise ? '' : ' Aus Gradienten weniger Zeilen lässt sich Text errechnen.'}`,
+      states:
+        'Darunter sind verborgene Zustände des Modells, aus denen sich Text wiederherstellen lässt, wenn man sie öffnet.',
+    };
+    return [
+      `${bytes(left.bytes)} haben diesen Computer verlassen, ${isFlower ? 'an einen Flower-Server' : 'alle für den Server der Studie versiegelt'}. 0 Byte davon waren Zeilen.`,
+      sent[what],
+      ...(isMasked
+        ? ['Sie waren maskiert: Der Server konnte nur die Summe aller Krankenhäuser lesen.']
+        : isFlower
+          ? ['Wer diesen Server betreibt, konnte sie lesen.']
+          : []),
+    ];
+  },
+  takenOut: ({ takenOut }) =>
+    takenOut === null
+      ? ['Die gespeicherten Daten waren gesperrt, als diese Seite entstand; hier ist es daher nicht bekannt.']
+      : takenOut.length === 0
+        ? ['Niemand, dessen Zeilen benutzt wurden.']
+        : takenOut.map(out),
+  notProved: ({ isSimulated, server, kind, hiding, left }) => [
+    'Dass es für Patienten anderer Orte oder Zeiten stimmt: Es wurde mit Zeilen getestet, die denen ähneln, aus denen es gelernt hat.',
+    hiding === null
+      ? 'Dass sich daraus nichts über einen Menschen erraten lässt. Versiegeln schützt, was gesendet wird, nicht, was gelernt wurde.'
+      : `Dass sich daraus nichts über einen Menschen erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'ein bestimmter Mensch'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist weniger verborgen.'}`,
+    ...(isSimulated
+      ? [
+          kind === 'study'
+            ? 'Dass der Server in einer echten Enklave lief: Sein Nachweis war simuliert.'
+            : 'Alles, was Hardware, Netze oder die Trennung der Krankenhäuser betrifft: Sie waren simuliert.',
+        ]
+      : server !== null && server.class !== 'hardware'
+        ? ['Dass der Server in einer echten Enklave lief: Kein Chip selbst hat es gesagt.']
+        : []),
+    ...(left?.isFlower === true
+      ? ['Alles, was den Flower-Server betrifft: Er weist nicht nach, was er ausführt.']
+      : []),
+    ...(kind === 'study' ? ['Wie die Zeilen der anderen Krankenhäuser sind.'] : []),
+  ],
+  terms: {
+    use: 'Gedacht für',
+    notFor: 'Nicht für',
+    model: 'Basismodell',
+    adapter: 'Was trainiert wurde',
+    data: 'Daten, SHA-256',
+    length: 'Längster Text',
+    repeat: 'Zum Wiederholen',
+    version: 'Erstellt mit',
+  },
+  use: (facts) => specOf(facts.task).words.de.use,
+  notFor: 'Entscheidungen über die Behandlung eines Patienten',
+  adapter: ({ adapter, trainedNumbers }) =>
+    `${adapterName(adapter, 'de')}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} Zahlen`}; das Basismodell blieb, wie es war`,
+  length: (tokens) => `${count(tokens)} Token; längere verlieren ihr Ende`,
+  repeat: ({ seed }) => `Startwert ${seed}`,
+};

@@ -1,0 +1,129 @@
+// The page for colleagues in English.
+
+import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
+import { hasPair, specOf } from '../../protocol/tasks/index.ts';
+import { adapterName } from '../adapter-name.ts';
+import type { PageFacts, TakenOut } from '../colleagues/page-facts.ts';
+import { toolsFor, type PageWords } from '../colleagues/page-words.ts';
+
+const { count, tenths, day, list, or, bytes, epsilon } = toolsFor('en');
+const rows = (number: number): string => `${count(number)} ${number === 1 ? 'row' : 'rows'}`;
+const answers = ({ labels }: PageFacts): string => or(labels.slice(0, 12).map((label) => `“${label}”`));
+const out = ({ certificate, atMs, rows: taken, rounds, isUnconfirmed }: TakenOut): string => {
+  const used =
+    rounds === null
+      ? 'No round had used them.'
+      : rounds.first === rounds.last
+        ? `Round ${rounds.first} had used them; what it learned stays learned.`
+        : `Rounds ${rounds.first} to ${rounds.last} had used them; what they learned stays learned.`;
+  return `${rows(taken)} on ${day(atMs)} (certificate ${certificate}). ${used}${isUnconfirmed ? ' That learning from them has ended is not confirmed yet.' : ''}`;
+};
+
+export const en: PageWords = {
+  kicker: 'For colleagues and the ethics board',
+  made: ({ madeAtMs, finishedAtMs, version }) =>
+    `${finishedAtMs === null ? 'Not finished' : `Trained until ${day(finishedAtMs)}`}. Page made on ${day(madeAtMs)} with Cloister ${version}, from what it wrote down.`,
+  simulated: ({ kind }) =>
+    kind === 'study'
+      ? 'Simulated study: its server proved nothing about its hardware.'
+      : 'Simulated: all hospitals were on one computer.',
+  noResult: 'There is no test result yet.',
+  heads: {
+    learned: 'What was learned',
+    data: 'On whose data',
+    good: 'How good it is',
+    wrong: 'Where it is wrong',
+    left: 'What left',
+    takenOut: 'Who was withdrawn',
+    notProved: 'What is not proved',
+    card: 'Facts about the model',
+  },
+  learned: (facts) => [
+    facts.kind === 'sample'
+      ? hasPair(facts.task)
+        ? 'To tell whether the answer to a known medical question also answers the question of a person.'
+        : 'To tell from a discharge letter whether a venous thrombosis or pulmonary embolism was found in that stay.'
+      : specOf(facts.task).words.en.learned(answers(facts)),
+    facts.hospitals === 0
+      ? 'It was trained on one computer.'
+      : `${facts.hospitals === null ? 'Hospitals' : `${count(facts.hospitals)} ${facts.kind === 'study' ? '' : 'virtual '}hospitals`} trained together in ${count(facts.rounds.done)} of ${count(facts.rounds.planned)} rounds.`,
+    ...(facts.used === null
+      ? []
+      : [
+          `Rounds that learned from this hospital’s rows: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; passes over them: ${tenths(facts.used.passes)}`}.`,
+        ]),
+  ],
+  data: ({ kind, data, hospitals }) => [
+    `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
+    {
+      sample: 'They are a sample that came with the program. No patient of a hospital is among them.',
+      own: `They are a registered dataset of this hospital${hospitals === 0 ? '' : ', dealt to virtual hospitals on this computer'}.`,
+      trial: 'They are a file of this hospital, tried without a study. Identifiers were masked.',
+      study:
+        'They are the rows of this hospital. Those of the others stayed with them, and nothing is known of them here.',
+    }[kind],
+  ],
+  worseOff: (hospitals) =>
+    `It serves ${list(hospitals)} worse than what ${hospitals.length === 1 ? 'it' : 'each'} would have trained alone.`,
+  groups: 'By group, on test rows',
+  groupColumns: ['Group', 'Right', '95% interval'],
+  noGroups: 'The data has no column for groups of people, so nobody knows whether it is as good for each.',
+  noMistakes: 'It got no test row wrong.',
+  left: ({ left }) => {
+    if (left === null) return ['Nothing left this computer.'];
+    const { what, leastRows, isMasked, hasNoise, isFlower } = left;
+    const sent = {
+      adapters: 'They were adapters, counts and what a connection needs.',
+      gradients: `They were gradients${leastRows === null ? '' : ` of ${count(leastRows)} or more rows each`}, counts and what a connection needs.${hasNoise ? '' : ' Text can be worked out from gradients of few rows.'}`,
+      states: 'Among them are hidden states of the model, from which whoever opens them can recover text.',
+    };
+    return [
+      `${bytes(left.bytes)} left this computer, ${isFlower ? 'for a Flower server' : 'all sealed for the study’s server'}. 0 bytes of them were rows.`,
+      sent[what],
+      ...(isMasked
+        ? ['They were masked: the server could read the sum of all hospitals alone.']
+        : isFlower
+          ? ['Whoever runs that server could read them.']
+          : []),
+    ];
+  },
+  takenOut: ({ takenOut }) =>
+    takenOut === null
+      ? ['The stored data was locked when this page was made, so this is not known here.']
+      : takenOut.length === 0
+        ? ['Nobody whose rows were used.']
+        : takenOut.map(out),
+  notProved: ({ isSimulated, server, kind, hiding, left }) => [
+    'That it is right for patients of other places or times: it was tested on rows like those it learned from.',
+    hiding === null
+      ? 'That nothing about a person can be guessed from it. Sealing protects what is sent, not what was learned.'
+      : `That nothing about a person can be guessed from it. Noise bounds it: whoever has the model can tell whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data about ${count(rightOfHundred(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Where the data does not say whose a row is, that holds for a row.' : hiding.isByPerson ? '' : ' A person with several rows is hidden less.'}`,
+    ...(isSimulated
+      ? [
+          kind === 'study'
+            ? 'That the server ran in a genuine enclave: its evidence was simulated.'
+            : 'Anything about hardware, networks or isolation between hospitals: they were simulated.',
+        ]
+      : server !== null && server.class !== 'hardware'
+        ? ['That the server ran in a genuine enclave: no chip itself said so.']
+        : []),
+    ...(left?.isFlower === true ? ['Anything about the Flower server: it shows no evidence of what it runs.'] : []),
+    ...(kind === 'study' ? ['What the other hospitals’ rows are like.'] : []),
+  ],
+  terms: {
+    use: 'Intended use',
+    notFor: 'Not for',
+    model: 'Base model',
+    adapter: 'What was trained',
+    data: 'Data, SHA-256',
+    length: 'Longest text',
+    repeat: 'To repeat it',
+    version: 'Made with',
+  },
+  use: (facts) => specOf(facts.task).words.en.use,
+  notFor: 'Decisions about the care of a patient',
+  adapter: ({ adapter, trainedNumbers }) =>
+    `${adapterName(adapter)}${trainedNumbers === null ? '' : `, ${count(trainedNumbers)} numbers`}; the base model stayed as it was`,
+  length: (tokens) => `${count(tokens)} tokens; longer ones lose their end`,
+  repeat: ({ seed }) => `seed ${seed}`,
+};
