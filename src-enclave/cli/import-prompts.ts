@@ -14,6 +14,7 @@ import { describeProblem, describeReading, describeSplit, describeTraining } fro
 import type { Prompter } from './prompter.ts';
 import { taskSchema } from '../protocol/results/run-events.ts';
 import type { ImportSession } from './import-session.ts';
+import { prompts } from '../protocol/words/en/prompts.ts';
 
 /** Until all is answered and right. @throws Failure cancelled. */
 export async function answerOnTerminal(
@@ -129,7 +130,7 @@ async function askTask({ answers, suggestions }: ImportView, prompter: Prompter)
     title: await prompter.input('Title', given?.title),
     noun: await prompter.input('What is a row called? (letter, note, question)', given?.noun ?? 'row'),
     description: given?.description ?? '',
-    licence: await prompter.input('Licence or source, if any', given?.licence ?? ''),
+    licence: await prompter.input(prompts.licence, given?.licence ?? ''),
   };
 }
 
@@ -299,12 +300,12 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
 
 async function askSignOff(view: ImportView, prompter: Prompter): Promise<unknown> {
   const noOtherIdentifiers = await prompter.confirm(
-    'I know of no other information here that could identify a person.',
+    prompts.noOther,
     false,
   );
   const mayWithdraw = await prompter.confirm('I may give this permission, and I can withdraw it at any time.', false);
   const name = await prompter.input('Your name, to sign');
   const override = view.answers.identifiers?.override ?? null;
-  const secondName = override === null ? null : await prompter.input('Second steward, to sign', override.confirmedBy);
+  const secondName = override === null ? null : await prompter.input(prompts.secondSteward, override.confirmedBy);
   return { name, statements: { noOtherIdentifiers, mayWithdraw }, secondName };
 }

@@ -2,6 +2,7 @@
 
 import { Failure } from '../base/failure.ts';
 import type { Asked } from './asked.ts';
+import { prompts } from '../protocol/words/en/prompts.ts';
 
 export type Choice = { readonly name: string; readonly value: string; readonly description?: string };
 
@@ -21,7 +22,7 @@ export function terminalPrompter({ isJson, context }: Asked): Prompter | null {
       return await ask(await import('@inquirer/prompts'));
     } catch (error) {
       if (error instanceof Error && error.name === 'ExitPromptError')
-        throw new Failure('cancelled', 'Stopped. What was answered is kept.', { cause: error });
+        throw new Failure('cancelled', prompts.stopped, { cause: error });
       throw error;
     }
   };

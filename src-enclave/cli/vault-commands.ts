@@ -9,6 +9,7 @@ import type { Asked } from './asked.ts';
 import { optionalText } from './given-flags.ts';
 import { askPassphrase, newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
+import { prompts } from '../protocol/words/en/prompts.ts';
 
 /**
  * Copies the stored data into a new folder, or puts such a copy where stored data was lost.
@@ -70,5 +71,5 @@ export async function changePassphrase(asked: Asked): Promise<void> {
   } finally {
     vault.close();
   }
-  asked.print({}, 'The passphrase is changed. The old one opens nothing any more, except older backups.');
+  asked.print({}, prompts.passphraseChanged);
 }

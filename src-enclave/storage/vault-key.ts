@@ -9,6 +9,7 @@ import { Failure } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import { readIfThere } from '../base/read-if-there.ts';
 import type { Keystore } from './keystore.ts';
+import { prompts } from '../protocol/words/en/prompts.ts';
 
 /** 128 MiB and about half a second (RFC 7914; the values that OWASP gives for interactive use). */
 const scryptCost = { N: 131_072, r: 8, p: 1 } as const;
@@ -100,7 +101,7 @@ export async function openDataKey(path: string, { passphrase, otherReadings = []
     const dataKey = unsealed(protection.key, await derive(reading, Buffer.from(salt, 'base64'), { N, r, p }));
     if (dataKey !== null) return dataKey;
   }
-  throw new Failure('passphrase-wrong', 'That is not the passphrase of the stored data.');
+  throw new Failure('passphrase-wrong', prompts.passphraseWrong);
 }
 
 /** Letters and digits that nobody mistakes for each other. */

@@ -76,7 +76,6 @@ export {
   allSheets,
   encodingOptions,
   encodings,
-  sourceKindNames,
 } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';

@@ -1,6 +1,7 @@
 // Der Bericht auf Deutsch.
 
 import { formatIn } from '../../protocol/words/number-format.ts';
+import { wordsFor } from '../../protocol/words/sentence.ts';
 import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { ReportWords } from './en.ts';
@@ -29,22 +30,11 @@ const warned: Readonly<Record<string, (data: RunPlan['data']) => string>> = {
     const [are, were] = truncated === 1 ? ['ist', 'wurde'] : ['sind', 'wurden'];
     return `${count(truncated)} von ${count(train + validation + test)} Texten ${are} länger als ${count(maxTokens)} Token und ${were} gekürzt.`;
   },
-  'steps-few': () =>
-    'Die Krankenhäuser machen in allen Runden zusammen wenige Schritte, wenig zum Lernen. Mehr Runden helfen.',
   'not-calibrated': () =>
     'Mit Rauschen gibt das Modell seine wahrscheinlichste Antwort, und seine Wahrscheinlichkeiten sind nicht kalibriert: Eine Schwelle aus zurückgehaltenen Zeilen würde ohne Rauschen etwas über sie verraten.',
   'long-run': () => 'Das Training wurde vorab auf mehr als eine halbe Stunde geschätzt.',
   'earlier-adapter': () =>
     'Epsilon gilt nur für dieses Training. Was der frühere Adapter über jemanden gelernt hat, kann auch der neue verraten.',
-  'rounds-shortened': () => 'Es gab weniger Runden als geplant, damit es nicht länger dauert.',
-  'begun-again': () => 'Das Training begann von vorn, sanfter, weil anfangs nichts gelernt wurde.',
-  'learns-nothing-yet': () => 'Die erste Messung gab kein klares Zeichen, dass es lernt.',
-  'worse-than-alone-yet': () =>
-    'Nach der ersten Runde war das gemeinsame Modell schlechter als die eigenen Modelle der Krankenhäuser.',
-  'test-rows-repeated': () =>
-    'Testzeilen sagen dasselbe wie Zeilen, mit denen trainiert wurde. Auf neuen kann das Ergebnis schlechter sein.',
-  'test-people-known': () =>
-    'Testzeilen sind von Menschen, mit deren anderen Zeilen trainiert wurde. Bei neuen Menschen kann das Ergebnis schlechter sein.',
   'permission-ends': () => 'Die Erlaubnis, diesen Datensatz zu benutzen, lief bald nach dem Start ab.',
 };
 
@@ -66,7 +56,7 @@ export const de: ReportWords = {
     table: 'Tabelle',
     warnings: 'Hinweise',
     note: 'Hinweis.',
-    warned: (code, data) => warned[code]?.(data) ?? null,
+    warned: (code, data) => warned[code]?.(data) ?? wordsFor(`remarks.${code}`, {}, 'de'),
   },
   title: {
     simulatedMark: 'SIMULIERT',

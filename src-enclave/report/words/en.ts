@@ -1,6 +1,7 @@
 // The report in English. What the German one says is typed after it.
 
 import { formatIn } from '../../protocol/words/number-format.ts';
+import { wordsFor } from '../../protocol/words/sentence.ts';
 import { rightOfHundred, type PlannedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { MaskMode, RunPlan, Split } from '../../protocol/results/run-events.ts';
 
@@ -30,10 +31,7 @@ const masks: Readonly<Record<MaskMode, string>> = {
 };
 
 /** What was said of how things stood while the run went on. */
-const earlier: Readonly<Record<string, string>> = {
-  'learns-nothing-yet': 'The first measurement gave no clear sign that it learns.',
-  'worse-than-alone-yet': 'After the first round the shared model was worse than the hospitals’ own.',
-};
+const earlier = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
 
 export const en = {
   page: {
@@ -55,7 +53,7 @@ export const en = {
     warnings: 'Warnings',
     note: 'Note.',
     /** What a run warned of, by its code; null: the sentence that was written down, which is English. */
-    warned: (code: string, _data: RunPlan['data']): string | null => earlier[code] ?? null,
+    warned: (code: string, _data: RunPlan['data']): string | null => (earlier.has(code) ? wordsFor(`remarks.${code}`) : null),
   },
   title: {
     simulatedMark: 'SIMULATED',

@@ -1,5 +1,6 @@
 // Wörter, die an mehr als einer Stelle stehen.
 
+import { catalogues } from '../../../src-main/contract/index.ts';
 import type { common as english } from '../en/common.ts';
 import type { Texts } from '../texts.ts';
 
@@ -49,7 +50,7 @@ export const common: Texts<typeof english> = {
   rounds: 'Runden',
   rows: 'Zeilen',
   run: 'Lauf',
-  secondStewardToSign: 'Zweite verantwortliche Person, als Unterschrift',
+  secondStewardToSign: catalogues.de.prompts.secondSteward,
   secondText: 'Zweiter Text',
   seeTheDataset: 'Datensatz ansehen',
   server: 'Server',

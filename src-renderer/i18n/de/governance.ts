@@ -1,5 +1,6 @@
 // Wörter dafür, wofür Daten benutzt werden dürfen: Kennzeichen, Nutzungsbedingungen, Rechtsgrundlagen, Gründe der Ablehnung.
 
+import { catalogues } from '../../../src-main/contract/index.ts';
 import type { governance as english } from '../en/governance.ts';
 import type { Texts } from '../texts.ts';
 
@@ -93,7 +94,7 @@ export const governance: Texts<typeof english> = {
       'Datensätze und Unterlagen sind auf diesem Computer verschlüsselt. Ihre Passphrase öffnet sie, bis Cloister geschlossen wird.',
     passphrase: 'Passphrase',
     unlock: 'Entsperren',
-    wrong: 'Das ist nicht die Passphrase der gespeicherten Daten.',
+    wrong: catalogues.de.prompts.passphraseWrong,
     newTitle: 'Wählen Sie eine Passphrase für die gespeicherten Daten',
     new: 'Datensätze werden auf diesem Computer verschlüsselt. Er hat keinen Schlüsselbund, deshalb schützt sie eine Passphrase. Wird sie vergessen, sind die Daten verloren: Ohne sie kann niemand sie lesen, auch nicht die Hersteller von Cloister. Dafür gibt es in den Einstellungen ein Wiederherstellungsblatt.',
     newPassphrase: 'Neue Passphrase',

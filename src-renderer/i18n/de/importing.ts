@@ -1,6 +1,6 @@
 // Der Import eines Datensatzes, Seite für Seite.
 
-import { sourceKindNames } from '../../../src-main/contract/index.ts';
+import { catalogues } from '../../../src-main/contract/index.ts';
 import type { importing as english } from '../en/importing.ts';
 import type { Texts } from '../texts.ts';
 
@@ -34,7 +34,7 @@ export const importing: Texts<typeof english> = {
     inspecting: '{{file}} wird angesehen',
     rows: '{{rows}} Zeilen',
     left: 'noch etwa {{time}}',
-    stopped: 'Angehalten. Was beantwortet wurde, bleibt.',
+    stopped: catalogues.de.prompts.stopped,
     goOn: 'Weiter',
     failed: 'Es konnte nicht gelesen werden.',
   },
@@ -55,7 +55,7 @@ export const importing: Texts<typeof english> = {
     uploading: '{{file}} wird übergeben',
     found: 'Was gefunden wurde',
     kind: 'Art',
-    kinds: sourceKindNames.de,
+    kinds: catalogues.de.sourceKinds,
     rowsAbout: 'etwa {{rows}}',
     sure: 'Erkannt',
     confidence: {
@@ -88,7 +88,7 @@ export const importing: Texts<typeof english> = {
     nounHelp: 'wie nach einer Zahl: Briefe, Notizen, Fragen',
     id: 'Kurzname',
     idHelp: 'Für Befehle. Der Kurzname eines vorhandenen Datensatzes macht eine neue Version von ihm.',
-    licence: 'Lizenz oder Quelle, falls es eine gibt',
+    licence: catalogues.de.prompts.licence,
     next: 'Spalten wählen',
   },
   fields: {
@@ -343,7 +343,7 @@ export const importing: Texts<typeof english> = {
     identifiersNone: 'keine gefunden',
     noPermission: 'noch keine: Der Datensatz ist nicht nutzbar, bevor eine Einwilligung dazukommt',
     statements: 'Erklärungen',
-    noOther: 'Mir ist keine andere Angabe darin bekannt, die eine Person erkennbar machen könnte.',
+    noOther: catalogues.de.prompts.noOther,
     mayWithdraw: 'Ich darf diese Erlaubnis geben und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
     secondHelp: 'Kennzeichen werden behalten, deshalb unterschreibt auch eine zweite Person.',
     sign: 'Unterschreiben und registrieren',

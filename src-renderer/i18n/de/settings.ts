@@ -1,5 +1,6 @@
 // Einstellungen: jede wird sofort gespeichert.
 
+import { catalogues } from '../../../src-main/contract/index.ts';
 import type { settings as english } from '../en/settings.ts';
 import type { Texts } from '../texts.ts';
 
@@ -149,7 +150,7 @@ export const settings: Texts<typeof english> = {
     change: 'Passphrase ändern …',
     set: 'Stattdessen mit einer Passphrase schützen …',
     current: 'Bisherige Passphrase',
-    changed: 'Die Passphrase ist geändert. Die alte öffnet nichts mehr, außer ältere Sicherungen.',
+    changed: catalogues.de.prompts.passphraseChanged,
   },
   storage: {
     title: 'Speicher',

@@ -1,5 +1,6 @@
 // Words used in more than one place. Anything that one screen says stays in that screen's file.
 
+import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
 
 export const common = defineTexts({
@@ -48,7 +49,7 @@ export const common = defineTexts({
   rounds: 'Rounds',
   rows: 'Rows',
   run: 'Run',
-  secondStewardToSign: 'Second steward, to sign',
+  secondStewardToSign: catalogues.en.prompts.secondSteward,
   secondText: 'Second text',
   seeTheDataset: 'See the dataset',
   server: 'Server',

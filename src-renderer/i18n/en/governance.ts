@@ -1,5 +1,6 @@
 // Words of what data may be used for: identifiers, terms of use, legal bases, and why a use is refused.
 
+import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
 
 export const governance = defineTexts({
@@ -94,7 +95,7 @@ export const governance = defineTexts({
       'Datasets and records are encrypted on this computer. Their passphrase opens them until Cloister is closed.',
     passphrase: 'Passphrase',
     unlock: 'Unlock',
-    wrong: 'That is not the passphrase of the stored data.',
+    wrong: catalogues.en.prompts.passphraseWrong,
     newTitle: 'Choose a passphrase for the stored data',
     new: 'Datasets are encrypted on this computer. It has no system keystore, so a passphrase protects them. If it is forgotten, they are lost: nobody can read them without it, the makers of Cloister included. Settings has a recovery sheet for that.',
     newPassphrase: 'New passphrase',

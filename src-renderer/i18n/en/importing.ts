@@ -1,6 +1,6 @@
 // The import of a dataset, page by page (ux.md §5).
 
-import { sourceKindNames } from '../../../src-main/contract/index.ts';
+import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
 
 export const importing = defineTexts({
@@ -30,7 +30,7 @@ export const importing = defineTexts({
     inspecting: 'Looking at {{file}}',
     rows: '{{rows}} rows',
     left: 'about {{time}} left',
-    stopped: 'Stopped. What was answered is kept.',
+    stopped: catalogues.en.prompts.stopped,
     goOn: 'Go on',
     failed: 'It could not be read.',
   },
@@ -51,7 +51,7 @@ export const importing = defineTexts({
     uploading: 'Handing {{file}} over',
     found: 'What was found',
     kind: 'Type',
-    kinds: sourceKindNames.en,
+    kinds: catalogues.en.sourceKinds,
     rowsAbout: 'about {{rows}}',
     sure: 'Recognised',
     confidence: {
@@ -84,7 +84,7 @@ export const importing = defineTexts({
     nounHelp: 'as after a number: letters, notes, questions',
     id: 'Short name',
     idHelp: 'For commands. The short name of a dataset that is here makes a new version of it.',
-    licence: 'Licence or source, if any',
+    licence: catalogues.en.prompts.licence,
     next: 'Choose columns',
   },
   fields: {
@@ -334,7 +334,7 @@ export const importing = defineTexts({
     identifiersNone: 'none found',
     noPermission: 'none yet: the dataset cannot be used before a consent is added',
     statements: 'Statements',
-    noOther: 'I know of no other information here that could identify a person.',
+    noOther: catalogues.en.prompts.noOther,
     mayWithdraw: 'I may give this permission, and I can withdraw it at any time under Studies › Withdraw.',
     secondHelp: 'Identifiers are kept, so a second person signs too.',
     sign: 'Sign and register',

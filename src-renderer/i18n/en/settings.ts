@@ -1,5 +1,6 @@
 // Settings: each is saved at once. What a person may enter, and why something was not taken.
 
+import { catalogues } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
 
 export const settings = defineTexts({
@@ -139,7 +140,7 @@ export const settings = defineTexts({
     change: 'Change the passphrase…',
     set: 'Protect it by a passphrase instead…',
     current: 'Passphrase until now',
-    changed: 'The passphrase is changed. The old one opens nothing any more, except older backups.',
+    changed: catalogues.en.prompts.passphraseChanged,
   },
   storage: {
     title: 'Storage',

@@ -113,3 +113,20 @@ export const verdict = {
   suspect:
     'Der erste Verdacht: {{share}} des Textes wurden abgeschnitten und nicht gelesen. Trainieren Sie noch einmal mit einer höheren Grenze für die Länge der Texte oder ohne.',
 };
+
+export const remarks = {
+  'steps-few':
+    'Die Krankenhäuser machen in allen Runden zusammen wenige Schritte, wenig zum Lernen. Mehr Runden helfen.',
+  'rounds-shortened': 'Es gab weniger Runden als geplant, damit es nicht länger dauert.',
+  'begun-again': 'Das Training begann von vorn, sanfter, weil anfangs nichts gelernt wurde.',
+  'learns-nothing-yet': 'Die erste Messung gab kein klares Zeichen, dass es lernt.',
+  'worse-than-alone-yet':
+    'Nach der ersten Runde war das gemeinsame Modell schlechter als die eigenen Modelle der Krankenhäuser.',
+  'test-rows-repeated':
+    'Testzeilen sagen dasselbe wie Zeilen, mit denen trainiert wurde. Auf neuen kann das Ergebnis schlechter sein.',
+  'test-people-known':
+    'Testzeilen sind von Menschen, mit deren anderen Zeilen trainiert wurde. Bei neuen Menschen kann das Ergebnis schlechter sein.',
+  'not-calibrated':
+    'Mit Rauschen gibt es seine wahrscheinlichste Antwort und hat keine Schwelle: Eine, die an zurückgehaltenen Zeilen gewählt ist, würde etwas über sie verraten.',
+  'permission-ends': 'Die Erlaubnis, diesen Datensatz zu benutzen, endet bald. Dann enden auch die Läufe.',
+};

@@ -102,3 +102,18 @@ export const verdict = {
   suspect:
     'Suspect this first: {{share}} of the text was cut off and not read. Train again with a higher limit on the length of texts, or none.',
 } as const;
+
+/** What a run warns of, by its code. */
+export const remarks = {
+  'steps-few': 'Hospitals take few steps in all rounds together, few to learn from. More rounds help.',
+  'rounds-shortened': 'There were fewer rounds than planned, so that it would not take longer.',
+  'begun-again': 'Training began again, more gently, because nothing was learned at first.',
+  'learns-nothing-yet': 'The first measurement gave no clear sign that it learns.',
+  'worse-than-alone-yet': 'After the first round the shared model was worse than the hospitals’ own.',
+  'test-rows-repeated': 'Test rows say the same as rows that were trained on. On new ones the result may be worse.',
+  'test-people-known':
+    'Test rows are of people whose other rows were trained on. For new people the result may be worse.',
+  'not-calibrated':
+    'With noise it gives its likeliest answer, and has no threshold: one that is chosen on held-out rows would tell of them.',
+  'permission-ends': 'The permission to use this dataset ends soon. Runs stop then.',
+} as const;

@@ -7,12 +7,13 @@ import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
 import { terms } from './terms.ts';
-import { finding, verdict } from './findings.ts';
+import { finding, verdict, remarks } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
 import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
 import { desktop } from './desktop.ts';
+import { prompts } from './prompts.ts';
 import { recovery } from './recovery.ts';
 
 export const en = {
@@ -32,8 +33,10 @@ export const en = {
   numbers,
   options,
   predicted,
+  prompts,
   recovery,
   refusals,
+  remarks,
   sourceKinds,
   table,
   terms,
