@@ -2,13 +2,11 @@
 
 import { Failure } from '../base/failure.ts';
 import { rightOfHundred, usualDelta, type PrivacyAccount } from '../protocol/dp/dp-plan.ts';
-import { limitPrivacy, privacyAccount } from '../registry/privacy-account.ts';
+import { limitPrivacy, privacyAccount, toldEpsilon } from '../registry/privacy-account.ts';
 import { relatedIn } from '../registry/same-people.ts';
 import { plural } from '../report/format.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import { withHospital } from './open-hospital.ts';
-
-const told = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
 
 /** @throws Failure option-invalid. */
 function numberFlag(given: GivenFlags, name: string, otherwise: number, most: number): number {
@@ -36,10 +34,10 @@ function describeAccount(account: PrivacyAccount, isByPerson: boolean): readonly
     ...(sharedWith === undefined
       ? []
       : [`Shared    with ${sharedWith.join(', ')}: the same people, so one account and the smallest budget`]),
-    `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${told(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
-    `Spent     ε ${told(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${rightOfHundred(account)} times in 100; a coin is right 50 times`,
+    `Budget    ${budget === null ? 'none: any run may learn from it (set one with --budget)' : `ε ${toldEpsilon(budget)} (δ ${delta}); a run stops before it would exceed that`}`,
+    `Spent     ε ${toldEpsilon(epsilon)} by ${plural(runs.length, 'run', 'runs')} with noise. Whoever sees all their models can tell whether a given ${isByPerson ? 'person' : 'row'} is in the data about ${rightOfHundred(account)} times in 100; a coin is right 50 times`,
     ...runs.map(
-      ({ run, steps, epsilon: own }) => `          ${run}: ε ${told(own)}, ${plural(steps, 'step', 'steps')}`,
+      ({ run, steps, epsilon: own }) => `          ${run}: ε ${toldEpsilon(own)}, ${plural(steps, 'step', 'steps')}`,
     ),
     ...(withoutNoise === 0
       ? []

@@ -4,6 +4,7 @@
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
+import { sumOf } from '../base/sums.ts';
 import { sha256Hex, sha256OfJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -224,8 +225,6 @@ type Work = {
   /** Null: this step is spent on another question. */
   readonly wordsOf: (gradient: Float32Array, loss: number) => Uint32Array | Promise<Uint32Array | null>;
 };
-
-const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
 /**
  * Which of its rows a hospital takes, and what their mean weighs. All pass through theirs at one pace, so that a step is a batch of all

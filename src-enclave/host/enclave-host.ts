@@ -54,7 +54,7 @@ type Running = {
 
 const silenceSteps = 2;
 
-const stopped = (): RemoteFailure => new RemoteFailure('enclave-stopped', 'The isolated process has ended.');
+export const stopped = (): RemoteFailure => new RemoteFailure('enclave-stopped', 'The isolated process has ended.');
 
 export class EnclaveHost {
   readonly config: EnclaveHostConfig;
@@ -217,7 +217,7 @@ function exitReason(hasAnswered: boolean, code: number | null): ExitReason {
   return code === null || [9, 15, 137, 143].includes(code) ? 'killed' : 'crashed';
 }
 
-function launchFailed(): RemoteFailure {
+export function launchFailed(): RemoteFailure {
   return new RemoteFailure('enclave-launch-failed', 'The isolated process could not be started.');
 }
 

@@ -209,7 +209,7 @@ export async function limitPrivacy(log: AuditLog, dataset: string, { epsilon, de
   });
 }
 
-const told = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
+export const toldEpsilon = (epsilon: number): string => String(Number(epsilon.toFixed(2)));
 
 /**
  * Counts steps as taken, and returns those that are new. A run pays for each part of its course once: after a crash it takes the same
@@ -233,7 +233,7 @@ function take(spending: Spending, { dataset, run }: Learner, learning: Learning)
   if (budget !== null && spending.epsilon > budget.epsilon + rounding)
     throw new Failure(
       'not-permitted',
-      `The privacy budget of ${named(dataset, spending)} does not last for this: ε ${told(spent)} of ${told(budget.epsilon)} is spent, and it would become ${told(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
+      `The privacy budget of ${named(dataset, spending)} does not last for this: ε ${toldEpsilon(spent)} of ${toldEpsilon(budget.epsilon)} is spent, and it would become ${toldEpsilon(spending.epsilon)}. Nothing more is learned from it. Train with more noise (a smaller --epsilon), or leave the dataset as it is.`,
     );
   return added;
 }
@@ -246,7 +246,7 @@ const named = (dataset: string, { sharedWith }: Spending): string =>
 function withoutNoise(dataset: string, { epsilon }: WantedPrivacy): Failure {
   return new Failure(
     'not-permitted',
-    `${dataset} has a privacy budget (ε ${told(epsilon)}), and without noise nothing keeps within one. Train with --epsilon, or in a study that asks for it.`,
+    `${dataset} has a privacy budget (ε ${toldEpsilon(epsilon)}), and without noise nothing keeps within one. Train with --epsilon, or in a study that asks for it.`,
   );
 }
 

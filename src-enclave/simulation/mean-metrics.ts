@@ -1,16 +1,15 @@
 // What hospitals reach by themselves, as one row of a table.
 
+import { meanOf } from '../base/sums.ts';
 import { expectDefined } from '../base/expect.ts';
 import { caseFigures } from '../protocol/results/case-figures.ts';
 import type { Metrics } from '../protocol/results/run-events.ts';
-
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
   const first = all[0]?.finding;
   const each = all.flatMap(({ finding }) => (finding !== undefined && finding.label === first?.label ? [finding] : []));
   if (first === undefined || each.length < all.length) return {};
-  const of = (name: 'found' | 'falseAlarms' | 'f1'): number => mean(each.map((one) => one[name]));
+  const of = (name: 'found' | 'falseAlarms' | 'f1'): number => meanOf(each.map((one) => one[name]));
   return {
     finding: { ...caseFigures({ ...first, found: of('found'), falseAlarms: of('falseAlarms') }), f1: of('f1') },
   };
@@ -21,7 +20,7 @@ function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideSh
   const each = all.flatMap(({ besideShared }) => besideShared?.paired ?? []);
   const [first] = each;
   if (first === undefined || each.length < all.length) return {};
-  const of = (name: 'score' | 'difference' | 'low' | 'high'): number => mean(each.map((one) => one[name]));
+  const of = (name: 'score' | 'difference' | 'low' | 'high'): number => meanOf(each.map((one) => one[name]));
   return { paired: { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') } };
 }
 
@@ -48,19 +47,19 @@ export function meanMetrics(all: readonly Metrics[]): Metrics {
   ] as const;
   const means = names.flatMap((name) => {
     const values = all.map((metrics) => metrics[name]).filter((value) => typeof value === 'number');
-    return values.length === all.length ? [[name, mean(values)]] : [];
+    return values.length === all.length ? [[name, meanOf(values)]] : [];
   });
   const pairs = all.flatMap((metrics) => metrics.besideShared ?? []);
   return {
     examples: first.examples,
-    loss: mean(all.map((metrics) => metrics.loss)),
+    loss: meanOf(all.map((metrics) => metrics.loss)),
     ...Object.fromEntries(means),
     ...meanFinding(all),
     ...(pairs.length === all.length
       ? {
           besideShared: {
-            onlyThis: mean(pairs.map(({ onlyThis }) => onlyThis)),
-            onlyShared: mean(pairs.map(({ onlyShared }) => onlyShared)),
+            onlyThis: meanOf(pairs.map(({ onlyThis }) => onlyThis)),
+            onlyShared: meanOf(pairs.map(({ onlyShared }) => onlyShared)),
             ...meanPaired(all),
           },
         }

@@ -24,7 +24,7 @@ function fail(operation: Operation, inputs: readonly TensorSpec[]): never {
   );
 }
 
-function isSame(a: Shape, b: Shape): boolean {
+export function isSameShape(a: Shape, b: Shape): boolean {
   return a.length === b.length && a.every((size, axis) => size === b[axis]);
 }
 
@@ -71,7 +71,7 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
       return [float(shape(0))];
     case 'swiglu':
     case 'geluGradient':
-      check(inputs.length === 2 && isSame(shape(0), shape(1)));
+      check(inputs.length === 2 && isSameShape(shape(0), shape(1)));
       return [float(shape(0))];
 
     case 'matmul': {
@@ -80,14 +80,14 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
       const [innerB, columns] = operation.transposeB ? [size(1, -1), size(1, -2)] : [size(1, -2), size(1, -1)];
       check(innerA === innerB);
       const result = [...broadcastShapes(shape(0).slice(0, -2), shape(1).slice(0, -2), 'matmul batch'), rows, columns];
-      check(inputs.length < 3 || (result.length === 2 && isSame(broadcastShapes(shape(2), result), result)));
+      check(inputs.length < 3 || (result.length === 2 && isSameShape(broadcastShapes(shape(2), result), result)));
       return [float(result)];
     }
     case 'frozenLinear': {
       check(shape(0).length === 2 && shape(1).length === 2);
       check(size(0, 1) === size(1, operation.transposed ? 0 : 1));
       const result = [size(0, 0), size(1, operation.transposed ? 1 : 0)];
-      check(inputs.length < 3 || isSame(broadcastShapes(shape(2), result), result));
+      check(inputs.length < 3 || isSameShape(broadcastShapes(shape(2), result), result));
       return [float(result)];
     }
 
@@ -101,7 +101,7 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
     case 'concat': {
       check(inputs.every((input) => input.shape.length === shape(0).length && input.dtype === inputs[0]?.dtype));
       const others = (s: Shape): Shape => s.filter((_, axis) => axis !== operation.axis);
-      check(inputs.every((input) => isSame(others(input.shape), others(shape(0)))));
+      check(inputs.every((input) => isSameShape(others(input.shape), others(shape(0)))));
       const total = inputs.reduce((sum, input) => sum + expectDefined(input.shape[operation.axis], 'axis'), 0);
       return [{ shape: shape(0).with(operation.axis, total), dtype: expectDefined(inputs[0], 'input').dtype }];
     }
@@ -114,7 +114,7 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
         },
       ];
     case 'expand':
-      check(isSame(broadcastShapes(shape(0), operation.shape), operation.shape));
+      check(isSameShape(broadcastShapes(shape(0), operation.shape), operation.shape));
       return [float(operation.shape)];
     case 'gather':
       check(inputs[1]?.dtype === 'int32' && shape(0).length >= 1);
@@ -123,7 +123,7 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
       check(inputs.length === 2);
       return [float(shape(0))];
     case 'selectRows':
-      check(shape(0).length === 2 && isSame(shape(2), [size(0, 0)]) && shape(1).length === 1);
+      check(shape(0).length === 2 && isSameShape(shape(2), [size(0, 0)]) && shape(1).length === 1);
       check(inputs[1]?.dtype === 'int32' && inputs[2]?.dtype === 'int32');
       return [float([size(1, 0), size(0, 1)])];
     case 'scatterAddRows':
@@ -143,19 +143,19 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
       return [float([size(0, 0), operation.depth])];
 
     case 'layerNorm':
-      check(shape(0).length === 2 && isSame(shape(1), [size(0, 1)]) && isSame(shape(2), [size(0, 1)]));
+      check(shape(0).length === 2 && isSameShape(shape(1), [size(0, 1)]) && isSameShape(shape(2), [size(0, 1)]));
       return [float(shape(0)), float([size(0, 0), 1]), float([size(0, 0), 1])];
     case 'rmsNorm':
-      check(shape(0).length === 2 && isSame(shape(1), [size(0, 1)]));
+      check(shape(0).length === 2 && isSameShape(shape(1), [size(0, 1)]));
       return [float(shape(0)), float([size(0, 0), 1])];
     case 'rope':
-      check(shape(0).length === 4 && isSame(shape(1), [size(0, 0), size(0, 2)]) && inputs[1]?.dtype === 'int32');
-      check(isSame(shape(2), shape(3)) && size(2, 1) * 2 === size(0, 3));
+      check(shape(0).length === 4 && isSameShape(shape(1), [size(0, 0), size(0, 2)]) && inputs[1]?.dtype === 'int32');
+      check(isSameShape(shape(2), shape(3)) && size(2, 1) * 2 === size(0, 3));
       return [float(shape(0))];
     case 'attention': {
       const [batch, heads, queries, width] = [size(0, 0), size(0, 1), size(0, 2), size(0, 3)];
       const keys = size(1, 2);
-      check(isSame(shape(1), [batch, heads, keys, width]) && isSame(shape(2), shape(1)));
+      check(isSameShape(shape(1), [batch, heads, keys, width]) && isSameShape(shape(2), shape(1)));
       check(
         shape(3).length === 4 &&
           size(3, 0) === batch &&
@@ -166,16 +166,16 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
       return [float(shape(0)), float([batch, heads, queries, keys])];
     }
     case 'softmaxCrossEntropy':
-      check(shape(0).length === 2 && isSame(shape(1), [size(0, 0)]) && inputs[1]?.dtype === 'int32');
+      check(shape(0).length === 2 && isSameShape(shape(1), [size(0, 0)]) && inputs[1]?.dtype === 'int32');
       return [float([size(0, 0)])];
     case 'linearCrossEntropy':
       check(
         shape(0).length === 2 &&
           size(0, 1) === size(1, 1) &&
-          isSame(shape(2), [size(0, 0)]) &&
+          isSameShape(shape(2), [size(0, 0)]) &&
           inputs[2]?.dtype === 'int32',
       );
-      check(inputs.length < 4 || isSame(shape(3), [size(1, 0)]));
+      check(inputs.length < 4 || isSameShape(shape(3), [size(1, 0)]));
       return [float([size(0, 0)])];
     default:
       return assertNever(operation);

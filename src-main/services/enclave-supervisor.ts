@@ -2,7 +2,7 @@
 // made meanwhile once it is there. The run that was on is the enclave's own business: it continues it from its journal.
 
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
-import { EnclaveHost, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
+import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
 import {
   createClient,
@@ -39,9 +39,6 @@ type Waiting = { readonly go: () => void; readonly refuse: (reason: RemoteFailur
 
 const crashing = (): RemoteFailure =>
   new RemoteFailure('enclave-crashing', 'The isolated process keeps ending and was left alone.');
-const ended = (): RemoteFailure => new RemoteFailure('enclave-stopped', 'The isolated process has ended.');
-const lateStart = (): RemoteFailure =>
-  new RemoteFailure('enclave-launch-failed', 'The isolated process could not be started.');
 
 export class EnclaveSupervisor {
   /** The enclave's calls; they wait while it starts, and reject with the reason when it cannot. */
@@ -53,7 +50,7 @@ export class EnclaveSupervisor {
   readonly #waiting = new Set<Waiting>();
   #status: EnclaveStatus;
   /** Why calls are refused while it is `failed` or `stopped`. */
-  #refusal: RemoteFailure = ended();
+  #refusal: RemoteFailure = stopped();
   #endsMs: number[] = [];
   #cancelRetry: (() => void) | null = null;
   /** We end it, so that its end is no crash. */
@@ -105,7 +102,7 @@ export class EnclaveSupervisor {
       if (error instanceof RemoteFailure && error.code === 'enclave-launch-failed') return;
       // A refusal of the enclave's own (the data folder is in use) is final.
       await this.#endHost();
-      if (!this.#isOver) this.#refuse('failed', error instanceof RemoteFailure ? error : lateStart());
+      if (!this.#isOver) this.#refuse('failed', error instanceof RemoteFailure ? error : launchFailed());
       return;
     }
     if (!this.#host.isRunning || this.#isOver) return;
@@ -127,9 +124,9 @@ export class EnclaveSupervisor {
   async end(): Promise<void> {
     this.#isOver = true;
     this.#takeBackRetry();
-    this.#settle(({ refuse }) => refuse(ended()));
+    this.#settle(({ refuse }) => refuse(stopped()));
     await this.#endHost();
-    this.#refuse('stopped', ended());
+    this.#refuse('stopped', stopped());
   }
 
   async #endHost(): Promise<void> {
@@ -150,7 +147,7 @@ export class EnclaveSupervisor {
     await new Promise<void>((resolve, reject) => {
       const takeBack = this.#later(() => {
         this.#waiting.delete(waiting);
-        reject(lateStart());
+        reject(launchFailed());
       }, startingLimitMs);
       const waiting: Waiting = {
         go: () => {

@@ -1,6 +1,7 @@
 // A hospital's part in a split study over one connection: it computes the hidden states that it does not have yet, sends those
 // that the server does not have, and takes the adapters that the server trains on them.
 
+import { sumOf } from '../../base/sums.ts';
 import { Failure } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import type { Transport } from '../../channel/transport.ts';
@@ -26,8 +27,6 @@ type SplitPartOptions = {
   readonly key: Uint8Array;
   readonly prepare: () => AsyncGenerator<SplitEvent, Pick<CutFolder, 'parts' | 'sizes' | 'read' | 'forget'>, void>;
 };
-
-const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 
 const tell = (event: SplitEvent): ParticipantEvent<SplitEvent> => ({ kind: 'training', round: 1, event });
 

@@ -1,5 +1,6 @@
 // The record that the app shows of a run, and what changed in it as patches. Holds counts and metrics only, as events do.
 
+import { sumOf } from '../../base/sums.ts';
 import { hidingOf } from '../../protocol/dp/dp-plan.ts';
 import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/results/run-record.ts';
@@ -20,8 +21,6 @@ type Counts = { readonly points: number; readonly roundRows: number; readonly wa
 type Told = Counts & Pick<RunRecord, 'version' | 'plan' | 'confusion'>;
 
 const nothing: Counts = { points: 0, roundRows: 0, warnings: 0 };
-
-const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 
 /** Share of the most frequent label among the training rows of all hospitals; null where there are no labels. */
 function guessingOf(plan: RunPlan): number | null {

@@ -1,9 +1,9 @@
 // Writes the nodes of a tensor graph as those of an ONNX graph. Composites that ONNX Runtime has a kernel for stay whole. Sizes of a
 // batch may be fed like data: programs that differ in nothing else then become the same model.
 
+import { isSameShape } from '../../tensor/shapes.ts';
 import { expectDefined } from '../../base/expect.ts';
 import type { Graph, GraphNode, Tensor } from '../../tensor/graph.ts';
-import type { Shape } from '../../tensor/operation.ts';
 import { addDropoutMask } from './dropout-nodes.ts';
 import type { LeafInput, WeightPlacement } from './emitted-program.ts';
 import { GraphConstants } from './graph-constants.ts';
@@ -52,10 +52,6 @@ function isProduct(node: GraphNode): boolean {
   return (
     node.inputs.length === 2 && (kind === 'frozenLinear' || (kind === 'matmul' && node.outputs[0]?.shape.length === 2))
   );
-}
-
-function isSameShape(a: Shape, b: Shape): boolean {
-  return a.length === b.length && a.every((size, axis) => size === b[axis]);
 }
 
 export class Emitter {

@@ -2,6 +2,7 @@
 // then for each, and thresholds at half of the F1 that can be reached (Lipton et al. 2014, arXiv 1402.1892). Pure. Never fit it on
 // rows that the model was trained on, nor on the test rows.
 
+import { sumOf } from '../../base/sums.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
@@ -15,8 +16,6 @@ const fewestRows = 10;
 const precisions = { ofAll: [0.5, 0.5], ofOne: [10, 4] } as const;
 /** What macro-F1 counts for beside micro-F1: rare labels are given sooner, at next to no cost for the common ones. */
 const macroWeight = 0.25;
-
-const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
 
 /** Without a decision: the sigmoid of each logit, and a half. */
 export const thresholdOf = (decision: Decision | null, label: number): number =>
@@ -70,10 +69,10 @@ function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly n
   for (let step = 0; step < 8; step++) {
     const expected = probabilities.map((own, label) => {
       const given = own.filter((probability) => probability >= (thresholds[label] ?? 0));
-      return { right: sum(given), both: given.length + sum(own) + 1e-9 };
+      return { right: sumOf(given), both: given.length + sumOf(own) + 1e-9 };
     });
-    const both = sum(expected.map((one) => one.both));
-    const micro = (2 * sum(expected.map(({ right }) => right))) / both;
+    const both = sumOf(expected.map((one) => one.both));
+    const micro = (2 * sumOf(expected.map(({ right }) => right))) / both;
     thresholds = expected.map((one) => {
       const weight = (macroWeight * both) / (expected.length * one.both);
       // No lower than a quarter of micro-F1: a label that is never found would else be given to all.

@@ -1,5 +1,6 @@
 // Micro- and macro-F1, the figures of each label, and the mean AUROC.
 
+import { meanOf } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { labelSet } from '../../model/objectives/label-set.ts';
 import { labelsOf } from '../../model/objectives/objective.ts';
@@ -7,8 +8,6 @@ import { unreadOf, type Evaluator } from '../../training/evaluation/evaluation.t
 import { labelMetrics, type Matches } from '../../training/evaluation/label-metrics.ts';
 import { binaryAuroc } from '../../training/evaluation/metrics.ts';
 import { decide, fitDecision, thresholdOf } from './decision.ts';
-
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** The best micro-F1 of giving every row the same labels. */
 function ofCommonest(cases: readonly number[], rows: number): number {
@@ -50,13 +49,13 @@ export const multiLabelEvaluator = (labels: readonly string[]): Evaluator => ({
     );
     const metrics = {
       examples: texts.length,
-      loss: loss ?? mean(rows.map((row) => row.loss)),
+      loss: loss ?? meanOf(rows.map((row) => row.loss)),
       ...labelMetrics(counts, said),
       commonest: ofCommonest(
         counts.map(({ cases }) => cases),
         texts.length,
       ),
-      auroc: areas.length === 0 ? null : mean(areas),
+      auroc: areas.length === 0 ? null : meanOf(areas),
       ...unreadOf(texts),
     };
     return { metrics, confusion: null, logits, probabilities: rows.map((row) => row.probabilities), said };

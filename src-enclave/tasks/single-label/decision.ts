@@ -2,6 +2,8 @@
 // for a rare finding Platt scaling (Platt 1999, with his softened targets) and the threshold of the best F1. Pure, and the same bits
 // for the same rows. Never fit it on rows that the model was trained on, nor on the test rows.
 
+import { sigmoid } from '../../model/objectives/label-set.ts';
+import { sumBy } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
 import {
   fewestToFind,
@@ -26,9 +28,6 @@ const priorPrecision = 0.5;
 const thresholdsTried = 400;
 
 const at = (values: ArrayLike<number>, index: number): number => expectDefined(values[index], 'logit');
-const sigmoid = (x: number): number => 1 / (1 + Math.exp(-x));
-const sumOf = <T>(all: readonly T[], of: (one: T, index: number) => number): number =>
-  all.reduce((sum, one, index) => sum + of(one, index), 0);
 
 export function softmax(logits: ArrayLike<number>): Float64Array {
   const values = Float64Array.from(logits);
@@ -70,7 +69,7 @@ function bestScale(slope: (scale: number) => number): number {
 function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly number[]): number {
   const doubt = 1 / (truth.length + 2);
   return bestScale((scale) =>
-    sumOf(logits, (row, index) => {
+    sumBy(logits, (row, index) => {
       const wanted = (label: number): number => (label === truth[index] ? 1 - doubt : doubt / (row.length - 1));
       const probabilities = softmax(Float64Array.from(row, (logit) => scale * logit));
       return probabilities.reduce((sum, share, label) => sum + (share - wanted(label)) * at(row, label), 0);
@@ -81,14 +80,14 @@ function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly 
 function plattScaling(rows: readonly Scored[], cases: number): { readonly scale: number; readonly shift: number } {
   const [ofCase, ofOther] = [(cases + 1) / (cases + 2), 1 / (rows.length - cases + 2)];
   const reach = rows.reduce((most, { score }) => Math.max(most, Math.abs(score)), 0);
-  const centre = sumOf(rows, ({ score }) => score) / rows.length;
+  const centre = sumBy(rows, ({ score }) => score) / rows.length;
   const error = ({ score, isCase }: Scored, scale: number, shift: number): number =>
     sigmoid(scale * score + shift) - (isCase ? ofCase : ofOther);
   const shiftFor = (scale: number): number =>
-    rootOf((shift) => sumOf(rows, (row) => error(row, scale, shift)), -scale * reach - 20, scale * reach + 20);
+    rootOf((shift) => sumBy(rows, (row) => error(row, scale, shift)), -scale * reach - 20, scale * reach + 20);
   const scale = bestScale((tried) => {
     const shift = shiftFor(tried);
-    return sumOf(rows, (row) => error(row, tried, shift) * (row.score - centre));
+    return sumBy(rows, (row) => error(row, tried, shift) * (row.score - centre));
   });
   return { scale, shift: shiftFor(scale) };
 }
@@ -105,9 +104,9 @@ function bestCut(rows: readonly Scored[], cases: number): number {
   let best = { cut: 0, errors: Infinity };
   for (let step = 0; step <= thresholdsTried; step++) {
     const cut = low + ((high - low) * step) / thresholdsTried;
-    const wrong = sumOf(rows, ({ score, isCase }) => sigmoid((isCase ? cut - score : score - cut) / width));
+    const wrong = sumBy(rows, ({ score, isCase }) => sigmoid((isCase ? cut - score : score - cut) / width));
     // Errors for each case found: least where F1 is best, and not rounded away where that is nearly 1.
-    const errors = wrong / sumOf(rows, ({ score, isCase }) => (isCase ? sigmoid((score - cut) / width) : 0));
+    const errors = wrong / sumBy(rows, ({ score, isCase }) => (isCase ? sigmoid((score - cut) / width) : 0));
     if (errors < best.errors) best = { cut, errors };
   }
   return best.cut;

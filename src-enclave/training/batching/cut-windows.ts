@@ -1,6 +1,7 @@
 // The input shape of a text that gets a label: one sequence where it fits into a window, else several, each with the model's special
 // tokens. The shorter text of a pair stands in each window beside a passage of the longer one.
 
+import { sumOf } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
 import type { Example } from '../../data/task-data.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
@@ -13,8 +14,6 @@ type Texts = Pick<Example, 'first' | 'second'>;
 
 /** `source` says which words it has: of the text that is read in passages. */
 export type Window = Pick<EncodedPair, 'ids' | 'typeIds'> & { readonly source: string };
-
-const sum = (lengths: readonly number[]): number => lengths.reduce((all, length) => all + length, 0);
 
 /** All windows of an example, in its order, and how many tokens `maxTokens` leaves unread. */
 export function cutIntoWindows(
@@ -76,5 +75,5 @@ function pairedPassages(
 export function upTo<Some extends Pick<Window, 'ids'>>(maxTokens: number, all: readonly Some[], specials: number) {
   let tokens = 0;
   const windows = all.filter(({ ids }, place) => (tokens += ids.length) <= maxTokens || place === 0);
-  return { windows, unread: sum(all.slice(windows.length).map(({ ids }) => ids.length - specials)) };
+  return { windows, unread: sumOf(all.slice(windows.length).map(({ ids }) => ids.length - specials)) };
 }

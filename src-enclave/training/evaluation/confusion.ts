@@ -1,6 +1,7 @@
 // Counts of true against predicted labels, and the figures that follow from them alone.
 // Conventions are scikit-learn's with zero_division 0.
 
+import { sumOf } from '../../base/sums.ts';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 
 /** `counts[truth][predicted]`. */
@@ -43,21 +44,21 @@ export function f1ByClass(counts: ConfusionCounts): number[] {
 
 /** Mean F1 of all classes, those that occur nowhere counting 0: scikit-learn's when it is given the labels. */
 export function macroF1(counts: ConfusionCounts): number {
-  return sum(f1ByClass(counts)) / counts.length;
+  return sumOf(f1ByClass(counts)) / counts.length;
 }
 
 /** Mean F1 of the classes that occur in the truth or in the predictions, as people expect it; 0 without rows. */
 export function macroF1OfOccurring(counts: ConfusionCounts): number {
   const { truths, guesses } = marginsOf(counts);
   const occurring = f1ByClass(counts).filter((_, label) => at(truths, label) + at(guesses, label) > 0);
-  return sum(occurring) / Math.max(1, occurring.length);
+  return sumOf(occurring) / Math.max(1, occurring.length);
 }
 
 /** Matthews correlation coefficient for any number of classes (Gorodkin 2004); 0 where undefined. */
 export function matthewsCorrelation(counts: ConfusionCounts): number {
   const { truths, guesses, total, correct } = marginsOf(counts);
   const dot = (left: readonly number[], right: readonly number[]): number =>
-    sum(left.map((value, label) => value * at(right, label)));
+    sumOf(left.map((value, label) => value * at(right, label)));
   const spread = Math.sqrt((total ** 2 - dot(guesses, guesses)) * (total ** 2 - dot(truths, truths)));
   return spread === 0 ? 0 : (correct * total - dot(truths, guesses)) / spread;
 }
@@ -70,12 +71,12 @@ type Margins = {
 };
 
 function marginsOf(counts: ConfusionCounts): Margins {
-  const truths = counts.map(sum);
+  const truths = counts.map(sumOf);
   return {
     truths,
-    guesses: counts.map((_, label) => sum(counts.map((row) => at(row, label)))),
-    total: sum(truths),
-    correct: sum(counts.map(at)),
+    guesses: counts.map((_, label) => sumOf(counts.map((row) => at(row, label)))),
+    total: sumOf(truths),
+    correct: sumOf(counts.map(at)),
   };
 }
 
@@ -83,6 +84,3 @@ function at(values: readonly number[], index: number): number {
   return expectDefined(values[index], 'count');
 }
 
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
-}

@@ -1,19 +1,18 @@
 // Precision, recall and F1 where a text may have several labels or spans. As scikit-learn's precision_recall_fscore_support with
 // zero_division=0; the macro mean is over the labels that were wanted or given, as for classes.
 
+import { sumBy } from '../../base/sums.ts';
 import { intervalOf, type Interval } from '../../protocol/results/certainty.ts';
 import type { LabelFigures } from '../../protocol/results/metrics.ts';
 
 /** Of one text: how many labels or spans were given, how many were wanted, and how many are both. */
 export type Matches = { readonly right: number; readonly given: number; readonly wanted: number };
 
-const sumOf = <T>(all: readonly T[], of: (one: T, at: number) => number): number =>
-  all.reduce((sum, one, at) => sum + of(one, at), 0);
 const share = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
 /** @param weights How often each text counts. */
 export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>): number {
-  const sum = (of: (text: Matches) => number): number => sumOf(texts, (text, at) => of(text) * (weights?.[at] ?? 1));
+  const sum = (of: (text: Matches) => number): number => sumBy(texts, (text, at) => of(text) * (weights?.[at] ?? 1));
   return share(
     sum(({ right }) => 2 * right),
     sum(({ given, wanted }) => given + wanted),
@@ -25,8 +24,8 @@ export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>):
  * of this ratio (the delta method; Korn and Graubard 1998).
  */
 function intervalOfF1(texts: readonly Matches[], f1: number): Interval {
-  const all = sumOf(texts, ({ given, wanted }) => given + wanted);
-  const squares = sumOf(texts, ({ right, given, wanted }) => (2 * right - f1 * (given + wanted)) ** 2);
+  const all = sumBy(texts, ({ given, wanted }) => given + wanted);
+  const squares = sumBy(texts, ({ right, given, wanted }) => (2 * right - f1 * (given + wanted)) ** 2);
   const examples = squares < 1e-9 ? all / 2 : Math.min(all / 2, (f1 * (1 - f1) * all ** 2) / squares);
   return intervalOf({ share: f1, examples });
 }
@@ -34,7 +33,7 @@ function intervalOfF1(texts: readonly Matches[], f1: number): Interval {
 export function labelMetrics(labels: readonly Omit<LabelFigures, 'f1'>[], texts: readonly Matches[]) {
   const byLabel = labels.map((one) => ({ ...one, f1: share(2 * one.found, one.cases + one.found + one.falseAlarms) }));
   const occurring = byLabel.filter(({ cases, falseAlarms }) => cases + falseAlarms > 0);
-  const sum = (name: keyof Matches): number => sumOf(texts, (text) => text[name]);
+  const sum = (name: keyof Matches): number => sumBy(texts, (text) => text[name]);
   const f1 = microF1(texts);
   return {
     microF1: f1,
@@ -42,7 +41,7 @@ export function labelMetrics(labels: readonly Omit<LabelFigures, 'f1'>[], texts:
     microPrecision: share(sum('right'), sum('given')),
     microRecall: share(sum('right'), sum('wanted')),
     macroF1: share(
-      sumOf(occurring, (one) => one.f1),
+      sumBy(occurring, (one) => one.f1),
       occurring.length,
     ),
     byLabel,

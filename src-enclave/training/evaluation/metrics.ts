@@ -1,6 +1,7 @@
 // How good predictions are: of classes, from their probabilities.
 // Conventions are scikit-learn's where it has the figure; they are written at each function.
 
+import { meanOf } from '../../base/sums.ts';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 import { accuracy, countConfusion, macroF1, matthewsCorrelation } from './confusion.ts';
 import type { ConfusionCounts } from './confusion.ts';
@@ -60,7 +61,7 @@ function auroc(probabilities: readonly ArrayLike<number>[], truth: readonly numb
     );
   if (classes === 2) return ofClass(1);
   const areas = Array.from({ length: classes }, (_, label) => ofClass(label)).filter((area) => area !== null);
-  return areas.length < classes ? null : mean(areas);
+  return areas.length < classes ? null : meanOf(areas);
 }
 
 /**
@@ -114,7 +115,7 @@ function upperEdge(bin: number): number {
 
 /** Squared distance to the one-hot truth: sum over classes, mean over rows (0 to 2). */
 function brierScore(probabilities: readonly ArrayLike<number>[], truth: readonly number[]): number {
-  return mean(
+  return meanOf(
     probabilities.map((row, index) =>
       Array.from(row).reduce((sum, value, label) => sum + (value - (label === truth[index] ? 1 : 0)) ** 2, 0),
     ),
@@ -123,8 +124,4 @@ function brierScore(probabilities: readonly ArrayLike<number>[], truth: readonly
 
 function at(values: ArrayLike<number>, index: number): number {
   return expectDefined(values[index], 'probability');
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }

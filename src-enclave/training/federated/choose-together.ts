@@ -2,6 +2,7 @@
 // why, for whoever did not choose. Steps learn what one place learns, whatever cases each hospital saw (docs/accuracy.md). They cost a
 // gradient and new values each, so that a very slow line or a very large adapter speaks for rounds.
 
+import { sumOf } from '../../base/sums.ts';
 import type { Together } from '../../protocol/results/run-events.ts';
 
 type Prospect = {
@@ -30,8 +31,6 @@ const roundTripSeconds = 0.1;
 const patienceSeconds = { alike: 3600, differing: 86_400 } as const;
 /** Share of rows that would have to change hospitals for all to be alike. */
 const alikeBelow = 0.1;
-
-const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 
 /** From 0, where every hospital has the same mix of labels, to nearly 1, where each has its own. */
 export function labelSkew(labelCounts: readonly (readonly number[])[]): number {

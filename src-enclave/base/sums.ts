@@ -1,0 +1,7 @@
+// Sums and means of plain numbers, added from first to last.
+
+export const sumBy = <T>(all: readonly T[], of: (one: T, index: number) => number): number =>
+  all.reduce((sum, one, index) => sum + of(one, index), 0);
+export const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+/** NaN of none. */
+export const meanOf = (values: readonly number[]): number => sumOf(values) / values.length;
