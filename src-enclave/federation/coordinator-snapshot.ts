@@ -8,7 +8,7 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { closedSumSchema } from '../secagg/sum-server.ts';
 import { shareSchema } from './shares.ts';
 
-export const steeringSchema = z.object({
+const steeringSchema = z.object({
   isPaused: z.boolean(),
   /** Nobody waits for them until they are heard of again. */
   excused: z.array(z.string()),

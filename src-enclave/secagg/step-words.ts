@@ -46,7 +46,7 @@ export type NoiseShare = {
  * In units. Rounding moves two sums apart by less than one unit in each value, so it is part of the sensitivity (Kairouz, Liu and Steinke,
  * arXiv 2102.06387). Each hospital knows its own share: those of the others make the whole noise.
  */
-export function deviationOfShare({ noiseMultiplier, hospitals }: NoiseShare, values: number): number {
+function deviationOfShare({ noiseMultiplier, hospitals }: NoiseShare, values: number): number {
   return (noiseMultiplier * (unitsInClipNorm + Math.sqrt(values))) / Math.sqrt(hospitals - 1);
 }
 

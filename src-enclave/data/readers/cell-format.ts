@@ -12,7 +12,7 @@ export type CellFormat = {
 };
 
 const asItIs = (text: string): string => text;
-export const generalFormat: CellFormat = { number: numberText, text: asItIs, isDressing: false };
+const generalFormat: CellFormat = { number: numberText, text: asItIs, isDressing: false };
 
 /** Excel's own bound. */
 const longestCode = 255;

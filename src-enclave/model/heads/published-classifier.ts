@@ -27,7 +27,7 @@ function whatConfigSays({ path, kind }: Pick<Checkpoint, 'path' | 'kind'>): z.in
  * Whether an encoder was published without any head, as those that give a text one vector are (sentence-transformers): it learned to say
  * it in the mean of its hidden states, and what is left of a pooler is older.
  */
-export function isPublishedForMean(checkpoint: Pick<Checkpoint, 'path' | 'kind' | 'config'>): boolean {
+function isPublishedForMean(checkpoint: Pick<Checkpoint, 'path' | 'kind' | 'config'>): boolean {
   const architectures = whatConfigSays(checkpoint)?.architectures ?? [];
   return (
     isEncoder(checkpoint.config) && architectures.length > 0 && architectures.every((name) => name.endsWith('Model'))

@@ -14,7 +14,7 @@ export const objectives = {
 } satisfies Record<Target['kind'], Objective>;
 
 /** Of a text that has one row of logits. @throws TypeError for any other. */
-export function textObjectiveOf({ target }: Targeted): TextObjective {
+function textObjectiveOf({ target }: Targeted): TextObjective {
   const objective = objectives[target.kind];
   if ('lossOf' in objective) return objective;
   throw new TypeError(`a ${target.kind} has no loss of one row of logits`);

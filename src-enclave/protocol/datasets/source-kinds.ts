@@ -16,9 +16,6 @@ export const sourceKinds = [
 ] as const;
 export type SourceKind = (typeof sourceKinds)[number];
 
-export const sourceKindNames: Readonly<Record<'en' | 'de', Readonly<Record<SourceKind, string>>>> =
-  wordsOf('sourceKinds');
-
 /** In the place of a sheet's name: all sheets of a workbook that have the same columns, one after the other. A sheet that is called so is meant first. */
 export const allSheets = 'all';
 

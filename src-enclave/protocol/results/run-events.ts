@@ -37,7 +37,7 @@ export type Method = z.infer<typeof methodSchema>;
  * `steps`: one optimiser where the gradients of all hospitals meet at each step. `rounds`: each hospital trains by itself, and their
  * adapters are averaged at the end of a round.
  */
-export const togetherSchema = z.enum(federationOptions.together.values);
+const togetherSchema = z.enum(federationOptions.together.values);
 export type Together = z.infer<typeof togetherSchema>;
 
 /** What decides how long and how gently a model is trained. */
@@ -62,7 +62,7 @@ export type Split = z.infer<typeof splitSchema>;
  * How frozen linears are shielded from the accelerator that computes them. `book`: the enclave multiplies the one-time masks
  * itself. `two-accelerators`: a second accelerator does, and must not share what it sees with the first.
  */
-export const maskModeSchema = z.enum(acceleratorOptions.masks.values);
+const maskModeSchema = z.enum(acceleratorOptions.masks.values);
 export type MaskMode = z.infer<typeof maskModeSchema>;
 
 /** What goes through frozen matrices is rounded to 16 bits, or to 8 (7 where the CPU asks for it). */

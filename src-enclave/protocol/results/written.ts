@@ -10,7 +10,7 @@ export const unsupportedCountsSchema = z.object({ answers: count, numbers: count
 export type UnsupportedCounts = z.infer<typeof unsupportedCountsSchema>;
 
 /** Where it stands in its answer. */
-export const unsupportedSchema = z.object({
+const unsupportedSchema = z.object({
   kind: z.enum(['number', 'dose', 'name']),
   start: z.int().nonnegative(),
   end: z.int().nonnegative(),

@@ -50,7 +50,6 @@ export type PolicySummary = z.infer<typeof policySummarySchema>;
 
 /** A registered dataset, and the study among the records under which it may be used. */
 export const studyDatasetSchema = z.strictObject({ dataset: datasetNameSchema, study: recordIdSchema });
-export type StudyDataset = z.infer<typeof studyDatasetSchema>;
 
 /**
  * Computes the frozen layers for a study's process and sees masked numbers only. Null: a process that is started beside it;

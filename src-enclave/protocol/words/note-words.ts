@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { sourceKindNames } from '../datasets/source-kinds.ts';
 import { wordsFor } from './sentence.ts';
 
 export const toldNoteSchema = z.object({
@@ -18,12 +17,11 @@ export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
 
 /** Null for a code of a newer Cloister. */
 export function noteInWords({ code, args }: ToldNote, language: ResultLanguage): string | null {
-  const names: Readonly<Record<string, string>> = sourceKindNames[language];
   const named = (ids: string | number = ''): string =>
     formatIn(language).list(
       String(ids)
         .split(', ')
-        .map((id) => names[id] ?? id),
+        .map((id) => wordsFor(`sourceKinds.${id}`, {}, language) ?? id),
     );
   const written = { kind: named(args['kind']), kinds: named(args['kinds']), line: String(args['line'] ?? '') };
   return wordsFor(`notes.${code}`, { ...args, ...written }, language);

@@ -12,7 +12,7 @@ import type { Prediction } from './predict-texts.ts';
 import type { Cell } from './table-formats.ts';
 
 /** @throws Failure data-invalid. */
-export function trueSpans({ row, text, truth }: NewRow): readonly Span[] {
+function trueSpans({ row, text, truth }: NewRow): readonly Span[] {
   if (truth === null || truth.trim() === '' || text.trim() === '') return [];
   const checked = checkedSpans(truth, text);
   if ('wrong' in checked) throw new Failure('data-invalid', `Row ${row}: ${checked.wrong}`);

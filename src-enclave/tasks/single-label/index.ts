@@ -10,7 +10,7 @@ import type { ReadCase, TaskKind, TrainedModel } from '../task-kind.ts';
 import { decide } from './decision.ts';
 import { singleLabelEvaluator } from './evaluator.ts';
 
-export function passageOf(
+function passageOf(
   model: TrainedModel,
   read: ReadCase,
   windowLogits: Float32Array,

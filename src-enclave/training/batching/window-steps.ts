@@ -15,7 +15,7 @@ export const windowsAtOnce = 32;
 const negligible = 0.05;
 
 /** Those of one grid length together, where each row is by itself: what a window gives does not depend on which others are asked for. */
-export function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
+function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
   return [...groupBy(windows, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) =>
     Array.from({ length: Math.ceil(alike.length / windowsAtOnce) }, (_, batch) =>
       alike.slice(batch * windowsAtOnce, (batch + 1) * windowsAtOnce),

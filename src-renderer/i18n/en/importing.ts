@@ -1,6 +1,6 @@
 // The import of a dataset, page by page (ux.md §5).
 
-import { catalogues } from '../../../src-main/contract/index.ts';
+import { catalogues, type SourceKind } from '../../../src-main/contract/index.ts';
 import { defineTexts } from '../texts.ts';
 
 export const importing = defineTexts({
@@ -51,7 +51,7 @@ export const importing = defineTexts({
     uploading: 'Handing {{file}} over',
     found: 'What was found',
     kind: 'Type',
-    kinds: catalogues.en.sourceKinds,
+    kinds: catalogues.en.sourceKinds satisfies Record<SourceKind, string>,
     rowsAbout: 'about {{rows}}',
     sure: 'Recognised',
     confidence: {
