@@ -299,10 +299,7 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
 }
 
 async function askSignOff(view: ImportView, prompter: Prompter): Promise<unknown> {
-  const noOtherIdentifiers = await prompter.confirm(
-    prompts.noOther,
-    false,
-  );
+  const noOtherIdentifiers = await prompter.confirm(prompts.noOther, false);
   const mayWithdraw = await prompter.confirm('I may give this permission, and I can withdraw it at any time.', false);
   const name = await prompter.input('Your name, to sign');
   const override = view.answers.identifiers?.override ?? null;

@@ -28,8 +28,7 @@ export function runCoordinator(
   const rule = aggregation === 'fedavg' ? undefined : aggregation;
   const stepping = steppingOf(prepared);
   const completed = shared?.round ?? 0;
-  const hasMemory =
-    stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
+  const hasMemory = stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
   if (saved === null && completed > 0 && hasMemory)
     throw new Failure(
       'run-invalid',

@@ -76,6 +76,7 @@ export {
   allSheets,
   encodingOptions,
   encodings,
+  type SourceKind,
 } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';

@@ -104,7 +104,8 @@ describe('a server optimiser', () => {
       let coordinator = toyCoordinator({ rounds: 4, aggregation });
       for (let round = 1; round <= 4; round++)
         for (const id of ['a', 'b', 'c']) {
-          if (isRestarted) coordinator = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock(), aggregation });
+          if (isRestarted)
+            coordinator = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock(), aggregation });
           deliver(coordinator, id, join(id));
           deliver(coordinator, id, contribute(id, round, honest(coordinator.adapter, id, round)));
         }

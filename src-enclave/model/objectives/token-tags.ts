@@ -9,8 +9,7 @@ export const noTag = -1;
 export const tagCount = (labels: number): number => 2 * labels + 1;
 
 /** One for each token; none for another target. */
-const tokenTags = ({ target }: Targeted): Int16Array =>
-  target.kind === 'tokens' ? target.tags : new Int16Array();
+const tokenTags = ({ target }: Targeted): Int16Array => (target.kind === 'tokens' ? target.tags : new Int16Array());
 
 export const countedTags = (text: Targeted): readonly number[] => [...tokenTags(text)].filter((tag) => tag !== noTag);
 

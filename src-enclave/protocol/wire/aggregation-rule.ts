@@ -192,7 +192,10 @@ export const aggregationText = z.string().transform((text, context): Aggregation
     parsed = { ...parsed, ...part };
     if (name === 'unclipped') isClipped = false;
   }
-  const checked = aggregationRuleSchema.safeParse({ ...(isClipped ? defaultAggregation : { rule: 'mean' }), ...parsed });
+  const checked = aggregationRuleSchema.safeParse({
+    ...(isClipped ? defaultAggregation : { rule: 'mean' }),
+    ...parsed,
+  });
   if (!checked.success)
     return refuse(context, 'must have a number that its method can use, such as krum:1 or fedadam:0.01');
   return checked.data;

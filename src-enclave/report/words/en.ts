@@ -53,7 +53,8 @@ export const en = {
     warnings: 'Warnings',
     note: 'Note.',
     /** What a run warned of, by its code; null: the sentence that was written down, which is English. */
-    warned: (code: string, _data: RunPlan['data']): string | null => (earlier.has(code) ? wordsFor(`remarks.${code}`) : null),
+    warned: (code: string, _data: RunPlan['data']): string | null =>
+      earlier.has(code) ? wordsFor(`remarks.${code}`) : null,
   },
   title: {
     simulatedMark: 'SIMULATED',

@@ -68,8 +68,7 @@ export const de: PageWords = {
     `Für ${list(hospitals)} ist es schlechter als das, was ${hospitals.length === 1 ? 'dieses Krankenhaus' : 'jedes dieser Krankenhäuser'} allein trainiert hätte.`,
   groups: 'Nach Gruppen, auf Testzeilen',
   groupColumns: ['Gruppe', 'Richtig', '95-%-Intervall'],
-  noGroups:
-    'Die Daten haben keine Spalte für Gruppen von Menschen; niemand weiß also, ob es für jede gleich gut ist.',
+  noGroups: 'Die Daten haben keine Spalte für Gruppen von Menschen; niemand weiß also, ob es für jede gleich gut ist.',
   noMistakes: 'Es lag bei keiner Testzeile falsch.',
   left: ({ left }) => {
     if (left === null) return ['Nichts hat diesen Computer verlassen.'];

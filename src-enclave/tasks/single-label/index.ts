@@ -10,12 +10,7 @@ import type { ReadCase, TaskKind, TrainedModel } from '../task-kind.ts';
 import { decide } from './decision.ts';
 import { singleLabelEvaluator } from './evaluator.ts';
 
-function passageOf(
-  model: TrainedModel,
-  read: ReadCase,
-  windowLogits: Float32Array,
-  label: number,
-): DecidingPassage {
+function passageOf(model: TrainedModel, read: ReadCase, windowLogits: Float32Array, label: number): DecidingPassage {
   const { text, pair, encoded, isTruncated } = read;
   // Of one sequence that was cut, no part stands out, and the whole was not read.
   if (encoded.windows === undefined) return { window: 0, text: isTruncated ? '' : (pair ?? text).trim() };

@@ -83,4 +83,3 @@ function marginsOf(counts: ConfusionCounts): Margins {
 function at(values: readonly number[], index: number): number {
   return expectDefined(values[index], 'count');
 }
-
