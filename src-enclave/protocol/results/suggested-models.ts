@@ -48,7 +48,7 @@ export const suggestedModels: readonly SuggestedModel[] = [
 /** Models that write, the smallest first. `isTried`: Cloister has trained this very model; of the others, miniatures of their family. */
 const writingModels = [
   { repo: 'HuggingFaceTB/SmolLM2-135M-Instruct', parameters: 135e6, isGated: false, isTried: true },
-  { repo: 'HuggingFaceTB/SmolLM2-360M-Instruct', parameters: 362e6, isGated: false, isTried: false },
+  { repo: 'HuggingFaceTB/SmolLM2-360M-Instruct', parameters: 362e6, isGated: false, isTried: true },
   { repo: 'Qwen/Qwen2.5-0.5B-Instruct', parameters: 494e6, isGated: false, isTried: false },
   { repo: 'google/gemma-3-1b-it', parameters: 1e9, isGated: true, isTried: false },
   { repo: 'Qwen/Qwen2.5-1.5B-Instruct', parameters: 1.5e9, isGated: false, isTried: false },
