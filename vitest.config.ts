@@ -29,11 +29,16 @@ const wholeStudies = [
   'tests/processes/**/*.test.ts',
   'tests/cli/chat.test.ts',
   'tests/cli/spans.test.ts',
+  'tests/cli/end-to-end-generation.test.ts',
+  'tests/cli/end-to-end-resume.test.ts',
+  'tests/cli/samples.test.ts',
   'tests/cli/whole-letters.test.ts',
   'tests/client/enclave-runs.test.ts',
   'tests/main/browser-shell/program.test.ts',
+  'tests/main/services/office-runs.test.ts',
   'tests/main/services/study-accelerator.test.ts',
   'tests/runs/masked-run.test.ts',
+  'tests/simulation/personal-privacy.test.ts',
   'tests/simulation/dp-recipe.test.ts',
 ];
 

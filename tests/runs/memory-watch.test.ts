@@ -6,7 +6,7 @@ const printedSchema = z.object({ before: z.number(), after: z.number(), resident
 
 /** In a process of its own: in a shared one, what others leave behind is freed while this one takes. */
 const program = `
-import { MemoryWatch } from './src-enclave/runs/memory-watch.ts';
+import { MemoryWatch } from './src-enclave/runs/compute/memory-watch.ts';
 const watch = new MemoryWatch();
 const before = watch.peakBytes();
 const taken = Buffer.alloc(100_000_000, 1);
@@ -25,7 +25,7 @@ it('counts what was taken while it watched, and no more than is resident', () =>
 const withChild = `
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { MemoryWatch } from './src-enclave/runs/memory-watch.ts';
+import { MemoryWatch } from './src-enclave/runs/compute/memory-watch.ts';
 const watch = new MemoryWatch();
 const before = watch.peakBytes();
 const taking = 'const taken = Buffer.alloc(100_000_000, 1); console.log(taken.at(-1)); process.stdin.resume();';

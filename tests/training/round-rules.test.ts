@@ -7,6 +7,7 @@ import { labelOffsets } from '../../src-enclave/aggregation/label-mix.ts';
 import { isHeldBack } from '../../src-enclave/aggregation/lora-factors.ts';
 import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { Trainer, type RoundRules } from '../../src-enclave/training/trainer.ts';
 import { openGolden } from '../support/golden-models.ts';
 import { lora, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
@@ -74,7 +75,7 @@ describe('rules of a round', () => {
   });
 
   it('leave the rows of a label that the hospital lacks as they were', async () => {
-    const texts = tinyTexts(head, 8).map((text, index) => ({ ...text, label: index % 2 }));
+    const texts = tinyTexts(head, 8).map((text, index) => ({ ...text, target: classTarget(index % 2) }));
     const counts = Array.from({ length: classes }, (_, label) => (label < 2 ? 4 : 0));
     const name = [...definition.headParameterNames].find((own) => own.endsWith('.weight')) ?? '';
     const rows = (flat: Float32Array): readonly Float32Array[] => {
