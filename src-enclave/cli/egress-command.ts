@@ -27,7 +27,7 @@ export function describeLeft(bytes: number, sealing: string, hasStates: boolean)
 function describe(egress: StudyEgress): readonly string[] {
   const { study, sent, enclaveTotal, relayTotal, firstAt, lastAt, mismatches } = egress;
   return [
-    `${study}, ${firstAt.slice(0, 10)} to ${lastAt.slice(0, 10)}: ${describeLeft(enclaveTotal, 'all sealed', sent.activations > 0)}`,
+    `${study}, ${firstAt.slice(0, 10)} to ${lastAt.slice(0, 10)}: ${describeLeft(enclaveTotal, 'sealed unless the study runs on Flower', sent.activations > 0)}`,
     `  adapters ${formatBytes(sent.adapters)}, activations ${formatBytes(sent.activations)}, counts ${formatBytes(sent.counts)}, handshakes ${formatBytes(sent.handshake)}, heartbeats ${formatBytes(sent.heartbeats)}`,
     mismatches === 0
       ? `  The enclave and the relay counted the same ${enclaveTotal} bytes.`

@@ -38,7 +38,7 @@ export function sentencesOfTraffic(
   const hasStates = (earlier?.activations ?? 0) > 0;
   return [
     sealed > 0
-      ? `${hasStates ? 'Hidden states of texts sent, sealed' : 'No rows sent'} · ${bytes(sealed)}${hasStates ? '' : ' sealed out'} in all`
+      ? `${hasStates ? 'Hidden states of texts sent, sealed' : 'No rows sent'} · ${bytes(sealed)}${hasStates ? '' : ' out'} in all`
       : out + into > 0
         ? `No data sent · ${bytes(out)} of requests, ${bytes(into)} received from ${destinations.at(-1)}`
         : 'Nothing sent · 0 bytes in all',

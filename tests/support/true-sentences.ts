@@ -250,7 +250,7 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
     'all sealed; 0 bytes of rows',
     ...joining,
     ...sentencesOfMistakes(progress.confusion),
-    `No rows sent · ${bytes(bytesOut)} sealed out in all`,
+    `No rows sent · ${bytes(bytesOut)} out in all`,
     `${agreement.trainRows + agreement.testRows} rows in ${terms.title} · process idle`,
     ...rounds.flatMap(({ round, examples, hospitals, loss, own, shared, publishedAtMs }) => [
       String(round),

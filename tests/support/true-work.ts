@@ -71,7 +71,7 @@ export function sentencesOfServer({ progress, terms, agreement, bytesOut, bytesI
   return [
     `Checked ${clock(proof.atMs)} on this computer, for this connection. ${proved.length} things were proved; the rest is listed as not proved.`,
     `out ${out} · in ${bytes(bytesIn ?? 0)}`,
-    `No rows sent · ${out} sealed out in all`,
+    `No rows sent · ${out} out in all`,
     ...(proof.validUntilMs === null ? [] : [moment(proof.validUntilMs)]),
     ...Object.values(proof.facts).map((fact) => (typeof fact === 'string' ? fact : JSON.stringify(fact))),
     ...proved.map(({ id }, index) => `${index + 1} ${checkNames[id]}`),
