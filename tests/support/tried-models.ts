@@ -1,7 +1,6 @@
 // What the double says of a tried model: made-up cases and counts.
 
 import type { AppContract, Handlers, PredictionState } from '../../src-main/contract/index.ts';
-import type { AppState, Scenario } from './app-double.ts';
 
 const pair = {
   text: 'My father takes warfarin for his heart. Can he have an aspirin when his head hurts?',
@@ -81,7 +80,7 @@ function prediction(id: string, state: PredictionState['state']): PredictionStat
   };
 }
 
-export const tryScenarios = (id: string, empty: () => AppState, withRun: () => AppState): readonly Scenario[] => [
+export const tryScenarios = <State>(id: string, empty: () => State, withRun: () => State) => [
   { name: 'try', place: `#/try/${id}`, state: withRun },
   { name: 'try-none', place: '#/try', state: empty },
   ...(['working', 'stopped', 'done'] as const).map((state) => ({
