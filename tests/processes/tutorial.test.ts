@@ -20,7 +20,7 @@ it('leads from a file to predictions and a simulation', async () => {
   expect(results).toMatchObject([
     { kind: 'result', test: { accuracy: 1 } },
     { kind: 'result' },
-    { kind: 'result', rows: 2, labels: [{ predicted: 1 }, { predicted: 1 }] },
+    { kind: 'result', rows: 2, withoutText: 0, labels: [{ label: 'no' }, { label: 'yes' }] },
     { kind: 'result', federated: { accuracy: 1 } },
   ]);
   expect(['mine/report.html', 'answers.xlsx'].filter((name) => !existsSync(join(folder, name)))).toEqual([]);
