@@ -10,16 +10,18 @@ type CheckboxProps = {
   readonly children: ReactNode;
   readonly isSelected: boolean;
   readonly onChange: (isSelected: boolean) => void;
+  readonly isDisabled?: boolean;
   readonly help?: ReactNode;
 };
 
-export function Checkbox({ children, isSelected, onChange, help }: CheckboxProps): ReactElement {
+export function Checkbox({ children, isSelected, onChange, isDisabled = false, help }: CheckboxProps): ReactElement {
   const id = useId();
   return (
     <div className="choice-field">
       <AriaCheckbox
         className="choice"
         isSelected={isSelected}
+        isDisabled={isDisabled}
         onChange={onChange}
         {...present({ 'aria-describedby': help === undefined ? undefined : id })}
       >

@@ -61,9 +61,10 @@ export function MethodCard({ value, onChange, model, hospitals }: MethodCardProp
             { id: 'shielded', title: t('shielding.method'), help: t('shielding.methodHelp') },
           ]}
         />
-        {value.kind === 'federated' && hospitals >= fewestInSum ? (
+        {value.kind === 'federated' ? (
           <Checkbox
-            isSelected={value.isMasked ?? false}
+            isSelected={value.isMasked === true && hospitals >= fewestInSum}
+            isDisabled={hospitals < fewestInSum}
             onChange={(isMasked) => onChange({ ...value, isMasked })}
             help={t('method.masksHelp')}
           >

@@ -10,7 +10,7 @@ export const method: Texts<typeof english> = {
     'Jedes Krankenhaus lernt aus seinen eigenen Zeilen, Schritt für Schritt mit den anderen. Nur ein kleiner Adapter und was ihn ändert reisen.',
   masks: 'Maskieren, was jedes Krankenhaus sendet',
   masksHelp:
-    'Der Server sieht nur die Summe aller Krankenhäuser. Rauschen, falls gewählt, wird geteilt und kostet weniger Genauigkeit.',
+    'Ab drei Krankenhäusern: Der Server sieht nur ihre Summe. Rauschen, falls gewählt, wird geteilt und kostet weniger Genauigkeit.',
   split: 'Geteilt',
   splitHelp:
     'Jedes Krankenhaus berechnet einmal die ersten Schichten des Modells. Der Server trainiert die übrigen mit dem, was herauskommt. Für Krankenhäuser mit schwachen Computern.',

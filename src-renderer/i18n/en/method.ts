@@ -9,7 +9,7 @@ export const method = defineTexts({
     'Each hospital learns from its own rows, step by step with the others. Only a small adapter and what changes it travel.',
   masks: 'Mask what each hospital sends',
   masksHelp:
-    'The server sees only the sum of all hospitals. Noise, if you choose it, is shared and costs less accuracy.',
+    'With three hospitals or more: the server sees only their sum. Noise, if you choose it, is shared and costs less accuracy.',
   split: 'Split',
   splitHelp:
     'Each hospital computes the first layers of the model, once. The server trains the others on what comes out of them. For hospitals with weak computers.',
