@@ -27,19 +27,13 @@ const patient = {
 /** Whole studies and runs: most of them on processes of their own, and disturbed. */
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
-  'tests/cli/chat.test.ts',
-  'tests/cli/spans.test.ts',
-  'tests/cli/end-to-end-generation.test.ts',
-  'tests/cli/end-to-end-resume.test.ts',
-  'tests/cli/samples.test.ts',
-  'tests/cli/whole-letters.test.ts',
-  'tests/client/enclave-runs.test.ts',
+  'tests/cli/{end-to-end-*,whole-*,data-commands,predict,samples}.test.ts',
+  'tests/client/{enclave-process,enclave-runs}.test.ts',
   'tests/main/browser-shell/program.test.ts',
-  'tests/main/services/office-runs.test.ts',
-  'tests/main/services/study-accelerator.test.ts',
-  'tests/runs/masked-run.test.ts',
-  'tests/simulation/personal-privacy.test.ts',
-  'tests/simulation/dp-recipe.test.ts',
+  'tests/main/services/{office-runs,runs,shielded,study-accelerator}.test.ts',
+  'tests/released/{interrupted-study,stored-data}.test.ts',
+  'tests/runs/{masked-run,round-budget}.test.ts',
+  'tests/simulation/{begin-again,early-stopping,membership,personal-privacy}.test.ts',
 ];
 
 /** What starts processes takes longest: begun last, it would keep the other cores waiting. */
@@ -68,7 +62,6 @@ export default defineConfig({
           ...shared,
         },
       },
-      // They take half as long as all others.
       { test: { name: 'studies', include: wholeStudies, ...patient, ...shared } },
       {
         test: {
