@@ -31,12 +31,16 @@ export function combineStep(
     const gradient = gradients.get(share.participant);
     return gradient === undefined ? [] : [{ share, gradient, weight: weightOf(share) }];
   });
+  const clipped = (share: Share, tensors: NamedTensors): NamedTensors => {
+    if (clip === undefined) return tensors;
+    const times = timesOf(share, shares);
+    return times <= clip ? tensors : clipGradient(tensors, times, clip, suspicionOf(share, shares));
+  };
   const mean = federatedAverage(
     counted.map(({ share, gradient: { tensors }, weight }) => ({
       participant: share.participant,
       examples: Math.max(1, Math.round(weight * weightUnits)),
-      tensors:
-        clip === undefined ? tensors : clipGradient(tensors, timesOf(share, shares), clip, suspicionOf(share, shares)),
+      tensors: clipped(share, tensors),
     })),
   );
   const rows = counted.reduce((sum, { weight }) => sum + weight, 0);
