@@ -4,6 +4,7 @@
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { InlineConfig, Plugin } from 'vite';
+import { releaseDigestOf } from '../src-enclave/base/release.ts';
 
 export const rootFolder = dirname(import.meta.dirname);
 export const distFolder = join(rootFolder, 'dist');
@@ -22,9 +23,12 @@ const common = {
   logLevel: 'warn',
 } satisfies InlineConfig;
 
+const define = { bundledReleaseDigest: JSON.stringify(releaseDigestOf(rootFolder)) };
+
 function nodeConfig(entries: Readonly<Record<string, string>>, format: 'es' | 'cjs', plugin: Plugin): InlineConfig {
   return {
     ...common,
+    define,
     plugins: [plugin],
     ssr: { noExternal: true, target: 'node' },
     build: {

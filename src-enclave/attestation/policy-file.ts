@@ -4,7 +4,8 @@
 import { createPublicKey, verify as verifySignature, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
 import { canonicalJson, sha256Hex } from '../base/digest.ts';
-import type { Policy } from './context.ts';
+import type { Release } from '../base/release.ts';
+import { isAllowed, type Policy } from './context.ts';
 import { parseJsonBytes } from '../base/json.ts';
 
 const hex = z
@@ -51,6 +52,14 @@ const acceptSchema = z.strictObject({
   subjectSha256: hexList.optional(),
 });
 
+const releaseSchema = z.strictObject({
+  version: z.string().regex(/^[\w.+-]{1,64}$/),
+  /** Of Cloister's own files (base/release.ts). */
+  digest: z.string().regex(/^[0-9a-f]{64}$/),
+  /** The values in `accept` that an image of this release measures as. */
+  measurements: hexList,
+});
+
 const policySchema = z.strictObject({
   name: z.string().min(1).max(200),
   /** Counts up with every change. */
@@ -58,7 +67,12 @@ const policySchema = z.strictObject({
   validFrom: z.iso.datetime(),
   validUntil: z.iso.datetime(),
   accept: acceptSchema,
+  /** What the server accepts of hospitals, where the terms ask them for evidence. Apart, so that no hospital passes as the server. */
+  hospitals: acceptSchema.optional(),
+  /** The word of whoever made the policy; whoever builds the image again can check it. */
+  releases: z.array(releaseSchema).max(100).optional(),
 });
+export type PolicyBody = z.infer<typeof policySchema>;
 
 const fileSchema = z.strictObject({
   schema: z.literal(1),
@@ -119,7 +133,7 @@ export function keyIdOf(key: KeyObject): string {
   return sha256Hex(key.export({ format: 'der', type: 'spki' }));
 }
 
-export function policyBytes(policy: z.infer<typeof policySchema>): Uint8Array {
+export function policyBytes(policy: PolicyBody): Uint8Array {
   return new Uint8Array(Buffer.from(canonicalJson(policy), 'utf8'));
 }
 
@@ -136,6 +150,28 @@ function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
 export function describePolicy(bytes: Uint8Array): Omit<AcceptedPolicy, 'signers'> {
   const { name, version, accept, validUntil } = readPolicyFile(bytes).policy;
   return { name, version, policy: withoutUndefined(accept), validUntilMs: Date.parse(validUntil) };
+}
+
+export type AcceptedSoftware = {
+  /** Those of which the policy accepts a measurement. */
+  readonly releases: readonly Release[];
+  /** It also accepts software of which it names no release. */
+  readonly hasUnnamed: boolean;
+};
+
+/** Which Cloister a server may run by this policy. @throws PolicyFileError. */
+export function acceptedSoftware(bytes: Uint8Array): AcceptedSoftware {
+  const { accept, releases = [] } = readPolicyFile(bytes).policy;
+  const { pcrs, rtmrs, measurement = [], mrEnclave = [], imageDigest = [] } = accept;
+  // PCR 4 has the program that the firmware started; the other registers only narrow it down.
+  const started = pcrs?.['4'] ?? Object.values(pcrs ?? {}).flat();
+  const accepted = [started, ...Object.values(rtmrs ?? {}), measurement, mrEnclave, imageDigest].flat();
+  const releasesOf = (value: string) => releases.filter(({ measurements }) => isAllowed(measurements, value));
+  const named = accepted.flatMap(releasesOf).map(({ version, digest }) => [digest, { version, digest }] as const);
+  return {
+    releases: [...new Map(named).values()],
+    hasUnnamed: accepted.some((value) => releasesOf(value).length === 0),
+  };
 }
 
 /** @throws PolicyFileError. */
