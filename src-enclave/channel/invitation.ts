@@ -93,7 +93,7 @@ export function makeInvitation(
 
 export type CheckedInvitation = {
   readonly invitation: InvitationBody;
-  /** Of the study office, 64 hexadecimal digits: to be compared with what the office says on another way. */
+  /** Of the study office, 64 hexadecimal digits: to be confirmed with the office out of band. */
   readonly officeKey: string;
   readonly termsHash: string;
 };

@@ -90,7 +90,7 @@ export function closingTable(result: RunResult): string {
 
 function answerLines(answer: ShownAnswer): readonly string[] {
   const added = partsOf(answer).flatMap(({ text, kind }) => (kind === undefined ? [] : [`${text} (${kind})`]));
-  const texts = { Input: answer.input, Wanted: answer.wanted, Written: answer.written, Added: added.join(', ') };
+  const texts = { Input: answer.input, Expected: answer.wanted, Written: answer.written, Added: added.join(', ') };
   const lines = Object.entries(texts).flatMap(([name, text]) =>
     (name === 'Added' && text === '' ? [] : text.split(/\r?\n/)).map(
       (line, place) => `${(place === 0 ? name : '').padEnd(9)}${printable(line)}`,
@@ -153,7 +153,7 @@ function closingLines(result: RunResult): readonly string[] {
     );
     if (mainMetrics(result)?.answers !== undefined)
       lines.push(
-        'Answers  cloister evaluate --show 5, with this adapter and the same rows, prints some beside the wanted ones',
+        'Answers  cloister evaluate --show 5, with this adapter and the same rows, prints some beside the expected ones',
       );
   }
   return lines;

@@ -31,7 +31,7 @@ Examples:
   $ cloister consent check --dataset discharge-letters --study pilot
       exit code 0 permitted, 4 refused, with the reason
   $ cloister consent withdraw --keys people.txt
-      one key a line; they are never given on the command line, where other programs see them
+      one key per line; they are never given on the command line, where other programs see them
   $ cloister consent withdraw --keys people.txt --require-match --yes
       for scripts: exit code 2 where a key matches nobody
   $ cloister consent withdraw --dataset discharge-letters

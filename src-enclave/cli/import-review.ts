@@ -91,7 +91,7 @@ export async function readSample(
       if (answer === 'stop') return { of: sample.of, read, left };
       if (answer === '') break;
       const id = leftIdOf(text, answer);
-      if (id === null) say(['That does not stand in this text. Type it as it is written.']);
+      if (id === null) say(['That is not in this text. Type it as it is written.']);
       else left.push(id);
     }
     // A row may have two texts.

@@ -97,7 +97,7 @@ async function choosePassphrase(prompter: Prompter, { context }: Asked): Promise
 /** Asked for twice. @param next What a person knows or does when the two differ. @throws Failure option-invalid. */
 export async function newPassphrase(prompter: Prompter, next: string): Promise<string> {
   const first = await prompter.secret(`New passphrase, at least ${shortestPassphrase} characters`);
-  const second = await prompter.secret('The same once more');
+  const second = await prompter.secret('Repeat the passphrase');
   if (first !== second) throw new Failure('option-invalid', `The two passphrases are not the same. ${next}`);
   return first;
 }

@@ -180,7 +180,7 @@ const auditCommands: readonly CommandText[] = [
   },
   ...actions(
     [
-      ['verify', 'say whether the log is whole', auditVerifyFlags],
+      ['verify', 'say whether the log is intact', auditVerifyFlags],
       ['show', 'list entries', auditShowFlags],
       ['head', 'sign a head, to be kept elsewhere', auditHeadFlags],
       ['export', 'write the entries for another system', auditExportFlags],

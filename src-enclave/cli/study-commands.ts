@@ -103,7 +103,7 @@ async function writeFiles(folder: OfficeFolder, place: Place): Promise<SentFiles
 
 const nextSteps = (path: string, { forOperator, invitations }: SentFiles): readonly string[] => [
   '',
-  'Send each party its file, so that nobody else gets it, and tell the hospitals the key of the office on another way:',
+  'Send each party its file, so that nobody else gets it, and give the hospitals the office’s key separately (by phone, for example):',
   ...(forOperator === null ? [] : [`  ${forOperator}   whoever runs the server: cloister serve FILE`]),
   ...invitations.map((file) => `  ${file}   this hospital: cloister join FILE --data …`),
   ...(forOperator === null ? [] : [`Then follow the study, and get its result: cloister office follow ${path}`]),
@@ -141,6 +141,6 @@ export async function invite({ given, print }: Asked): Promise<void> {
     `Made ${out} for ${hospital}; it must be used before ${expiresAt.slice(0, 10)}.`,
     ...(isNamed ? [] : [`${hospital} is new: the terms let the office add hospitals, so nobody has to agree again.`]),
     'It holds a secret: send it so that only that hospital gets it.',
-    `Tell them the key of the office on another way: ${officeKey}`,
+    `Give them the office’s key separately (by phone, for example): ${officeKey}`,
   ]);
 }

@@ -30,7 +30,7 @@ export function placeTensors(tensors: readonly StoredTensor[], alignment: number
   });
 }
 
-/** Its pieces throw Failure adapter-invalid for values that are no numbers, option-invalid for those that are too large. */
+/** Its pieces throw Failure adapter-invalid for values that are not numbers, option-invalid for those that are too large. */
 export function tensorFile(
   name: string,
   header: Uint8Array,
@@ -59,7 +59,7 @@ function largestOf(values: Float32Array, start: number, end: number): number {
 function encoded(values: Float32Array, { name, precision }: StoredTensor): Uint8Array {
   const largest = largestOf(values, 0, values.length);
   if (!Number.isFinite(largest))
-    throw new Failure('adapter-invalid', `With this adapter, ${name} has values that are no numbers. Train it again.`);
+    throw new Failure('adapter-invalid', `With this adapter, ${name} has values that are not numbers. Train it again.`);
   if (largest > largestHalf && (precision === 'f16' || precision === 'q8_0'))
     throw new Failure('option-invalid', `${name} has values that ${precision} cannot hold. Export it in f32.`);
   switch (precision) {

@@ -45,7 +45,7 @@ const outlierSchema = z.object({
   round: z.int().positive(),
   /**
    * `large`: it moved the adapter `times` as far as is usual, and was cut back; `huge`: so far that it did not count. `unchanged`: it gave back what it had got, or gradients of zeros.
-   * `not-finite`: it sent values that are no numbers, which were refused.
+   * `not-finite`: it sent values that are not numbers, which were refused.
    */
   what: z.enum(['large', 'huge', 'unchanged', 'not-finite']),
   times: z.number().nonnegative(),

@@ -29,7 +29,7 @@ export function describeOutlier({ participant, round, what, times }: Outlier): s
     case 'unchanged':
       return `In round ${round}, ${participant} changed nothing: it did not count.`;
     case 'not-finite':
-      return `In round ${round}, ${participant} sent values that are no numbers: they did not count.`;
+      return `In round ${round}, ${participant} sent values that are not numbers: they did not count.`;
     default:
       return assertNever(what);
   }

@@ -49,7 +49,7 @@ function startWithoutDisplay(args: readonly string[]): number | null {
 function readUpdateSource(text: string): string {
   const parsed = updateSourceSchema.safeParse(text);
   if (parsed.success && parsed.data !== '') return parsed.data;
-  throw new Failure('option-invalid', '--updates must be an https address, or the whole path of a folder.');
+  throw new Failure('option-invalid', '--updates must be an https address, or the full path of a folder.');
 }
 
 function write(stream: NodeJS.WriteStream, text: string): Promise<void> {

@@ -45,7 +45,7 @@ const answerMs = 10_000;
 const updatesTexts = {
   id: 'updates',
   title: 'New versions',
-  why: 'Faults are repaired in newer versions. What the makers have not signed is never installed.',
+  why: 'Newer versions fix faults. What the makers have not signed is never installed.',
 } as const;
 const simulationTexts = {
   id: 'simulation',

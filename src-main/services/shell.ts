@@ -39,7 +39,7 @@ export type Shell = {
   /** Puts a new version in the place of this one; null where others do that. */
   readonly updater: Updater | null;
   readonly secrets: {
-    /** The system keystore protects it; else file rights only. */
+    /** The system keystore protects it; else file permissions only. */
     readonly isEncrypted: () => Promise<boolean>;
     readonly protect: (text: string) => Promise<Uint8Array>;
     readonly reveal: (bytes: Uint8Array) => Promise<string>;

@@ -3,7 +3,7 @@
 export type MenuItem = {
   readonly id: string;
   readonly label: string;
-  /** As the system writes it: “Ctrl+O”, “⌘O”. */
+  /** Same as system writes it: “Ctrl+O”, “⌘O”. */
   readonly shortcut?: string;
   readonly isDisabled?: boolean;
   /** A tick: the one of several that is on. */

@@ -208,7 +208,7 @@ describe('training together step by step', () => {
     expect(answer?.message).toMatchObject({ kind: 'refuse', code: 'malformed' });
   });
 
-  it('goes on without who is missing at the deadline, and takes it back when it is heard of', () => {
+  it('goes on without anyone missing at the deadline, and takes it back when it is heard of', () => {
     const clock = fakeClock();
     const coordinator = begun(clock, 1000);
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, join(id));

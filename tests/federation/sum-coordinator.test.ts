@@ -188,7 +188,7 @@ describe('whoever is killed after any message', () => {
   });
 });
 
-it('goes on without who is missing at a deadline, in the sum or before', async () => {
+it('goes on without anyone missing at a deadline, in the sum or before', async () => {
   const clock = fakeClock();
   const network = new Network(coordinatorOf({ clock, deadlineMs: hourMs }));
   for (const id of ['a', 'b', 'c']) network.start(id);

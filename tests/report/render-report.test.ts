@@ -129,7 +129,7 @@ describe('renderReport', () => {
   it('says a warning in German where it has words for its code', () => {
     const warning = { kind: 'warning', code: 'steps-few', message: 'A hospital takes few steps.' } as const;
     const page = renderReport([...simulateEvents(), warning], 'de');
-    expect(page).toContain('wenig zum Lernen');
+    expect(page).toContain('zu wenige Trainingsschritte');
     expect(page).not.toContain(warning.message);
   });
 

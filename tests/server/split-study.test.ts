@@ -291,7 +291,7 @@ describe('a split study', () => {
   });
 
   it.each([
-    ['values that are no numbers', Number.NaN, {}],
+    ['values that are not numbers', Number.NaN, {}],
     ['states of another model', 3, { width: 2 }],
     ['texts that are too long', 3, { texts: [1, 9].map((tokens) => ({ tokens, label: 0, answer: [] })) }],
     ['classes that there are not', 3, { texts: [1, 2].map((tokens) => ({ tokens, label: 2, answer: [] })) }],

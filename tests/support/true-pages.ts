@@ -143,7 +143,7 @@ export function sentencesOfWithdrawal(
   const rounds = sumOf(used.map(([first, last]) => last - first + 1));
   const named = used.map(([first, last]) => `${runName}: rounds ${first} to ${last}`).join('; ');
   return [
-    `Every load leaves out ${several(rows, 'row')} of ${several(people ?? 0, 'person', 'people')}.`,
+    `Every run leaves out ${several(rows, 'row')} of ${several(people ?? 0, 'person', 'people')}.`,
     `The adapters of ${rounds} rounds have already learned from them. This cannot be undone by us. ${named}.`,
     '(GDPR Art. 7(3)). The certificate says what was and was not undone, and how many, never who.',
     certificate.id,

@@ -1,5 +1,5 @@
 // What a cell shows to whoever wrote it, where a database or a program keeps something else: Rich Text or HTML, `NULL` for nothing,
-// an error of Excel, letters that were saved twice as UTF-8. Each kind is counted; a cell that is none of them stays as it is.
+// an Excel error, letters that were saved twice as UTF-8. Each kind is counted; a cell that is none of them stays as it is.
 
 import { isUtf8 } from 'node:buffer';
 

@@ -110,7 +110,7 @@ export const commandOptions = {
       maxTokens: { ...maxTokens, help: 'longer texts are cut', otherwise: 'as the adapter was trained' },
       system,
       answers,
-      show: whole(1, 50, 'print so many answers beside the wanted ones, identifiers masked', { otherwise: 'none' }),
+      show: whole(1, 50, 'print so many answers beside the expected ones, identifiers masked', { otherwise: 'none' }),
       seed: { ...seed, help: 'decides a split by ratio; use that of the training' },
       threads,
     },

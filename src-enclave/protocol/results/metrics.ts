@@ -117,7 +117,7 @@ export const metricsSchema = z.object({
   besideShared: z.object({ onlyThis: rows, onlyShared: rows, paired: pairedSchema.optional() }).optional(),
   /** Perplexities on some of these rows: of this model, and of the one that training began with. Absent in runs of older versions. */
   besideUntrained: z.object({ trained: z.number(), untrained: z.number() }).optional(),
-  /** Answers that were written and compared with the wanted ones. */
+  /** Answers that were written and compared with the expected ones. */
   answers: z.int().nonnegative().optional(),
   ...writtenScoresSchema.partial().shape,
   /** Of the model that training began with, on the same rows. */

@@ -80,7 +80,7 @@ const mistakesSchema = z.object({
       }),
     )
     .max(mostMistakes),
-  /** Of a model that writes, in place of `rows`: some of its answers beside the wanted ones. */
+  /** Of a model that writes, in place of `rows`: some of its answers beside the expected ones. */
   written: z.array(shownAnswerSchema).max(mostMistakes).readonly().optional(),
 });
 export type Mistakes = z.infer<typeof mistakesSchema>;

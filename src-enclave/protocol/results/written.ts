@@ -1,4 +1,4 @@
-// What is measured of answers that a model wrote, beside the wanted ones. Counts and figures only.
+// What is measured of answers that a model wrote, beside the expected ones. Counts and figures only.
 
 import { z } from 'zod';
 

@@ -6,7 +6,7 @@ import { rightOfHundred } from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { ReportWords } from './en.ts';
 
-const onlyRows = 'Nichts sagt, wessen eine Zeile ist: Ein Mensch mit mehreren Zeilen ist weniger verborgen.';
+const onlyRows = 'Es gibt keinen Personenschlüssel: Wer mehrere Zeilen hat, ist schwächer geschützt.';
 const { bytes, count, epsilon, number } = formatIn('de');
 
 const counted =
@@ -16,7 +16,7 @@ const counted =
 
 const points = (difference: number): string => {
   const size = number(Math.abs(difference) * 100, 1);
-  return `${size} ${size === '1,0' ? 'Punkt' : 'Punkte'}`;
+  return `${size} ${size === '1,0' ? 'Prozentpunkt' : 'Prozentpunkte'}`;
 };
 const someOf = (labels: readonly string[]): string =>
   labels.length > 5
@@ -74,7 +74,7 @@ export const de: ReportWords = {
   findings: {
     accuracy: 'Genauigkeit auf Testzeilen',
     guessing: (share) => `Genauigkeit; immer die häufigste Antwort: ${share}`,
-    points: (difference) => `${difference} Punkte`,
+    points: (difference) => `${difference} Prozentpunkte`,
     gain: 'Genauigkeit, gemeinsam gegenüber allein',
     gainBy: (measure) => `${measure}, gemeinsam gegenüber allein`,
     perplexity: 'Perplexität auf Testzeilen; weniger ist besser',
@@ -109,7 +109,7 @@ export const de: ReportWords = {
     pooled: 'Alle Daten',
     alone: 'Allein',
     guessing: 'Häufigste Antwort',
-    words: 'Wörter zählen',
+    words: 'Worthäufigkeiten',
     all: 'Alle',
     model: 'Modell',
     training: 'Training',
@@ -162,7 +162,7 @@ export const de: ReportWords = {
     roundsOf: (done, planned) => `${count(done)} von ${count(planned)}`,
     together: 'Gemeinsam',
     difference: 'Unterschied',
-    gain: 'Gewinn, Punkte (95-%-Intervall)',
+    gain: 'Gewinn, Prozentpunkte (95-%-KI)',
     sent: 'Gesendet',
     received: 'Empfangen',
     help: (some) =>
@@ -214,14 +214,14 @@ export const de: ReportWords = {
     loss: 'Verlust',
   },
   people: {
-    title: 'Menschen in den Daten',
+    title: 'Personen in den Daten',
     help: 'Was Rauschen im Training verbirgt. Es gilt für das Modell; die Zahlen dieses Berichts haben kein Rauschen.',
     says: (privacy) =>
-      `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'ein bestimmter Mensch' : 'eine bestimmte Zeile'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+      `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'eine bestimmte Person' : 'eine bestimmte Zeile'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
     onlyRows,
     byParty: 'Rauschen nach Teilnehmer',
     where: 'Wo',
-    columns: ['Menschen', 'Schritte', 'Jeder Schritt zieht', 'Rauschen'],
+    columns: ['Personen', 'Schritte', 'Jeder Schritt zieht', 'Rauschen'],
     allRows: 'Alle Zeilen',
   },
   plan: {

@@ -25,24 +25,24 @@ export const de: PageWords = {
     `${finishedAtMs === null ? 'Nicht abgeschlossen' : `Trainiert bis ${day(finishedAtMs)}`}. Seite erstellt am ${day(madeAtMs)} mit Cloister ${version}, aus dem, was es aufgezeichnet hat.`,
   simulated: ({ kind }) =>
     kind === 'study'
-      ? 'Simulierte Studie: Ihr Server hat nichts über seine Hardware bewiesen.'
+      ? 'Simulierte Studie: Ihr Server hat nichts über seine Hardware nachgewiesen.'
       : 'Simuliert: Alle Krankenhäuser waren auf einem Computer.',
   noResult: 'Es gibt noch kein Testergebnis.',
   heads: {
     learned: 'Was gelernt wurde',
     data: 'Mit wessen Daten',
     good: 'Wie gut es ist',
-    wrong: 'Wo es falsch liegt',
+    wrong: 'Wo das Modell irrt',
     left: 'Was diesen Computer verließ',
     takenOut: 'Wer herausgenommen wurde',
-    notProved: 'Was nicht bewiesen ist',
+    notProved: 'Was nicht nachgewiesen ist',
     card: 'Angaben zum Modell',
   },
   learned: (facts) => [
     facts.kind === 'sample'
       ? hasPair(facts.task)
         ? 'Zu erkennen, ob die Antwort auf eine bekannte medizinische Frage auch die Frage eines Menschen beantwortet.'
-        : 'An einem Entlassbrief zu erkennen, ob in diesem Aufenthalt eine Venenthrombose oder Lungenembolie gefunden wurde.'
+        : 'An einem Entlassbrief zu erkennen, ob in diesem Aufenthalt eine Venenthrombose oder Lungenembolie diagnostiziert wurde.'
       : specOf(facts.task).words.de.learned(answers(facts)),
     facts.hospitals === 0
       ? 'Es wurde auf einem Computer trainiert.'
@@ -56,7 +56,7 @@ export const de: PageWords = {
   data: ({ kind, data, hospitals }) => [
     `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
     {
-      sample: 'Sie sind ein Beispiel, das mit dem Programm kam. Kein Patient eines Krankenhauses ist darunter.',
+      sample: 'Sie sind mitgelieferte Beispieldaten. Kein Patient eines Krankenhauses ist darunter.',
       own: `Sie sind ein registrierter Datensatz dieses Krankenhauses${hospitals === 0 ? '' : ', auf diesem Computer an virtuelle Krankenhäuser verteilt'}.`,
       trial:
         'Sie sind eine Datei dieses Krankenhauses, ohne Studie ausprobiert. Identifizierende Angaben wurden maskiert.',
@@ -67,8 +67,8 @@ export const de: PageWords = {
   worseOff: (hospitals) =>
     `Für ${list(hospitals)} ist es schlechter als das, was ${hospitals.length === 1 ? 'dieses Krankenhaus' : 'jedes dieser Krankenhäuser'} allein trainiert hätte.`,
   groups: 'Nach Gruppen, auf Testzeilen',
-  groupColumns: ['Gruppe', 'Richtig', '95-%-Intervall'],
-  noGroups: 'Die Daten haben keine Spalte für Gruppen von Menschen; niemand weiß also, ob es für jede gleich gut ist.',
+  groupColumns: ['Gruppe', 'Richtig', '95-%-KI'],
+  noGroups: 'Die Daten haben keine Spalte für Personengruppen; niemand weiß also, ob es für jede gleich gut ist.',
   noMistakes: 'Es lag bei keiner Testzeile falsch.',
   left: ({ left }) => {
     if (left === null) return ['Nichts hat diesen Computer verlassen.'];
@@ -98,8 +98,8 @@ export const de: PageWords = {
   notProved: ({ isSimulated, server, kind, hiding, left }) => [
     'Dass es für Patienten anderer Orte oder Zeiten stimmt: Es wurde mit Zeilen getestet, die denen ähneln, aus denen es gelernt hat.',
     hiding === null
-      ? 'Dass sich daraus nichts über einen Menschen erraten lässt. Versiegeln schützt, was gesendet wird, nicht, was gelernt wurde.'
-      : `Dass sich daraus nichts über einen Menschen erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'ein bestimmter Mensch'} in den Daten war; eine Münze trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist weniger verborgen.'}`,
+      ? 'Dass sich daraus nichts über eine Person erraten lässt. Versiegeln schützt, was gesendet wird, nicht, was gelernt wurde.'
+      : `Dass sich daraus nichts über eine Person erraten lässt. Rauschen begrenzt es: Wer das Modell hat, kann in etwa ${count(rightOfHundred(hiding))} von 100 Fällen sagen, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Ohne Personenschlüssel gilt das je Zeile.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
     ...(isSimulated
       ? [
           kind === 'study'

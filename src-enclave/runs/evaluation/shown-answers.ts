@@ -1,4 +1,4 @@
-// Answers beside the wanted ones, for a person who asked to read them. They go to that person and are kept nowhere.
+// Answers beside the expected ones, for a person who asked to read them. They go to that person and are kept nowhere.
 
 import { defaultMasked } from '../../data/identifiers/default-masked.ts';
 import type { ShownAnswer } from '../../protocol/results/written.ts';

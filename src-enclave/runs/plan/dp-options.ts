@@ -1,5 +1,5 @@
 // The recipe under noise, for `train`, `simulate` and `study` alike: what is trained, for how long and at which rate. It reads the
-// model and no data. Noise falls on every trained value, so few values bear it best: an encoder gets a new head and nothing else.
+// model and no data. Noise falls on every trained value, so few values tolerate it best: an encoder gets a new head and nothing else.
 
 import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';

@@ -32,7 +32,7 @@ function valuesIn(text: string): readonly Value[] | null {
     : null;
 }
 
-/** Null where fewer than half of the wanted answers are JSON. */
+/** Null where fewer than half of the expected answers are JSON. */
 export function jsonScores(pairs: readonly Pair[]): JsonScores | null {
   const rows = pairs.flatMap(({ written, wanted }) => {
     const values = valuesIn(wanted);

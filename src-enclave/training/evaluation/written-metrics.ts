@@ -1,4 +1,4 @@
-// Written answers beside the wanted ones, as figures. Loaded when there are any: finding names takes long to load.
+// Written answers beside the expected ones, as figures. Loaded when there are any: finding names takes long to load.
 
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import type { UnsupportedCounts, WrittenScores } from '../../protocol/results/written.ts';

@@ -1,5 +1,5 @@
 // Where a model is wrong: kinds of mistakes as sentences, most rows first; whether it can be believed when it is sure; how it
-// does by group; and the surest mistakes themselves, read in place.
+// does by group; and the most confident mistakes themselves, read in place.
 
 import { useState, type ReactElement, type ReactNode } from 'react';
 import {

@@ -1,4 +1,4 @@
-// What a model that writes answered to test rows: in figures, and some answers beside the wanted ones, read in place.
+// What a model that writes answered to test rows: in figures, and some answers beside the expected ones, read in place.
 
 import type { ReactElement } from 'react';
 import {

@@ -5,8 +5,8 @@ import type { Texts } from '../texts.ts';
 
 export const components: Texts<typeof english> = {
   verdict: {
-    proved: 'Bewiesen',
-    unproved: 'Nicht bewiesen',
+    proved: 'Nachgewiesen',
+    unproved: 'Nicht nachgewiesen',
     notChecked: 'Nicht geprüft',
     caution: 'Vorsicht',
     failed: 'Fehlgeschlagen',
@@ -17,7 +17,7 @@ export const components: Texts<typeof english> = {
   button: { pending: 'Läuft …' },
   field: { required: 'erforderlich', decrease: 'Weniger' },
   select: { placeholder: 'Auswählen' },
-  breadcrumb: 'Ort dieser Seite',
+  breadcrumb: 'Navigationspfad',
   file: {
     drop: 'oder hier ablegen',
     dropNow: 'Loslassen, um sie hinzuzufügen',
@@ -31,8 +31,8 @@ export const components: Texts<typeof english> = {
     page: 'Seite {{page}} von {{pages}}',
     previous: 'Vorige Seite',
     next: 'Nächste Seite',
-    sortUp: 'aufwärts sortiert',
-    sortDown: 'abwärts sortiert',
+    sortUp: 'aufsteigend sortiert',
+    sortDown: 'absteigend sortiert',
   },
   toast: { region: 'Meldungen', dismiss: 'Schließen' },
   status: {
@@ -42,7 +42,7 @@ export const components: Texts<typeof english> = {
   error: {
     yourData: 'Ihre Daten',
     whatYouCanDo: 'Was Sie tun können',
-    copyDetails: 'Einzelheiten kopieren',
+    copyDetails: 'Details kopieren',
     code: 'Fehlercode {{code}}',
     aboutCode: 'Über {{code}}',
   },
@@ -50,10 +50,10 @@ export const components: Texts<typeof english> = {
     navigation: 'Hauptnavigation',
     oversight: 'Aufsicht',
     skip: 'Zum Inhalt',
-    boundary: 'Was innen ist und was hinausging',
+    boundary: 'Daten auf diesem Computer und ausgehende Daten',
     inside: 'In diesem Computer',
     outside: 'Außen',
-    gateHelp: 'Zeigt, was hinausging',
+    gateHelp: 'Zeigt die ausgehenden Daten',
     minimise: 'Minimieren',
     maximise: 'Maximieren',
     closeWindow: 'Fenster schließen',

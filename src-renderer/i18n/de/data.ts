@@ -6,7 +6,7 @@ import type { Texts } from '../texts.ts';
 export const data: Texts<typeof english> = {
   help: 'Datensätze auf diesem Computer. Sie werden hier gelesen und bleiben hier.',
   none: 'Noch keine Datensätze.',
-  noneText: 'Das Beispiel, das mit Cloister kommt, fehlt. Installieren Sie Cloister neu, um es zurückzubekommen.',
+  noneText: 'Die mitgelieferten Beispieldaten fehlen. Installieren Sie Cloister neu.',
   sample: 'Beispiel',
   samples: {
     letters: 'Thrombosen in Entlassbriefen',
@@ -23,11 +23,11 @@ export const data: Texts<typeof english> = {
   usedIn_other: '{{runs}} Läufen',
   unused: 'noch keinem Lauf',
   detail: {
-    title: 'Was darin ist',
+    title: 'Inhalt',
     aboutLetters:
-      'Englische Entlassbriefe aus vier Krankenhäusern, jeweils mit Ja oder Nein: Wurde in diesem Aufenthalt eine tiefe Venenthrombose oder Lungenembolie gefunden? In einem von acht ist das so. Von einem Sprachmodell erfunden und eingeordnet; kein Patient ist echt.',
+      'Englische Entlassbriefe aus vier Krankenhäusern, jeweils mit Ja oder Nein: Wurde in diesem Aufenthalt eine tiefe Venenthrombose oder Lungenembolie diagnostiziert? Das trifft auf jeden achten zu. Von einem Sprachmodell erfunden und klassifiziert; kein Patient ist echt.',
     aboutPairs:
-      'Paare aus einer Frage, wie ein Mensch sie stellen könnte, und einer bekannten Frage, jeweils mit Ja oder Nein: Beantwortete eine Antwort auf die bekannte Frage auch die des Menschen? Von einem Sprachmodell erfunden und eingeordnet.',
+      'Paare aus einer Frage, wie ein Mensch sie stellen könnte, und einer bekannten Frage, jeweils mit Ja oder Nein: Wäre mit der bekannten Frage auch die gestellte beantwortet? Von einem Sprachmodell erfunden und klassifiziert.',
     file: 'Datei',
     split: 'Aufteilung',
     splitValue: '{{train}} zum Lernen, {{validation}} zurückgehalten, {{test}} zum Testen',
@@ -42,11 +42,11 @@ export const data: Texts<typeof english> = {
   import: 'Datensatz importieren …',
   registered: 'Datensätze dieses Krankenhauses',
   registeredEmptyText: 'Dateien, die Sie importieren, werden auf diesem Computer gelesen und bleiben auf ihm.',
-  sampleTable: 'Kommt mit Cloister',
+  sampleTable: 'Mitgeliefert',
   list: {
     misread: 'Vielleicht falsch gelesen',
     version: 'Version {{version}}',
-    identifiers: 'Kennzeichen',
+    identifiers: 'Identifikatoren',
     identifiersValue: '{{found}} gefunden, {{kept}} behalten',
     approval: 'Nutzbar',
     optOuts: 'Herausgenommen',
@@ -67,16 +67,16 @@ export const data: Texts<typeof english> = {
     removed: 'Entfernt',
   },
   privacy: {
-    title: 'Was Modelle über einzelne Menschen verraten',
+    title: 'Was Modelle über einzelne Personen verraten',
     help: 'alle Läufe mit Rauschen zusammen, für jemanden, der alle ihre Modelle sieht',
     spentOf: 'ε {{spent}} von {{budget}}',
     nothing: 'Noch kein Lauf mit Rauschen hat daraus gelernt.',
     guesses:
-      'Wer alle diese Modelle sieht und alle anderen Datensätze kennt, kann in etwa {{right}} von 100 Fällen richtig sagen, ob ein bestimmter Mensch in diesen Daten ist. Eine Münze liegt 50-mal richtig (ε {{epsilon}}). Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
+      'Wer alle diese Modelle sieht und alle übrigen Einträge kennt, kann in etwa {{right}} von 100 Fällen richtig sagen, ob eine bestimmte Person in diesen Daten ist. Ein Münzwurf trifft in 50 (ε {{epsilon}}). Ohne Personenschlüssel gilt das je Zeile.',
     withoutNoise_one: '{{count}} Lauf hat ohne Rauschen daraus gelernt. Was sein Modell verrät, ist unbegrenzt.',
     withoutNoise_other:
       '{{count}} Läufe haben ohne Rauschen daraus gelernt. Was ihre Modelle verraten, ist unbegrenzt.',
-    shared: 'Dieselben Menschen stehen in {{datasets}}: Deren Läufe zählen mit, und es gilt das kleinste Budget.',
+    shared: 'Dieselben Personen kommen vor in {{datasets}}: Deren Läufe zählen mit, und es gilt das kleinste Budget.',
     budget: 'So viel dürfen alle Läufe zusammen höchstens verraten',
     budgetHelp:
       'Kleiner verbirgt mehr und kostet Genauigkeit. Ein Lauf endet, bevor er mehr verriete; ohne Rauschen beginnt keiner.',
@@ -93,13 +93,13 @@ export const data: Texts<typeof english> = {
     damaged:
       'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme. Sie wird nicht benutzt. Importieren Sie sie noch einmal, oder spielen Sie eine Sicherung ein.',
     permitted: 'Erlaubnis',
-    misread: 'Ein älteres Cloister hat dies importiert und vielleicht falsch gelesen.',
+    misread: 'Eine ältere Version von Cloister hat dies importiert und vielleicht falsch gelesen.',
     misreadRemedy:
       'Importieren Sie {{file}} als neue Version und erteilen Sie die Erlaubnis erneut. Wer herausgenommen wurde, bleibt draußen. Modelle behalten, was sie gelernt haben, bis sie neu trainiert werden.',
     permittedHelp: 'welche Studien ihn benutzen dürfen, und bis wann',
     noConsent: 'Noch darf keine Studie diese Version benutzen.',
-    figures: 'Was darin ist',
-    facts: 'Karte',
+    figures: 'Inhalt',
+    facts: 'Steckbrief',
     source: 'Quelle',
     sourceValue: '{{file}}, {{rows}} Zeilen, {{errors}} nicht lesbar',
     columns: 'Behaltene Spalten',
@@ -107,16 +107,16 @@ export const data: Texts<typeof english> = {
     splitRow: 'nach Zeilen: Die Quelle nennt keine Person',
     leftOut: 'Weggelassen',
     leftOutValue:
-      '{{empty}} ohne Text oder Antwort, {{identifiers}} wegen Kennzeichen, {{duplicates}} wiederholt, {{outside}} außerhalb der Auswahl',
+      '{{empty}} ohne Text oder Antwort, {{identifiers}} wegen Identifikatoren, {{duplicates}} wiederholt, {{outside}} außerhalb der Auswahl',
     withdrawnValue_one: '{{people}} Person, deren Zeilen seither kein Lauf benutzt',
     withdrawnValue_other: '{{people}} Personen, deren Zeilen seither kein Lauf benutzt',
-    check: 'Prüfung auf Kennzeichen',
+    check: 'Prüfung auf Identifikatoren',
     checkValue: '{{findings}} Funde, mit Version {{version}} der Prüfung. {{sample}}',
     sampleNone: 'Kein maskierter Text wurde gelesen.',
     sampleRead:
       '{{read}} maskierte Texte wurden gelesen: In {{left}} war etwas übrig, das {{again}}-mal maskiert wurde.',
     use: 'Erlaubte Nutzung',
-    useNone: 'noch nicht gesagt',
+    useNone: 'noch nicht festgelegt',
     signedValue: '{{name}}, {{time}}',
     size: 'Hier gespeichert',
     lineage: 'Wo er benutzt wurde',

@@ -5,8 +5,8 @@ import type { Texts } from '../texts.ts';
 
 export const errors: Texts<typeof english> = {
   internal: {
-    title: 'Cloister ist auf einen unbekannten Fall gestoßen.',
-    todo: 'Kopieren Sie die Einzelheiten und geben Sie sie an die Betreuer von Cloister. Versuchen Sie es dann erneut.',
+    title: 'Cloister ist auf einen unerwarteten Fehler gestoßen.',
+    todo: 'Kopieren Sie die Details und geben Sie sie an die Betreuer von Cloister. Versuchen Sie es dann erneut.',
   },
   'call-unknown': {
     title: 'Dieses Fenster und das Programm dahinter haben verschiedene Versionen.',
@@ -14,7 +14,7 @@ export const errors: Texts<typeof english> = {
   },
   'call-invalid': {
     title: 'Das Programm hinter diesem Fenster hat die Anfrage abgelehnt.',
-    todo: 'Prüfen Sie Ihre Eingabe und versuchen Sie es erneut. Kopieren Sie sonst die Einzelheiten.',
+    todo: 'Prüfen Sie Ihre Eingabe und versuchen Sie es erneut. Kopieren Sie sonst die Details.',
   },
   'call-too-large': {
     title: 'Das ist mehr Text, als Cloister auf einmal annimmt.',
@@ -26,7 +26,7 @@ export const errors: Texts<typeof english> = {
   },
   'not-allowed': {
     title: 'Das ist hier nicht erlaubt.',
-    todo: 'Es wurde nichts getan. Nehmen Sie den Weg, den die Seite anbietet.',
+    todo: 'Es wurde nichts getan. Verwenden Sie die Schaltflächen der Seite.',
   },
   'ticket-unknown': {
     title: 'Die gewählte Datei liegt nicht mehr vor.',
@@ -34,7 +34,7 @@ export const errors: Texts<typeof english> = {
   },
   'option-invalid': {
     title: 'Eine der Einstellungen passt nicht zu den anderen.',
-    todo: 'Lesen Sie die Einzelheiten, ändern Sie die Einstellung und starten Sie erneut.',
+    todo: 'Lesen Sie die Details, ändern Sie die Einstellung und starten Sie erneut.',
   },
   'data-folder-in-use': {
     title: 'Ein anderes Cloister benutzt diesen Datenordner.',
@@ -46,7 +46,7 @@ export const errors: Texts<typeof english> = {
   },
   'message-invalid': {
     title: 'Eine Nachricht zwischen zwei Teilen von Cloister war nicht lesbar.',
-    todo: 'Sie wurde nicht verwendet. Setzen Sie den Lauf fort; kopieren Sie sonst die Einzelheiten.',
+    todo: 'Sie wurde nicht verwendet. Setzen Sie den Lauf fort; kopieren Sie sonst die Details.',
   },
   'shell-disconnected': {
     title: 'Das Programm hinter dieser Seite antwortet nicht.',
@@ -78,7 +78,7 @@ export const errors: Texts<typeof english> = {
   },
   'accelerator-wrong': {
     title: 'Der Beschleuniger hat falsch gerechnet. Mit seiner Antwort wurde nichts berechnet.',
-    todo: 'Die Schicht steht in den Einzelheiten und im Prüfprotokoll. Verwenden Sie diesen Beschleuniger nicht mehr; setzen Sie mit einem anderen fort.',
+    todo: 'Die Schicht steht in den Details und im Prüfprotokoll. Verwenden Sie diesen Beschleuniger nicht mehr; setzen Sie mit einem anderen fort.',
   },
   'out-of-memory': {
     title: 'Der Arbeitsspeicher reichte nicht aus.',
@@ -90,7 +90,7 @@ export const errors: Texts<typeof english> = {
   },
   'no-permission': {
     title: 'Das Betriebssystem ließ Cloister eine Datei nicht schreiben oder lesen.',
-    todo: 'Wählen Sie einen anderen Ordner oder bitten Sie die IT um das Recht.',
+    todo: 'Wählen Sie einen anderen Ordner oder bitten Sie die IT um die Berechtigung.',
   },
   'run-missing': {
     title: 'Diesen Lauf gibt es auf diesem Computer nicht.',
@@ -117,8 +117,8 @@ export const errors: Texts<typeof english> = {
     todo: 'Der Lauf wurde nicht fortgesetzt. Stellen Sie das Modell wieder her oder starten Sie einen neuen Lauf.',
   },
   'contribution-refused': {
-    title: 'Der Adapter eines Krankenhauses wurde abgelehnt und nicht mit den anderen verbunden.',
-    todo: 'Lesen Sie die Einzelheiten; der Lauf kann fortgesetzt werden.',
+    title: 'Der Adapter eines Krankenhauses wurde abgelehnt und nicht mit den anderen zusammengeführt.',
+    todo: 'Lesen Sie die Details; der Lauf kann fortgesetzt werden.',
   },
   'too-many-hospitals': {
     title: 'Für so viele Krankenhäuser reichen die Daten nicht.',
@@ -129,7 +129,7 @@ export const errors: Texts<typeof english> = {
     todo: 'Andere sind ausgetreten, und die Bedingungen verlangen mehr. Der Adapter der letzten vollständigen Runde kann exportiert werden. Fragen Sie die Studienleitung, wie es weitergeht.',
   },
   'transport-closed': {
-    title: 'Ein Krankenhaus ging vor dem Ende der Runde.',
+    title: 'Ein Krankenhaus ist vor dem Ende der Runde ausgeschieden.',
     todo: 'Setzen Sie den Lauf fort: Die Runde wird ab dem letzten gesicherten Schritt wiederholt.',
   },
   'adapter-invalid': {
@@ -157,7 +157,7 @@ export const errors: Texts<typeof english> = {
     todo: 'Cloister trainiert BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, GLM und GPT-2. Wählen Sie eines davon.',
   },
   'tokenizer-invalid': {
-    title: 'Der Tokenizer dieses Modells ist nicht zu gebrauchen.',
+    title: 'Der Tokenizer dieses Modells ist nicht verwendbar.',
     todo: 'Das Modell wurde nicht hinzugefügt. Beschaffen Sie es noch einmal mit allen Dateien.',
   },
   'model-pickled': {
@@ -170,7 +170,7 @@ export const errors: Texts<typeof english> = {
   },
   'hub-offline': {
     title: 'Der Modell-Hub ist nicht erreichbar.',
-    todo: 'Prüfen Sie das Netz und den Spiegel in den Einstellungen. Bisher Geladenes bleibt erhalten.',
+    todo: 'Prüfen Sie das Netz und den Spiegelserver in den Einstellungen. Bisher Geladenes bleibt erhalten.',
   },
   'hub-missing': {
     title: 'Der Modell-Hub hat kein solches Modell oder keine solche Datei.',
@@ -182,7 +182,7 @@ export const errors: Texts<typeof english> = {
   },
   'hub-invalid': {
     title: 'Die Antwort des Modell-Hubs war nicht lesbar.',
-    todo: 'Prüfen Sie den Spiegel in den Einstellungen; vielleicht ändert etwas dazwischen die Antworten.',
+    todo: 'Prüfen Sie den Spiegelserver in den Einstellungen; vielleicht ändert etwas dazwischen die Antworten.',
   },
   'hub-hash-mismatch': {
     title: 'Die geladene Datei ist nicht die, die der Hub versprochen hat.',
@@ -194,10 +194,10 @@ export const errors: Texts<typeof english> = {
   },
   'data-invalid': {
     title: 'Die Daten sind so nicht lesbar.',
-    todo: 'Lesen Sie die Einzelheiten, berichtigen Sie die Datei und versuchen Sie es erneut.',
+    todo: 'Lesen Sie die Details, berichtigen Sie die Datei und versuchen Sie es erneut.',
   },
   'sample-gone': {
-    title: 'Das Beispiel dieses Laufs kommt nicht mehr mit Cloister.',
+    title: 'Das Beispiel dieses Laufs wird nicht mehr mitgeliefert.',
     todo: 'Seine Ergebnisse und sein Modell bleiben. Um weiter zu trainieren oder Fehler zu lesen, starten Sie eine neue Simulation.',
   },
   'data-missing': {
@@ -229,8 +229,8 @@ export const errors: Texts<typeof english> = {
     todo: 'Beginnen Sie ihn erneut mit der Datei.',
   },
   'identifiers-refused': {
-    title: 'Die Prüfung auf Kennzeichen hat diesen Datensatz abgelehnt.',
-    todo: 'Entfernen Sie die Kennzeichen an der Quelle und importieren Sie erneut, oder lassen Sie die Spalte weg. Es wurde nichts behalten.',
+    title: 'Die Prüfung auf Identifikatoren hat diesen Datensatz abgelehnt.',
+    todo: 'Entfernen Sie die Identifikatoren an der Quelle und importieren Sie erneut, oder lassen Sie die Spalte weg. Es wurde nichts behalten.',
   },
   'vault-locked': {
     title: 'Die gespeicherten Daten dieses Computers sind gesperrt.',
@@ -242,10 +242,10 @@ export const errors: Texts<typeof english> = {
   },
   'not-permitted': {
     title: 'Dieser Datensatz darf für diese Studie nicht verwendet werden.',
-    todo: 'Seine Seite unter Daten sagt, welcher Nachweis fehlt oder abgelaufen ist und was sein Privatheitsbudget zulässt; eine Datenverantwortliche kann das ändern. Bis dahin wird nichts aus ihm gelernt.',
+    todo: 'Seine Seite unter Daten sagt, welcher Nachweis fehlt oder abgelaufen ist und was sein Datenschutzbudget zulässt; eine Datenverantwortliche kann das ändern. Bis dahin wird nichts aus ihm gelernt.',
   },
   'people-withdrawn': {
-    title: 'Personen wurden aus dem Datensatz herausgenommen, und das hält an, was aus ihm lernte.',
+    title: 'Personen wurden aus dem Datensatz herausgenommen, deshalb wurde das Training damit angehalten.',
     todo: 'Starten Sie eine Simulation neu: Sie lässt deren Zeilen aus. In einer Studie zwischen Krankenhäusern kann eine Datenverantwortliche ohne diese Zeilen weitermachen lassen oder die Studie verlassen.',
   },
   'record-missing': {
@@ -254,11 +254,11 @@ export const errors: Texts<typeof english> = {
   },
   'record-invalid': {
     title: 'Dieser Nachweis kann so nicht gespeichert werden.',
-    todo: 'Berichtigen Sie, was die Einzelheiten nennen.',
+    todo: 'Berichtigen Sie, was die Details nennen.',
   },
   'attestation-refused': {
     title: 'Der Server wurde abgelehnt: Sein Nachweis wurde nicht angenommen.',
-    todo: 'Es wurde nichts gesendet. Teilen Sie der Studienleitung mit, welche Prüfung fehlschlug; sie steht in den Einzelheiten.',
+    todo: 'Es wurde nichts gesendet. Teilen Sie der Studienleitung mit, welche Prüfung fehlschlug; sie steht in den Details.',
   },
   'policy-refused': {
     title: 'Die Nachweisrichtlinie kann nicht verwendet werden.',
@@ -281,24 +281,24 @@ export const errors: Texts<typeof english> = {
     todo: 'Es wurde nichts gesendet. Fragen Sie die Studienleitung; zweimal dieselbe Antwort ist kein Fehler auf Ihrer Seite.',
   },
   'server-settings': {
-    title: 'Die Enklave läuft im Prüfmodus oder mit anderen Einstellungen: Ihr Speicher ist lesbar.',
+    title: 'Die Enklave läuft im Debug-Modus oder mit anderen Einstellungen: Ihr Speicher ist lesbar.',
     todo: 'Es wurde nichts gesendet. Bitten Sie die Studienleitung, den Server mit den Einstellungen der Richtlinie starten zu lassen.',
   },
   'server-firmware': {
     title: 'Die Firmware des Servers ist älter als Ihr Mindeststand.',
-    todo: 'Es wurde nichts gesendet. Bitten Sie die Studienleitung, die Firmware des Servers erneuern zu lassen.',
+    todo: 'Es wurde nichts gesendet. Bitten Sie die Studienleitung, die Firmware des Servers aktualisieren zu lassen.',
   },
   'server-software': {
     title: 'Auf dem Server läuft Software, die Ihr Krankenhaus nicht freigegeben hat.',
-    todo: 'Es wurde nichts gesendet. Wurde der Server erneuert, schickt die Studienleitung eine neue Einladung mit neuer Liste.',
+    todo: 'Es wurde nichts gesendet. Wurde der Server aktualisiert, schickt die Studienleitung eine neue Einladung mit neuer Liste.',
   },
   'server-connection': {
-    title: 'Der Bericht gehört zu einer anderen Verbindung oder einem anderen Augenblick.',
+    title: 'Der Bericht gehört zu einer anderen Verbindung oder einem anderen Zeitpunkt.',
     todo: 'Es wurde nichts gesendet. Versuchen Sie es noch einmal; geschieht es wieder, steht vielleicht jemand zwischen Ihnen und dem Server: Sagen Sie es der IT.',
   },
   'server-machine': {
     title: 'Eine echte Enklave, aber keine, die Ihr Krankenhaus eingetragen hat.',
-    todo: 'Es wurde nichts gesendet. Fragen Sie die Studienleitung, ob der Server auf eine andere Maschine zog.',
+    todo: 'Es wurde nichts gesendet. Fragen Sie die Studienleitung, ob der Server auf einen anderen Rechner umgezogen ist.',
   },
   'server-simulated': {
     title: 'Der Nachweis des Servers ist simuliert, und Ihre Richtlinie verlangt echte Hardware.',
@@ -314,15 +314,15 @@ export const errors: Texts<typeof english> = {
   },
   'server-unreachable': {
     title: 'Der Server ist nicht erreichbar.',
-    todo: 'Prüfen Sie Netzwerk und Proxy. Es wird von selbst erneut versucht.',
+    todo: 'Prüfen Sie Netzwerk und Proxy. Cloister versucht es automatisch erneut.',
   },
   'proxy-login': {
-    title: 'Der Proxy des Krankenhauses will einen Namen und ein Passwort.',
-    todo: 'Tragen Sie beides unter Einstellungen › Proxy ein, oder bitten Sie die IT, diesen Computer ohne durchzulassen. Es wird von selbst erneut versucht.',
+    title: 'Der Proxy des Krankenhauses verlangt Benutzername und Passwort.',
+    todo: 'Tragen Sie beides unter Einstellungen › Proxy ein, oder bitten Sie die IT, diesen Computer ohne durchzulassen. Cloister versucht es automatisch erneut.',
   },
   'pad-unusable': {
-    title: 'Das Einmalschlüsselbuch kann nicht verwendet werden.',
-    todo: 'Bitten Sie die Studienleitung um das nächste Buch. Ohne es wird nichts gesendet.',
+    title: 'Das Schlüsselbuch kann nicht verwendet werden.',
+    todo: 'Bitten Sie die Studienleitung um das nächste Buch. Bis dahin wird nichts gesendet.',
   },
   'server-failed': {
     title: 'Der Server konnte nicht weitermachen.',

@@ -17,5 +17,5 @@ export const exporting: Texts<typeof english> = {
     help: 'Das ganze Modell als safetensors. Antworten können dort abweichen: Fenster, Kalibrierung und Schwelle fehlen.',
   },
   caution:
-    'Ein Modell kann verraten, woraus es gelernt hat, und andere Programme maskieren keine Kennzeichen. Geben Sie es mit Bedacht weiter.',
+    'Ein Modell kann verraten, woraus es gelernt hat, und andere Programme maskieren keine Identifikatoren. Geben Sie es mit Bedacht weiter.',
 };

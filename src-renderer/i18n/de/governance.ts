@@ -1,4 +1,4 @@
-// Wörter dafür, wofür Daten benutzt werden dürfen: Kennzeichen, Nutzungsbedingungen, Rechtsgrundlagen, Gründe der Ablehnung.
+// Wörter dafür, wofür Daten benutzt werden dürfen: Identifikatoren, Nutzungsbedingungen, Rechtsgrundlagen, Gründe der Ablehnung.
 
 import { catalogues } from '../../../src-main/contract/index.ts';
 import type { governance as english } from '../en/governance.ts';
@@ -7,14 +7,14 @@ import type { Texts } from '../texts.ts';
 export const governance: Texts<typeof english> = {
   classes: {
     name: 'Namen',
-    place: 'Kleine Gebiete',
-    date: 'Daten genauer als das Jahr',
+    place: 'Ortsangaben',
+    date: 'Datumsangaben außer dem Jahr',
     age: 'Alter über 89',
     phone: 'Telefonnummern',
     fax: 'Faxnummern',
     email: 'E-Mail-Adressen',
-    'national-id': 'Staatliche Nummern',
-    'record-number': 'Aktennummern',
+    'national-id': 'Amtliche Nummern',
+    'record-number': 'Fall- und Patientennummern',
     'plan-number': 'Versichertennummern',
     'account-number': 'Kontonummern',
     'licence-number': 'Zulassungsnummern',
@@ -30,7 +30,7 @@ export const governance: Texts<typeof english> = {
     'DUO-0000004': 'Keine Einschränkung',
     'DUO-0000042': 'Jede Forschung',
     'DUO-0000006': 'Medizinische Forschung',
-    'DUO-0000007': 'Forschung an einer Krankheit',
+    'DUO-0000007': 'Forschung zu einer Erkrankung',
     'DUO-0000011': 'Nur Forschung zur Abstammung',
     'DUO-0000016': 'Nur genetische Studien',
     'DUO-0000015': 'Keine reine Methodenforschung',
@@ -50,10 +50,12 @@ export const governance: Texts<typeof english> = {
     'DUO-0000029': 'Ergebnisse müssen zurückgegeben werden',
   },
   bases: {
-    'gdpr-consent': 'DSGVO Art. 6(1)(a) mit 9(2)(a), Einwilligung jeder Person',
-    'gdpr-public-interest': 'DSGVO Art. 6(1)(e) mit 9(2)(j), öffentliches Interesse und Forschung',
-    'gdpr-legitimate-interest': 'DSGVO Art. 6(1)(f) mit 9(2)(j), berechtigtes Interesse und Forschung',
-    'gdpr-research': 'Nationales Forschungsrecht nach DSGVO Art. 9(2)(j)',
+    'gdpr-consent': 'Art. 6 Abs. 1 lit. a i. V. m. Art. 9 Abs. 2 lit. a DSGVO, Einwilligung jeder Person',
+    'gdpr-public-interest':
+      'Art. 6 Abs. 1 lit. e i. V. m. Art. 9 Abs. 2 lit. j DSGVO, öffentliches Interesse und Forschung',
+    'gdpr-legitimate-interest':
+      'Art. 6 Abs. 1 lit. f i. V. m. Art. 9 Abs. 2 lit. j DSGVO, berechtigtes Interesse und Forschung',
+    'gdpr-research': 'Nationales Forschungsrecht nach Art. 9 Abs. 2 lit. j DSGVO',
     'hipaa-authorization': 'HIPAA, Erlaubnis jeder Person',
     'hipaa-waiver': 'HIPAA, Befreiung durch eine Ethikkommission',
     'hipaa-limited-data-set': 'HIPAA, eingeschränkter Datensatz',
@@ -69,8 +71,8 @@ export const governance: Texts<typeof english> = {
     ancestry: 'Abstammung',
   },
   permitted: 'Nutzbar bis {{until}}',
-  endsSoon: 'Nutzbar bis {{until}}, das ist bald',
-  noConsent: 'Noch nicht nutzbar: keine Einwilligung',
+  endsSoon: 'Nur noch nutzbar bis {{until}}',
+  noConsent: 'Noch nicht nutzbar: keine Freigabe',
   refusals: {
     'dataset-unknown': 'Der Datensatz ist nicht auf diesem Computer.',
     'dataset-removed': 'Seine Zeilen wurden entfernt. Importieren Sie eine neue Version.',
@@ -78,10 +80,10 @@ export const governance: Texts<typeof english> = {
     'dataset-unsigned': 'Eine zweite verantwortliche Person hat noch nicht unterschrieben.',
     'study-unknown': 'Die Studie {{record}} ist nicht in den Unterlagen.',
     'study-ended': 'Die Studie endete am {{until}}.',
-    'consent-missing': 'Diese Version hat keine Einwilligung für die Studie.',
-    'consent-unsigned': 'Die Einwilligung wartet auf eine zweite verantwortliche Person.',
-    'consent-withdrawn': 'Die Einwilligung wurde am {{until}} widerrufen.',
-    'consent-expired': 'Die Einwilligung gilt nicht: Sie endet oder endete am {{until}}.',
+    'consent-missing': 'Diese Version hat keine Freigabe für die Studie.',
+    'consent-unsigned': 'Die Freigabe wartet auf eine zweite verantwortliche Person.',
+    'consent-withdrawn': 'Die Freigabe wurde am {{until}} widerrufen.',
+    'consent-expired': 'Die Freigabe gilt nicht: Sie endet oder endete am {{until}}.',
     'approval-missing': 'Das Votum {{record}} ist nicht in den Unterlagen.',
     'approval-not-yet-valid': 'Das Votum {{record}} beginnt am {{until}}.',
     'approval-expired': 'Das Votum {{record}} ist am {{until}} abgelaufen.',
@@ -99,9 +101,9 @@ export const governance: Texts<typeof english> = {
     new: 'Datensätze werden auf diesem Computer verschlüsselt. Er hat keinen Schlüsselbund, deshalb schützt sie eine Passphrase. Wird sie vergessen, sind die Daten verloren: Ohne sie kann niemand sie lesen, auch nicht die Hersteller von Cloister. Dafür gibt es in den Einstellungen ein Wiederherstellungsblatt.',
     newPassphrase: 'Neue Passphrase',
     newHelp: 'Mindestens 12 Zeichen. Einige Wörter merkt man sich leichter als Sonderzeichen.',
-    again: 'Dieselbe noch einmal',
-    short: 'Nehmen Sie mindestens 12 Zeichen.',
-    different: 'Die beiden sind nicht gleich.',
+    again: 'Passphrase wiederholen',
+    short: 'Verwenden Sie mindestens 12 Zeichen.',
+    different: 'Die Eingaben stimmen nicht überein.',
     create: 'Passphrase setzen',
     firstTitle: 'Gespeicherte Daten',
     first:
@@ -112,7 +114,7 @@ export const governance: Texts<typeof english> = {
     title: 'Neue Studie',
     help: 'Wofür Datensätze benutzt werden. Liegt bei den Unterlagen dieses Krankenhauses.',
     name: 'Titel',
-    sponsor: 'Träger',
+    sponsor: 'Sponsor',
     purpose: 'Zweck',
     research: 'Art der Forschung',
     disease: 'Krankheit',
@@ -127,7 +129,7 @@ export const governance: Texts<typeof english> = {
   approval: {
     new: 'Neues Votum …',
     title: 'Neues Ethikvotum',
-    help: 'Wie die Kommission es schrieb. Das Training endet am Tag, an dem es abläuft.',
+    help: 'Angaben wie im Schreiben der Ethikkommission. Das Training endet am Tag, an dem es abläuft.',
     committee: 'Kommission',
     number: 'Aktenzeichen',
     from: 'Erteilt',
@@ -136,17 +138,17 @@ export const governance: Texts<typeof english> = {
   },
   consents: {
     title: 'Was dieses Krankenhaus erlaubt hat',
-    help: 'Einwilligungen, und worauf sie beruhen',
+    help: 'Freigabeen, und worauf sie beruhen',
     older: 'Für eine ältere Version',
     withdrawn: 'Widerrufen',
     withdraw: 'Widerrufen …',
-    withdrawTitle: 'Diese Einwilligung widerrufen?',
+    withdrawTitle: 'Diese Freigabe widerrufen?',
     withdrawText:
-      'Ab jetzt darf die Studie den Datensatz nicht benutzen. Ein laufender Lauf hält vor seiner nächsten Runde an. Was gelernt wurde, bleibt gelernt; die Zeilen bleiben hier.',
+      'Ab jetzt darf die Studie den Datensatz nicht benutzen. Ein aktiver Lauf hält vor seiner nächsten Runde an. Was gelernt wurde, bleibt gelernt; die Zeilen bleiben hier.',
     withdrawConfirm: 'Widerrufen',
-    sign: 'Als Zweite unterschreiben …',
+    sign: 'Gegenzeichnen …',
     signTitle: 'Zweite Unterschrift',
-    signText: 'In diesem Datensatz wurden Kennzeichen behalten, deshalb unterschreibt auch eine zweite Person.',
+    signText: 'In diesem Datensatz wurden Identifikatoren behalten, deshalb unterschreibt auch eine zweite Person.',
     signConfirm: 'Unterschreiben',
   },
   give: {
@@ -154,5 +156,5 @@ export const governance: Texts<typeof english> = {
     confirm: 'Unterschreiben und erlauben',
   },
   incomplete: 'Füllen Sie jedes Feld aus.',
-  endsBefore: 'Es endet, bevor es beginnt.',
+  endsBefore: 'Das Ende liegt vor dem Beginn.',
 };

@@ -17,7 +17,7 @@ export const help: Texts<typeof english> = {
     what: {
       title: 'Was Cloister tut',
       together:
-        'Krankenhäuser bringen gemeinsam einem medizinischen Sprachmodell etwas bei. Jedes errechnet aus eigenem Text, wie sich ein kleiner Adapter ändern soll; nur das reist, und alle gehen von dem aus weiter, was sie gemeinsam gelernt haben.',
+        'Krankenhäuser trainieren gemeinsam ein medizinisches Sprachmodell. Jedes errechnet aus eigenem Text, wie sich ein kleiner Adapter ändern soll; nur diese Änderung wird übertragen, und alle setzen mit dem gemeinsamen Stand fort.',
       today:
         'Sie können es zuerst auf diesem Computer ausprobieren, als Simulation mit mehreren virtuellen Krankenhäusern. Dasselbe Programm nimmt dann an Studien zwischen echten Krankenhäusern teil: über ein Netz, versiegelt, mit einem Server, der beweisen muss, was auf ihm läuft.',
       research:
@@ -28,16 +28,16 @@ export const help: Texts<typeof english> = {
       start:
         'Drücken Sie „Simulation starten“, auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren mit erfundenen Entlassbriefen, etwa anderthalb Minuten lang.',
       watch:
-        'Die Startseite sagt in einem Satz, wie es geht und ob es im Zeitplan ist. Sie können inzwischen die anderen Orte benutzen oder das Fenster schließen.',
+        'Die Startseite sagt in einem Satz, wie weit der Lauf ist und ob er im Zeitplan liegt. Sie können inzwischen die anderen Bereiche benutzen oder das Fenster schließen.',
       result: 'Wenn er fertig ist, drücken Sie „Ergebnis ansehen“.',
       vary: '„Neue Simulation …“ im Menü „Lauf“ lässt Sie Krankenhäuser, die Verschiedenheit ihrer Daten, Runden, Basismodell und Adapter wählen. Mit einem eigenen Datensatz wird hier trainiert, ohne virtuelle Krankenhäuser, wenn Sie sie nicht wählen.',
     },
     result: {
       title: 'Ein Ergebnis lesen',
       accuracy:
-        'Die Genauigkeit ist an Zeilen gemessen, aus denen kein Krankenhaus gelernt hat, und steht immer mit ihrer Zahl. Das 95-%-Intervall sagt, was auf anderen Zeilen dieser Art zu erwarten ist.',
+        'Die Genauigkeit ist an Zeilen gemessen, aus denen kein Krankenhaus gelernt hat, und wird immer mit der Fallzahl angegeben. Das 95-%-Konfidenzintervall (KI) sagt, was auf anderen Zeilen dieser Art zu erwarten ist.',
       beside:
-        'Die Tabelle der Krankenhäuser sagt für jedes, ob Mitmachen es besser oder schlechter machte oder keinen klaren Unterschied. Mit weniger als 50 Testzeilen wird nichts behauptet.',
+        'Die Tabelle der Krankenhäuser sagt für jedes, ob die Teilnahme sein Ergebnis verbessert, verschlechtert oder nicht eindeutig verändert hat. Mit weniger als 50 Testzeilen wird nichts behauptet.',
       compare:
         'Kreuzen Sie unter Läufe zwei bis vier Läufe an und drücken Sie „Vergleichen“. Aufgezählt werden nur Einstellungen, die sich unterscheiden. Läufe mit verschiedenen Daten werden nicht verglichen.',
     },
@@ -48,14 +48,14 @@ export const help: Texts<typeof english> = {
       stop: '„Beenden …“ hört beim nächsten Schritt auf. Der Adapter der letzten ganzen Runde kann exportiert werden, und „Fortsetzen“ führt den Lauf immer noch weiter.',
       crash:
         'Wenn das Programm, der isolierte Prozess oder der Computer endet, geht der Lauf vom letzten gespeicherten Schritt weiter, sobald Sie ihn fortsetzen. Nichts geht zweimal in das Ergebnis ein.',
-      one: 'Ein Lauf zur gleichen Zeit. Ein anderer kann starten, wenn der erste fertig, angehalten oder beendet ist.',
+      one: 'Es läuft immer nur ein Lauf. Ein anderer kann starten, wenn der erste fertig, angehalten oder beendet ist.',
     },
     exports: {
       title: 'Exporte',
       adapter:
         '„Adapter exportieren …“ schreibt einen Ordner in der Form von PEFT: adapter_model.safetensors, adapter_config.json und eine Modellkarte. Das Geschriebene wird zurückgelesen, bevor Cloister sagt, dass es gespeichert ist. Es kann auch das ganze Modell für Ollama, llama.cpp, transformers oder ONNX Runtime schreiben.',
       report:
-        '„Für Kollegen …“ schreibt eine Seite für Kolleginnen und Kollegen und die Ethikkommission: was gelernt wurde, mit wessen Daten, wie gut es ist, was hinausging, wer herausgenommen wurde und was nicht bewiesen ist. Eine andere Seite hat alle Zahlen, auf Englisch. Die Desktop-App kann beide auch als PDF schreiben; im Browser öffnen und drucken Sie die Seite.',
+        '„Für Kollegen …“ schreibt eine Seite für Kolleginnen und Kollegen und die Ethikkommission: was gelernt wurde, mit wessen Daten, wie gut es ist, was hinausging, wer herausgenommen wurde und was nicht nachgewiesen ist. Eine andere Seite hat alle Zahlen, auf Englisch. Die Desktop-App kann beide auch als PDF schreiben; im Browser öffnen und drucken Sie die Seite.',
       where:
         'Die Desktop-App fragt, wohin. In einem Browser geht beides in den Exportordner im Datenordner von Cloister.',
       simulated:
@@ -64,8 +64,8 @@ export const help: Texts<typeof english> = {
     models: {
       title: 'Modelle',
       builtIn:
-        'Ein kleines Modell kommt mit Cloister. Unter Modelle können Sie eigene aus einem Ordner, einer GGUF-Datei oder von einem Modell-Hub hinzufügen.',
-      hub: 'Das Laden von einem Hub benutzt das Netz. Vertrauen › Was hinausging zählt es. Der Spiegel und das Token dafür stehen in den Einstellungen.',
+        'Ein kleines Modell wird mitgeliefert. Unter Modelle können Sie eigene aus einem Ordner, einer GGUF-Datei oder von einem Modell-Hub hinzufügen.',
+      hub: 'Das Laden von einem Hub benutzt das Netz. Vertrauen › Ausgehende Daten zählt es. Der Spiegelserver und das Token dafür stehen in den Einstellungen.',
       try: '„Ausprobieren“ zeigt, was ein Modell zu einem erfundenen Fall sagt, mit und ohne Adapter. Was Sie eingeben, wird nirgends aufbewahrt.',
     },
     charts: {
@@ -78,17 +78,17 @@ export const help: Texts<typeof english> = {
     data: {
       title: 'Ihre eigenen Daten',
       import:
-        '„Datensatz importieren …“ unter Daten liest einen Export dieses Krankenhauses, sucht darin nach Namen und Nummern, die auf einen Menschen zeigen, und bewahrt den Rest verschlüsselt auf diesem Computer auf.',
+        '„Datensatz importieren …“ unter Daten liest einen Export dieses Krankenhauses, sucht darin nach Namen und Nummern, die auf eine Person hinweisen, und bewahrt den Rest verschlüsselt auf diesem Computer auf.',
       permission:
         'Bevor etwas aus einem Datensatz lernt, sagt eine Datenverantwortliche, unter welchem Votum, für welche Studie und bis wann. Das Training endet an diesem Tag.',
       where: 'Keine Zeile verlässt diesen Computer: nicht in einer Simulation und nicht in einer Studie mit Adaptern.',
     },
     studies: {
       title: 'Studien zwischen Krankenhäusern',
-      join: 'Öffnen Sie unter Studien die Einladung, die die Studienleitung gesendet hat. Öffnen sendet nichts. „Bedingungen“ sagt, was trainiert wird, was hinausgeht und mit wem.',
+      join: 'Öffnen Sie unter Studien die Einladung, die die Studienleitung gesendet hat. Dabei wird nichts gesendet. „Bedingungen“ sagt, was trainiert wird, was hinausgeht und mit wem.',
       agree:
         'Sie wählen die Zeilen und stimmen zu. Der Server muss dann beweisen, welches Programm auf ihm läuft, bevor etwas gesendet wird und immer wieder, solange es dauert.',
-      left: 'Was hinausging, wird zweimal gezählt und steht im Prüfprotokoll: für jede Studie und insgesamt, über jeden Neustart hinweg.',
+      left: 'Ausgehende Daten, wird zweimal gezählt und steht im Prüfprotokoll: für jede Studie und insgesamt, über jeden Neustart hinweg.',
       gate: '„Tor schließen“ im Menü „Vertrauen“ beendet alle Verbindungen sofort.',
     },
     withdraw: {
@@ -148,7 +148,7 @@ export const help: Texts<typeof english> = {
     },
     leaves: {
       title: 'Nichts geht von selbst hinaus.',
-      text: 'Verbindungen macht eine Studie, der Sie zugestimmt haben, das Laden eines Modells, um das Sie bitten, und die Suche nach neuen Versionen, wo ein Ort dafür eingestellt ist. Alles wird unter Vertrauen › Was hinausging gezählt.',
+      text: 'Verbindungen macht eine Studie, der Sie zugestimmt haben, das Laden eines Modells, um das Sie bitten, und die Suche nach neuen Versionen, wo ein Ort dafür eingestellt ist. Alles wird unter Vertrauen › Ausgehende Daten gezählt.',
     },
     token: {
       title: 'Ein Hub-Token geht nur an den Hub.',
@@ -159,7 +159,7 @@ export const help: Texts<typeof english> = {
       text: 'Jede Datei gegen die Prüfsumme der Liste des Hubs. Was nicht passt, wird gelöscht.',
     },
     window: {
-      title: 'Dieses Fenster kann nicht hinausgreifen.',
+      title: 'Dieses Fenster hat keinen Zugriff nach außen.',
       text: 'Es darf keine eigene Verbindung aufbauen, keinen fremden Code ausführen und kein Gerät benutzen, und es kennt keinen Pfad einer Datei.',
     },
     process: {
@@ -183,8 +183,8 @@ export const help: Texts<typeof english> = {
       text: 'Eine HTML-Datei ohne Skripte, die nichts von anderswo lädt.',
     },
     server: {
-      title: 'Dem Server einer Studie wird nur wegen seines Nachweises geglaubt.',
-      text: 'Er muss die Software der Richtlinie ausführen, auf Hardware, die das selbst sagt, bewiesen für diese Verbindung und immer wieder. Simulierte Studien beweisen nichts und sagen das überall.',
+      title: 'Der Server einer Studie wird nur mit Nachweis akzeptiert.',
+      text: 'Er muss die Software der Richtlinie ausführen, auf Hardware, die das selbst sagt, nachgewiesen für diese Verbindung und immer wieder. Simulierte Studien beweisen nichts und sagen das überall.',
     },
   },
   notHolds: {
@@ -197,12 +197,12 @@ export const help: Texts<typeof english> = {
       text: 'Ihre Krankenhäuser teilen sich einen Prozess, und ihre Attestierung beweist nichts über Hardware.',
     },
     privacy: {
-      title: 'Ein Modell kann Spuren einzelner Menschen tragen.',
+      title: 'Ein Modell kann Spuren einzelner Personen tragen.',
       text: 'Es sei denn, Rauschen hat sie beim Training verborgen: Die Bedingungen einer Studie sagen das, und wie gut. Behandeln Sie andere Laufordner und exportierte Adapter wie die Daten selbst.',
     },
     identifiers: {
-      title: 'Der Prüfung auf Kennzeichen entgehen einige.',
-      text: 'Datensätze werden beim Import nach Namen und Nummern durchsucht; der Import sagt, wie viele der Suche entgehen. Eine Datei, die eine Studie direkt liest, wird nicht durchsucht. Namen von Spalten und Antworten erscheinen in Berichten: Schreiben Sie nichts über einen Menschen hinein.',
+      title: 'Der Prüfung auf Identifikatoren entgehen einige.',
+      text: 'Datensätze werden beim Import nach Namen und Nummern durchsucht; der Import sagt, wie viele der Suche entgehen. Eine Datei, die eine Studie direkt liest, wird nicht durchsucht. Namen von Spalten und Antworten erscheinen in Berichten: Schreiben Sie nichts über eine Person hinein.',
     },
     activity: {
       title: 'Nicht alles steht im Prüfprotokoll.',
@@ -218,28 +218,28 @@ export const help: Texts<typeof english> = {
     },
     hub: {
       title: 'Der Hub sieht, wer fragt.',
-      text: 'Ein Download zeigt dem Hub oder dem Spiegel die Adresse dieses Computers und den Namen des Modells.',
+      text: 'Ein Download zeigt dem Hub oder dem Spiegelserver die Adresse dieses Computers und den Namen des Modells.',
     },
     aggregation: {
       title: 'Die Enklave des Servers sieht jeden Adapter.',
-      text: 'Adapter reisen versiegelt, und nur die Enklave kann sie öffnen. Sie sieht den jedes Krankenhauses, außer wenn die Bedingungen sichere Aggregation verlangen: dann sieht sie nur die Summe. Mit zwei Krankenhäusern kann jedes den Teil des anderen errechnen.',
+      text: 'Adapter werden verschlüsselt übertragen, und nur die Enklave kann sie öffnen. Sie sieht den jedes Krankenhauses, außer wenn die Bedingungen sichere Aggregation verlangen: dann sieht sie nur die Summe. Mit zwei Krankenhäusern kann jedes den Teil des anderen errechnen.',
     },
   },
   limits: {
     simulation: {
       title: 'Simulationen',
       only: 'Die Simulation der App trainiert ihre Krankenhäuser in einem Prozess. Auf der Kommandozeile sind sie eigene Prozesse, über denselben Kanal wie eine echte Studie.',
-      data: 'Eine Datei, die eine Studie direkt liest, wird nicht auf Kennzeichen geprüft; ein importierter Datensatz schon.',
+      data: 'Eine Datei, die eine Studie direkt liest, wird nicht auf Identifikatoren geprüft; ein importierter Datensatz schon.',
       turns: 'Virtuelle Krankenhäuser trainieren nacheinander. Die Dauer eines Laufs sagt wenig über die eines echten.',
       same: 'Gleiche Wahl ergibt auf demselben Computer gleiche Zahlen, mit gleich vielen Threads und derselben Version. Auf einem anderen Computer sind kleine Unterschiede möglich.',
     },
     numbers: {
       title: 'Zahlen lesen',
       interval:
-        'Der 95-%-Bereich einer Genauigkeit kommt von der Zahl der Testzeilen. Er umfasst nicht, was ein anderer Startwert oder eine andere Aufteilung ergäbe. Machen Sie mehrere Läufe, bevor Sie auf einen kleinen Unterschied bauen.',
+        'Das 95-%-KI einer Genauigkeit ergibt sich aus der Zahl der Testzeilen. Es umfasst nicht, was ein anderer Startwert oder eine andere Aufteilung ergäbe. Machen Sie mehrere Läufe, bevor Sie auf einen kleinen Unterschied bauen.',
       difference:
-        'Das Intervall eines Unterschieds nutzt, dass beide an denselben Zeilen geprüft wurden, wo der Lauf es aufschrieb; Läufe älterer Versionen haben ein weiteres.',
-      perplexity: 'Perplexität hat keinen Bereich.',
+        'Das KI eines Unterschieds wird für verbundene Stichproben berechnet; bei Läufen älterer Versionen ist es breiter.',
+      perplexity: 'Für die Perplexität gibt es kein Konfidenzintervall.',
       names:
         'Lange Namen werden in Diagrammen gekürzt; die Tabellen haben sie ganz. Ab etwa 37 Krankenhäusern können zwei Linien gleich aussehen.',
     },
@@ -250,8 +250,7 @@ export const help: Texts<typeof english> = {
       gguf: 'GGUF mit F32, F16, BF16, Q4_0 bis Q8_0 und K-Quants wie Q4_K_M. Modelle in mehreren Teilen werden abgelehnt.',
       adapters:
         'LoRA, P-Tuning v2 und Klassifikationsköpfe. Die Befehlszeile trainiert auch Prompts, DoRA und LoRA auf Einbettungen.',
-      dropout:
-        'Aufmerksamkeitswahrscheinlichkeiten werden im Training nicht ausgelassen; verborgene Werte und Adaptereingaben schon.',
+      dropout: 'Dropout wirkt auf verborgene Zustände und Adaptereingaben, nicht auf die Attention-Gewichte.',
       text: 'Geschriebene Antworten werden am Ende mit den gewünschten verglichen; Runden berichten Verlust und Perplexität. Zusätze zur Eingabe findet ein Vergleich der Wörter: eine falsche Aussage ohne Zahl oder Namen nicht.',
     },
     hub: {
@@ -259,11 +258,11 @@ export const help: Texts<typeof english> = {
       tested:
         'Downloads wurden gegen eine Nachbildung des öffentlichen Hubs auf einem Computer getestet, nicht gegen huggingface.co selbst.',
       names: 'Alte Modelle ohne Organisation brauchen ihren heutigen Namen: openai-community/gpt2 statt gpt2.',
-      one: 'Ein Download eines Modells zur gleichen Zeit. Zwei Programme, die dasselbe laden, stören einander; die Prüfung der Prüfsummen weist die Datei dann ab.',
+      one: 'Ein Modell kann nicht zweimal gleichzeitig geladen werden. Zwei Programme, die dasselbe laden, stören einander; die Prüfung der Prüfsummen weist die Datei dann ab.',
     },
     folder: {
       title: 'Der Datenordner',
-      lock: 'Ein Programm zur gleichen Zeit benutzt ihn, soweit ein Computer das sehen kann. Teilen Sie ihn nicht zwischen Computern oder Containern.',
+      lock: 'Es benutzt ihn immer nur ein Programm, soweit ein Computer das sehen kann. Teilen Sie ihn nicht zwischen Computern oder Containern.',
       killed:
         'Auf macOS und Windows kann nach einem gewaltsam beendeten Programm ein anderes dafür gehalten werden, bis jenes endet. Den Computer neu zu starten hilft.',
     },

@@ -21,6 +21,6 @@ export const joining: Texts<typeof english> = {
   together: 'Gemeinsam',
   alone: 'Allein',
   difference: 'Unterschied',
-  points: '{{difference}} Punkte (95-%-Intervall {{between}})',
-  measured: '{{share}}: {{right}} Zeilen richtig (95-%-Intervall {{interval}})',
+  points: '{{difference}} Prozentpunkte (95-%-KI {{between}})',
+  measured: '{{share}}: {{right}} Zeilen richtig (95-%-KI {{interval}})',
 };

@@ -7,7 +7,7 @@ export const method: Texts<typeof english> = {
   title: 'Wie Krankenhäuser gemeinsam trainieren',
   federated: 'Föderiert',
   federatedHelp:
-    'Jedes Krankenhaus lernt aus seinen eigenen Zeilen, Schritt für Schritt mit den anderen. Nur ein kleiner Adapter und was ihn ändert reisen.',
+    'Jedes Krankenhaus lernt aus seinen eigenen Zeilen, Schritt für Schritt mit den anderen. Übertragen werden nur ein kleiner Adapter und seine Änderungen.',
   masks: 'Maskieren, was jedes Krankenhaus sendet',
   masksHelp:
     'Ab drei Krankenhäusern: Der Server sieht nur ihre Summe. Rauschen, falls gewählt, wird geteilt und kostet weniger Genauigkeit.',

@@ -1,20 +1,20 @@
-// Was sich über einzelne Menschen erfahren lässt, von wem, und wie eng Rauschen es begrenzt.
+// Was sich über einzelne Personen erfahren lässt, von wem, und wie eng Rauschen es begrenzt.
 
 import type { privacy as english } from '../en/privacy.ts';
 import type { Texts } from '../texts.ts';
 
 export const privacy: Texts<typeof english> = {
   choice: {
-    title: 'Menschen in den Daten',
-    label: 'Rauschen, das jeden Menschen verbirgt',
+    title: 'Personen in den Daten',
+    label: 'Rauschen, das jede Person schützt',
     none: 'Kein Rauschen',
-    noneHelp: 'Am genauesten. Nichts begrenzt, was das Modell über einzelne Menschen verrät.',
+    noneHelp: 'Am genauesten. Nichts begrenzt, was das Modell über einzelne Personen verrät.',
     asAsked: 'Wie die Studie es verlangt: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     guesses:
-      'Wer das Modell bekommt, kann selbst bei Kenntnis aller übrigen Einträge in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war. Eine Münze trifft in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
+      'Wer das Modell bekommt, kann selbst bei Kenntnis aller übrigen Einträge in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war. Ein Münzwurf trifft in 50. Ohne Personenschlüssel gilt das je Zeile.',
     budget:
-      'Dieser Datensatz hat ein Privatheitsbudget; ε {{spent}} von {{budget}} ist verbraucht. Ohne Rauschen darf nichts aus ihm lernen, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
+      'Dieser Datensatz hat ein Datenschutzbudget; ε {{spent}} von {{budget}} ist verbraucht. Ohne Rauschen darf nichts aus ihm lernen, und ein Lauf, für den das Budget nicht reicht, wird abgelehnt.',
   },
   sees: {
     title: 'Wer was erfahren kann',
@@ -24,15 +24,15 @@ export const privacy: Texts<typeof english> = {
     others: 'Die anderen Krankenhäuser',
     office: 'Die Studienleitung',
     model: 'Wer das Modell bekommt',
-    serverRounds: 'den Adapter dieses Krankenhauses nach jeder Runde. Er kann Spuren einzelner Menschen enthalten.',
-    serverNoise: 'den Adapter dieses Krankenhauses nach jeder Runde, mit Rauschen darin, das jeden Menschen verbirgt.',
+    serverRounds: 'den Adapter dieses Krankenhauses nach jeder Runde. Er kann Spuren einzelner Personen enthalten.',
+    serverNoise: 'den Adapter dieses Krankenhauses nach jeder Runde, mit Rauschen darin, das jede Person schützt.',
     serverSums: 'die Summe dessen, was alle Krankenhäuser gelernt haben, und keinen Teil davon.',
     serverSteps:
       'bei jedem Schritt einen Gradienten aus {{rows}} oder mehr Ihrer Zeilen. Aus Gradienten weniger Zeilen lässt sich Text errechnen.',
     serverStepSums:
       'bei jedem Schritt den mittleren Gradienten aller Krankenhäuser, und keinen Teil davon. Er kann zeigen, welche Wörter vorkommen, aber nicht wo.',
     serverNoisySums:
-      'bei jedem Schritt die Summe der Gradienten aller Krankenhäuser, mit Rauschen darin, das jeden Menschen verbirgt.',
+      'bei jedem Schritt die Summe der Gradienten aller Krankenhäuser, mit Rauschen darin, das jede Person schützt.',
     serverSplit: 'was die ersten Schichten aus jedem Ihrer Texte machen. Daraus lässt sich Text zurückgewinnen.',
     operatorSealed:
       'versiegelte Nachrichten: wie groß sie sind und wann sie kommen. Das gilt, soweit die Nachweise des Servers tragen.',
@@ -45,19 +45,19 @@ export const privacy: Texts<typeof english> = {
     officeCounts: 'den gemeinsamen Adapter jeder Runde und wie viele Beispiele jedes Krankenhaus gab.',
     officeSums: 'den gemeinsamen Adapter jeder Runde und wie viele Beispiele alle Krankenhäuser zusammen gaben.',
     officeKept: 'wie viele Beispiele jedes Krankenhaus gab.',
-    unbounded: 'Ohne Rauschen begrenzt nichts, was es über einzelne Menschen verrät.',
+    unbounded: 'Ohne Rauschen begrenzt nichts, was es über einzelne Personen verrät.',
     bounded:
-      'in etwa {{right}} von 100 Fällen, ob ein bestimmter Mensch in den Daten war, selbst bei Kenntnis aller übrigen Einträge. Eine Münze trifft in 50 (ε {{epsilon}}). Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile.',
+      'in etwa {{right}} von 100 Fällen, ob eine bestimmte Person in den Daten war, selbst bei Kenntnis aller übrigen Einträge. Ein Münzwurf trifft in 50 (ε {{epsilon}}). Ohne Personenschlüssel gilt das je Zeile.',
   },
   plainSplit:
-    'Der Server fügt Rauschen hinzu, das jeden Menschen vor allen verbirgt, die das Modell bekommen, aber nicht vor dem Server selbst: Ob jemand in Ihren Daten war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist weniger verborgen.',
+    'Der Server fügt Rauschen hinzu, das jede Person vor allen verbirgt, die das Modell bekommen, aber nicht vor dem Server selbst: Ob jemand in Ihren Daten war, errät man bestenfalls in etwa {{right}} von 100 Fällen, per Münzwurf in 50. Ohne Personenschlüssel gilt das je Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   plain:
-    'Rauschen verbirgt jeden Menschen in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, mit einer Münze in 50. Sagen die Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist weniger verborgen.',
+    'Rauschen verbirgt jede Person in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, per Münzwurf in 50. Ohne Personenschlüssel gilt das je Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   run: {
     figure: 'ε {{epsilon}}',
-    detail: 'wer darin war, errät man in {{right}} von 100 Fällen; eine Münze in 50',
+    detail: 'wer darin war, errät man in {{right}} von 100 Fällen; per Münzwurf in 50',
     person:
-      'Wer das Modell bekommt, kann höchstens in {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon}}).',
-    row: 'Wer das Modell bekommt, kann höchstens in {{right}} von 100 Fällen sagen, ob eine bestimmte Zeile in den Daten war; eine Münze trifft in 50 (ε {{epsilon}}). Nichts sagt, wessen eine Zeile ist: Ein Mensch mit mehreren Zeilen ist weniger verborgen.',
+      'Wer das Modell bekommt, kann höchstens in {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon}}).',
+    row: 'Wer das Modell bekommt, kann höchstens in {{right}} von 100 Fällen sagen, ob eine bestimmte Zeile in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon}}). Es gibt keinen Personenschlüssel: Wer mehrere Zeilen hat, ist schwächer geschützt.',
   },
 };

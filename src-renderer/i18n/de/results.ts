@@ -3,7 +3,7 @@ import type { Texts } from '../texts.ts';
 
 export const results: Texts<typeof english> = {
   wrong: {
-    title: 'Wo es falsch liegt',
+    title: 'Wo das Modell irrt',
     help: 'Auf Testzeilen, mit denen es nicht trainiert wurde',
     none: 'Es lag bei keiner Testzeile falsch.',
     more_one: 'Und {{count}} weitere Art von Fehlern.',
@@ -11,12 +11,12 @@ export const results: Texts<typeof english> = {
     groups: 'Nach Gruppen',
     group: 'Gruppe',
     groupRight: 'Richtig',
-    groupInterval: '95-%-Intervall',
-    read: 'Die sichersten Fehler lesen',
+    groupInterval: '95-%-KI',
+    read: 'Fehler mit der höchsten Konfidenz lesen',
     hide: 'Texte ausblenden',
     shown:
       'Identifizierende Angaben sind maskiert. Dass diese Zeilen gelesen wurden, steht ohne ihren Text im Prüfprotokoll.',
-    list: 'Die sichersten Fehler',
+    list: 'Fehler mit der höchsten Konfidenz',
     said: 'Es sagte „{{said}}“, zu {{sure}} sicher. Richtig ist „{{truth}}“.',
     cut: 'Der Text ist länger als das, was gezeigt wird.',
   },
@@ -56,7 +56,7 @@ export const results: Texts<typeof english> = {
       text: 'Spalte mit dem Text',
       pair: 'Spalte mit dem zweiten Text',
       id: 'Spalte mit der Kennung',
-      label: 'Spalte mit der wahren Antwort',
+      label: 'Spalte mit der richtigen Antwort',
     },
     noColumn: 'keine',
     format: 'Speichern als',
@@ -73,7 +73,7 @@ export const results: Texts<typeof english> = {
     kept: '{{rows}} bleiben erhalten. Dort geht es auch weiter, wenn Sie später dieselbe Datei und denselben Ordner wählen.',
     goOn: 'Fortsetzen',
     predicted: 'Zeilen',
-    found: 'Wahre Fälle gefunden',
+    found: 'Richtig positiv',
     foundOf: '{{right}} von {{truly}}',
     saved: 'Gespeichert als {{file}} in {{folder}}.',
   },

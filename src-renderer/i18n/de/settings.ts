@@ -11,9 +11,9 @@ export const settings: Texts<typeof english> = {
   appearance: {
     title: 'Erscheinungsbild',
     theme: 'Farben',
-    themes: { system: 'Wie das System', light: 'Hell', dark: 'Dunkel' },
+    themes: { system: 'Wie im System', light: 'Hell', dark: 'Dunkel' },
     language: 'Sprache',
-    languages: { system: 'Wie das System', en: 'English', de: 'Deutsch', pseudo: 'Probe des Layouts' },
+    languages: { system: 'Wie im System', en: 'English', de: 'Deutsch', pseudo: 'Probe des Layouts' },
     zoomHelp: 'Von Schrift und Bedienelementen.',
   },
   charts: {
@@ -22,7 +22,7 @@ export const settings: Texts<typeof english> = {
     chart: 'Das Diagramm',
     chartHelp: 'Linien und Balken. Die Tabelle ist einen Tastendruck entfernt.',
     table: 'Die Tabelle',
-    tableHelp: 'Dieselben Zahlen in Zeilen, leichter mit einem Bildschirmleser.',
+    tableHelp: 'Dieselben Zahlen in Zeilen, leichter mit einem Screenreader.',
   },
   notifications: {
     title: 'Mitteilungen',
@@ -37,7 +37,7 @@ export const settings: Texts<typeof english> = {
     ask: 'Jedes Mal fragen',
     askHelp: 'Weiter trainieren oder anhalten, wie Sie dann wählen.',
     background: 'Im Hintergrund weiter trainieren',
-    backgroundHelp: 'Das Fenster geht, der Lauf nicht. Beim Beenden wird weiterhin gefragt.',
+    backgroundHelp: 'Das Fenster schließt sich, der Lauf geht weiter. Beim Beenden wird weiterhin gefragt.',
     pause: 'Den Lauf anhalten',
     pauseHelp: 'Er geht vom letzten gespeicherten Schritt weiter, wenn Sie ihn fortsetzen.',
     browser:
@@ -47,13 +47,13 @@ export const settings: Texts<typeof english> = {
     title: 'Modell-Hub',
     help: 'Wird nur gefragt, wenn Sie ein Modell von dort hinzufügen',
     mirror: 'Adresse',
-    mirrorHelp: 'Der öffentliche Hub oder der Spiegel Ihres Krankenhauses.',
+    mirrorHelp: 'Der öffentliche Hub oder der Spiegelserver Ihres Krankenhauses.',
     mirrorSave: 'Diese Adresse benutzen',
     mirrorDefault: 'Zurück zu {{host}}',
     problems: {
       empty: 'Geben Sie eine Adresse ein, oder gehen Sie zum öffentlichen Hub zurück. Nichts wurde gespeichert.',
       notAnAddress:
-        'Das ist keine ganze Adresse. Sie sieht aus wie https://hub.example.org. Sie wurde nicht gespeichert.',
+        'Das ist keine vollständige Adresse. Sie sieht aus wie https://hub.example.org. Sie wurde nicht gespeichert.',
       notHttps: 'Die Adresse muss mit https:// beginnen. Sie wurde nicht gespeichert.',
       hasCredentials:
         'Name und Passwort gehören nicht in die Adresse; für ein Token gibt es ein eigenes Feld. Sie wurde nicht gespeichert.',
@@ -82,7 +82,7 @@ export const settings: Texts<typeof english> = {
   },
   proxy: {
     title: 'Proxy',
-    help: 'Nur wo der Proxy des Krankenhauses einen Namen und ein Passwort will, bevor er verbindet',
+    help: 'Nur wo der Proxy des Krankenhauses Benutzername und Passwort verlangt, bevor er verbindet',
     address: 'Proxy',
     addressHelp:
       'Vertrauen › Prüfung nennt ihn, etwa http://proxy.hospital.example:3128. Die Anmeldung geht nur an diesen.',
@@ -157,10 +157,10 @@ export const settings: Texts<typeof english> = {
     where: 'Der Datenordner von Cloister auf diesem Computer',
     whereHelp: 'Sein Pfad steht hier nicht: Dieses Fenster kennt ihn nicht.',
     part: 'Teil',
-    holds: 'Was darin ist',
+    holds: 'Inhalt',
     runs: 'Läufe',
     runsText:
-      'Plan, Zahlen, Bericht, Adapter und gespeicherte Schritte jedes Laufs. Kein Text von Datensätzen. Ein Adapter kann Spuren davon tragen.',
+      'Plan, Zahlen, Bericht, Adapter und gespeicherte Schritte jedes Laufs. Kein Text aus Akten. Ein Adapter kann Spuren davon tragen.',
     models: 'Modelle',
     modelsText: 'Modelle, die Sie hinzugefügt haben.',
     downloads: 'Downloads',

@@ -28,7 +28,7 @@ export const shielding: Texts<typeof english> = {
       none: { title: 'Der isolierte Prozess dieser Studie', help: 'Auf diesem Computer am schnellsten.' },
       here: {
         title: 'Ein Beschleuniger auf diesem Computer',
-        help: 'Ein Prozess außerhalb der Wand. Er sieht nur Zahlen unter Einmalmasken, und jede Antwort wird geprüft. Langsamer.',
+        help: 'Ein Prozess außerhalb der Isolation. Er sieht nur Zahlen unter Einmalmasken, und jede Antwort wird geprüft. Langsamer.',
       },
       elsewhere: {
         title: 'Ein Beschleuniger in Ihrem Netz',
@@ -43,7 +43,7 @@ export const shielding: Texts<typeof english> = {
     done: 'Es wird ab dem nächsten Schritt verwendet.',
   },
   trust: 'Der Beschleuniger eines abgeschirmten Laufs',
-  trustHelp: 'ein Prozess außerhalb der Wand',
+  trustHelp: 'ein Prozess außerhalb der Isolation',
   facts: {
     values: {
       title: 'Erfährt nichts über die Daten',
@@ -55,7 +55,7 @@ export const shielding: Texts<typeof english> = {
     },
     shapes: {
       title: 'Erfährt Formen, Anzahlen und Zeiten',
-      text: 'Das Modell, wie viele Texte ein Stapel hat und wie lang sie sind, wie viele Schritte es gibt, und wann dieses Krankenhaus rechnet.',
+      text: 'Das Modell, wie viele Texte ein Batch hat und wie lang sie sind, wie viele Schritte es gibt, und wann dieses Krankenhaus rechnet.',
     },
   },
 };

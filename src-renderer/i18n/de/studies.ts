@@ -5,7 +5,7 @@ import type { Texts } from '../texts.ts';
 
 export const studies: Texts<typeof english> = {
   title: 'Studien',
-  help: 'Wozu dieses Krankenhaus zugestimmt hat, mit wem, und wie es wieder geht.',
+  help: 'Woran dieses Krankenhaus teilnimmt, mit wem, und wie es austreten kann.',
   empty: {
     title: 'Noch keine Studien.',
     text: 'Öffnen Sie die Einladungsdatei (.cloister-study), die Sie bekommen haben.',
@@ -17,7 +17,7 @@ export const studies: Texts<typeof english> = {
   invitation: {
     label: 'Einladungsdatei',
     choose: 'Einladung öffnen …',
-    help: 'Der isolierte Prozess öffnet sie. Das Öffnen sendet nichts und stimmt nichts zu.',
+    help: 'Der isolierte Prozess öffnet sie. Beim Öffnen wird nichts gesendet und keine Zustimmung erteilt.',
     opened: 'Einladung zu {{title}} geöffnet.',
   },
   table: 'Studien dieses Krankenhauses',
@@ -30,11 +30,11 @@ export const studies: Texts<typeof english> = {
     invited: 'Eingeladen',
     running: 'Nimmt teil',
     paused: 'Angehalten',
-    failed: 'Steht still',
+    failed: 'Stockt',
     finished: 'Fertig',
     left: 'Verlassen',
   },
-  tabs: { progress: 'Verlauf', ask: 'Fragen', terms: 'Bedingungen', hospitals: 'Krankenhäuser', leave: 'Zurückziehen' },
+  tabs: { progress: 'Verlauf', ask: 'Fragen', terms: 'Bedingungen', hospitals: 'Krankenhäuser', leave: 'Widerrufen' },
   missing: {
     title: 'Diese Studie ist nicht auf diesem Computer.',
     text: 'Öffnen Sie ihre Einladung noch einmal.',
@@ -82,13 +82,13 @@ export const studies: Texts<typeof english> = {
     plain: 'In einfachen Worten',
     toAgreement: 'Zur Zustimmung',
     full: 'Vollständig',
-    details: 'Einzelheiten',
+    details: 'Details',
     detailsHelp: 'für alle, die sie prüfen',
     fullHelp: 'woraus die Prüfsumme gebildet ist, Zeichen für Zeichen',
     copy: 'Kopieren',
     copied: 'Bedingungen kopiert.',
     flowerPolicy:
-      'keine: Ein Flower-SuperLink weist nichts über sich nach. Wer ihn betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Datensätze erschließen lässt',
+      'keine: Ein Flower-SuperLink weist nichts über sich nach. Wer ihn betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Patientendaten erschließen lässt',
     padMeaning:
       'Ein Vorrat an zufälligen Bytes, den Krankenhaus und Server beide von Hand bekommen haben. Jedes Byte verbirgt ein gesendetes und wird dann gelöscht.',
     you: 'Dieses Krankenhaus',
@@ -107,7 +107,7 @@ export const studies: Texts<typeof english> = {
     title: 'Zustimmen und Daten hinzufügen',
     help: 'Die Zustimmung gilt für die Prüfsumme von allem. Ändert sich etwas davon, werden Sie neu gefragt.',
     data: 'Zeilen, aus denen gelernt wird',
-    sample: 'Beispiel, das mit Cloister kommt',
+    sample: 'Mitgelieferte Beispieldaten',
     sampleHelp: 'Erfundene Zeilen, für simulierte Studien.',
     'other-task': 'Er ist für eine andere Aufgabe als diese Studie.',
     'other-answers': 'Seine Antworten sind nicht die, die diese Studie vorhersagt.',
@@ -134,8 +134,8 @@ export const studies: Texts<typeof english> = {
     padHelp: 'Diese Studie sendet unter einem Schlüsselbuch. Vertrauen › Schlüsselbuch nennt die dieses Krankenhauses.',
     noPads:
       'Auf diesem Computer ist noch kein Schlüsselbuch. Fügen Sie die Hälfte, die die Studienleitung Ihnen gab, unter Vertrauen › Schlüsselbuch hinzu.',
-    keyCompared: 'Der Schlüssel der Studienleitung ist der, den mir die Studienleitung auf anderem Weg genannt hat.',
-    mayAgree: 'Ich darf diese Erlaubnis geben und kann sie jederzeit unter Zurückziehen widerrufen.',
+    keyCompared: 'Ich habe den Schlüssel mit der Studienleitung abgeglichen, etwa telefonisch.',
+    mayAgree: 'Ich darf diese Erlaubnis geben und kann sie jederzeit unter „Widerrufen“ zurücknehmen.',
     button: 'Zustimmen und teilnehmen',
     hash: 'Zustimmung zu den Bedingungen',
     answers: 'Die Studie sagt {{answers}} voraus.',
@@ -160,7 +160,7 @@ export const studies: Texts<typeof english> = {
     agreed: 'Zugestimmt',
     agreedValue: '{{time}}, mit {{rows}} Zeilen zum Lernen und {{test}} zum Prüfen',
     agreedData: 'Zeilen',
-    agreedSample: 'Beispiel, das mit Cloister kommt',
+    agreedSample: 'Mitgelieferte Beispieldaten',
     agreedPad: 'Schlüsselbuch',
   },
   progress: {
@@ -182,11 +182,11 @@ export const studies: Texts<typeof english> = {
     figures: 'Kennzahlen',
     roundFigureOf: 'von {{rounds}}',
     testFigure: 'Genauigkeit im Test',
-    testDetail: '{{right}} Zeilen richtig · 95-%-Intervall {{interval}}',
+    testDetail: '{{right}} Zeilen richtig · 95-%-KI {{interval}}',
     outDetail: 'alles versiegelt; 0 Byte von Zeilen',
     outDetailFlower: 'an einen Flower-Server; 0 Byte von Zeilen',
     outDetailSplit: 'alles versiegelt; nur die Enklave des Servers kann es öffnen',
-    inFigure: 'Kam herein',
+    inFigure: 'Empfangen',
     step: 'Schritt {{step}} von {{steps}}',
     stepLabel: 'Training in Runde {{round}}',
     inUnknown: 'von einer älteren Version nicht aufgeschrieben',
@@ -198,8 +198,8 @@ export const studies: Texts<typeof english> = {
   },
   notPermitted: {
     who: 'Datenverantwortliche',
-    title: 'Die Erlaubnis in Ordnung bringen',
-    text: 'Fügen Sie das neue Votum und eine Einwilligung dazu hinzu. Versuchen Sie es dann erneut: Die Studie geht weiter, wo sie steht.',
+    title: 'Die Freigabe erneuern',
+    text: 'Fügen Sie das neue Votum und eine Freigabe dazu hinzu. Versuchen Sie es dann erneut: Die Studie geht weiter, wo sie steht.',
   },
   withdrawn: {
     title: 'Ohne diese Zeilen weitermachen',
@@ -210,7 +210,7 @@ export const studies: Texts<typeof english> = {
     leaveButton: 'Zum Verlassen',
   },
   status: {
-    invited: 'Eingeladen. Nichts ist zugestimmt, und nichts wurde gesendet.',
+    invited: 'Eingeladen. Sie haben noch nicht zugestimmt; gesendet wurde nichts.',
     invitedNext: 'Die Einladung endet {{until}}.',
     left: 'Dieses Krankenhaus hat die Studie verlassen.',
     leftSince: 'Seit {{since}}. Es wird nichts mehr gesendet.',
@@ -229,8 +229,8 @@ export const studies: Texts<typeof english> = {
       'Ein Schritt wartet {{time}} auf die Fehlenden und geht weiter, wenn mindestens {{minimum}} Krankenhäuser da sind.',
     noStepDeadline: 'Es gibt keine Frist: ein Schritt wartet auf alle, die an ihm teilnehmen.',
     noDeadline: 'Es gibt keine Frist: die Runde endet, wenn alle beigetragen haben.',
-    quiet: 'Seit {{silent}} kein Zeichen vom Trainingsprozess.',
-    quietNext: 'Zuletzt gehört {{heard}}. Nichts ist verloren: er geht vom letzten Schritt weiter.',
+    quiet: 'Seit {{silent}} kein Lebenszeichen vom Trainingsprozess.',
+    quietNext: 'Letzter Kontakt {{heard}}. Nichts ist verloren: er geht vom letzten Schritt weiter.',
     computingStates: 'Hier wird berechnet, was gesendet wird: Teil {{step}} von {{steps}}.',
     sendingStates: 'Versiegelt an den Server gesendet: Teil {{step}} von {{steps}}.',
     serverTraining:
@@ -241,7 +241,7 @@ export const studies: Texts<typeof english> = {
     waitingRoundNext: 'Wartet seit {{since}} ({{sofar}}); {{done}} von {{rounds}} Runden sind zusammengeführt.',
     offline: 'Offline seit {{since}}. Das Training geht hier weiter; das Senden wartet.',
     proxyLogin:
-      'Warten auf den Proxy des Krankenhauses, der einen Namen und ein Passwort will: unter Einstellungen › Proxy eintragen. Das Training geht hier weiter.',
+      'Warten auf den Proxy des Krankenhauses, der Benutzername und Passwort verlangt: unter Einstellungen › Proxy eintragen. Das Training geht hier weiter.',
     offlineRetry: 'Nächster Versuch in {{retry}}.',
     offlineDeadline:
       'Ist die Verbindung bis {{deadline}} nicht zurück, verpasst dieses Krankenhaus Runde {{round}} und macht in der nächsten mit.',
@@ -251,7 +251,7 @@ export const studies: Texts<typeof english> = {
     lockedNext:
       'Der Datensatz wird wieder gelesen, sobald jemand die Passphrase eingibt; die Studie geht dann von selbst weiter.',
     failedSince: 'Steht seit {{since}}. Das Gespeicherte ist vollständig.',
-    restarting: 'Der Trainingsprozess ist zu Ende gegangen und wird neu gestartet.',
+    restarting: 'Der Trainingsprozess wurde beendet und wird neu gestartet.',
     finished_one: 'Fertig nach {{rounds}} Runde, an Zeilen dieses Krankenhauses. {{finding}}',
     finished_other: 'Fertig nach {{rounds}} Runden, an Zeilen dieses Krankenhauses. {{finding}}',
     finishedPlain_one: 'Fertig nach {{rounds}} Runde.',
@@ -305,12 +305,12 @@ export const studies: Texts<typeof english> = {
     told: 'Der Server weiß es seit {{time}}: Keine Runde wartet auf dieses Krankenhaus.',
     telling: 'Der Server erfährt es gerade. Ist er nicht erreichbar, versucht Cloister es von selbst wieder.',
     notTold:
-      'Der Server hat es nicht erfahren. Cloister versucht es beim nächsten Start wieder; bis dahin wartet der Server vielleicht in jeder Runde bis zur Frist auf dieses Krankenhaus. {{office}} kann es auch auf anderem Weg erfahren.',
+      'Der Server hat es nicht erfahren. Cloister versucht es beim nächsten Start wieder; bis dahin wartet der Server vielleicht in jeder Runde bis zur Frist auf dieses Krankenhaus. {{office}} lässt sich auch telefonisch oder per E-Mail informieren.',
     button: 'Studie verlassen …',
     confirmTitle: '{{title}} verlassen?',
     confirm: 'Studie verlassen',
     done: 'Dieses Krankenhaus hat {{title}} verlassen.',
-    already: 'Dieses Krankenhaus ging {{time}}.',
+    already: 'Dieses Krankenhaus ist ausgetreten: {{time}}.',
     notIn: 'Dieses Krankenhaus hat der Studie nicht zugestimmt; es gibt nichts zu verlassen.',
   },
   home: {

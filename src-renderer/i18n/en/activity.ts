@@ -10,7 +10,7 @@ export const activity = defineTexts({
   allKinds: 'All kinds',
   copied_one: 'Copied {{entries}} entry as CSV.',
   copied_other: 'Copied {{entries}} entries as CSV.',
-  unsignedTitle: 'This list is no audit log.',
+  unsignedTitle: 'This list is not an audit log.',
   unsigned:
     'This list is neither signed nor chained, so an auditor cannot verify it: whoever can write the data folder can change it.',
   empty: {
@@ -44,7 +44,7 @@ export const activity = defineTexts({
     'study-paused': 'Study paused',
     'study-resumed': 'Study resumed',
     'study-interrupted': 'Training process of a study ended',
-    'study-failed': 'Study stands still',
+    'study-failed': 'Study stalled',
     'study-finished': 'Study finished',
     'study-left': 'Study left',
     'study-removed': 'Study taken off the list',
@@ -109,7 +109,7 @@ export const activity = defineTexts({
       system: 'Cloister',
     },
     outcomes: { done: 'done', refused: 'refused', failed: 'failed', cancelled: 'cancelled' },
-    unverified: 'The chain could not be checked, so nobody knows whether the log is whole.',
+    unverified: 'The chain could not be checked, so nobody knows whether the log is intact.',
     verifying: 'Checking the chain.',
     verify: 'Verify',
     intact_one: '{{entries}} entry, chain unbroken.',

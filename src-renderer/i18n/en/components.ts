@@ -17,7 +17,7 @@ export const components = defineTexts({
   button: { pending: 'Working…' },
   field: { required: 'required', decrease: 'Less' },
   select: { placeholder: 'Choose' },
-  breadcrumb: 'Where this page stands',
+  breadcrumb: 'Where you are',
   file: {
     drop: 'or drop it here',
     dropNow: 'Let go to add it',
@@ -31,8 +31,8 @@ export const components = defineTexts({
     page: 'Page {{page}} of {{pages}}',
     previous: 'Previous page',
     next: 'Next page',
-    sortUp: 'sorted upwards',
-    sortDown: 'sorted downwards',
+    sortUp: 'sorted ascending',
+    sortDown: 'sorted descending',
   },
   toast: { region: 'Messages', dismiss: 'Dismiss' },
   status: {

@@ -5,7 +5,7 @@ import { defineTexts } from '../texts.ts';
 
 export const errors = defineTexts({
   internal: {
-    title: 'Cloister met a case it does not know.',
+    title: 'Cloister ran into an unexpected error.',
     todo: 'Copy the details and send them to the people who look after Cloister. Then try again.',
   },
   'call-unknown': {
@@ -26,10 +26,10 @@ export const errors = defineTexts({
   },
   'not-allowed': {
     title: 'This is not allowed here.',
-    todo: 'Nothing was done. Use the way that the screen offers.',
+    todo: 'Nothing was done. Use the controls on the screen.',
   },
   'ticket-unknown': {
-    title: 'The chosen file is no longer at hand.',
+    title: 'The chosen file is no longer available.',
     todo: 'Choose it again.',
   },
   'option-invalid': {
@@ -42,7 +42,7 @@ export const errors = defineTexts({
   },
   cancelled: {
     title: 'Stopped on request.',
-    todo: 'Nothing else is to be done. You can start it again.',
+    todo: 'There is nothing else to do. You can start it again.',
   },
   'message-invalid': {
     title: 'A message between two parts of Cloister could not be read.',
@@ -86,7 +86,7 @@ export const errors = defineTexts({
   },
   'disk-full': {
     title: 'The disk is full.',
-    todo: 'Free some space, then resume. What was saved before is whole.',
+    todo: 'Free some space, then resume. What was saved before is intact.',
   },
   'no-permission': {
     title: 'The operating system did not let Cloister write or read a file.',
@@ -126,7 +126,7 @@ export const errors = defineTexts({
   },
   'study-too-small': {
     title: 'Too few hospitals are left in this study.',
-    todo: 'Others have left, and the terms ask for more. The adapter of the last complete round can be exported. Ask the study office how it goes on.',
+    todo: 'Others have left, and the terms ask for more. The adapter of the last complete round can be exported. Ask the study office what happens next.',
   },
   'transport-closed': {
     title: 'A hospital left before the round ended.',
@@ -177,7 +177,7 @@ export const errors = defineTexts({
     todo: 'Check the name, the revision and the file name.',
   },
   'hub-forbidden': {
-    title: 'The model hub does not give out this model without an access token.',
+    title: 'The model hub requires an access token for this model.',
     todo: 'Accept the model’s terms on the hub’s page and enter your token in Settings.',
   },
   'hub-invalid': {
@@ -194,7 +194,7 @@ export const errors = defineTexts({
   },
   'data-invalid': {
     title: 'The data cannot be read as it is.',
-    todo: 'Read the details, put the file right and try again.',
+    todo: 'Read the details, correct the file and try again.',
   },
   'sample-gone': {
     title: 'This run’s sample no longer comes with Cloister.',
@@ -246,7 +246,7 @@ export const errors = defineTexts({
   },
   'people-withdrawn': {
     title: 'People were taken out of the dataset, and that stops what learned from it.',
-    todo: 'Start a simulation anew: it leaves their rows out. In a study between hospitals, a data steward can let it go on without their rows, or leave it.',
+    todo: 'Start a new simulation: it leaves their rows out. In a study between hospitals, a data steward can let it go on without their rows, or leave it.',
   },
   'record-missing': {
     title: 'This record is not on this computer.',
@@ -306,19 +306,19 @@ export const errors = defineTexts({
   },
   'server-revocation-list': {
     title: 'The revocation list is out of date, so revocation cannot be ruled out.',
-    todo: 'Nothing was sent. Ask the study office to have the server send present lists, and check the clock of this computer.',
+    todo: 'Nothing was sent. Ask the study office to have the server send current lists, and check the clock of this computer.',
   },
   'channel-refused': {
     title: 'The connection could not be sealed.',
-    todo: 'Nothing was sent. Try again; if it happens again, tell IT that somebody may stand between.',
+    todo: 'Nothing was sent. Try again; if it happens again, tell IT that somebody may be intercepting it.',
   },
   'server-unreachable': {
     title: 'The server cannot be reached.',
-    todo: 'Check the network and the proxy. It is tried again by itself.',
+    todo: 'Check the network and the proxy. Cloister retries automatically.',
   },
   'proxy-login': {
     title: 'The hospital’s proxy wants a name and a password.',
-    todo: 'Enter them under Settings › Proxy, or ask IT to let this computer through without. It is tried again by itself.',
+    todo: 'Enter them under Settings › Proxy, or ask IT to let this computer through without. Cloister retries automatically.',
   },
   'pad-unusable': {
     title: 'The pad book cannot be used.',

@@ -35,7 +35,7 @@ export const help = defineTexts({
     result: {
       title: 'Reading a result',
       accuracy:
-        'Accuracy is measured on rows that no hospital learned from, and always stands with their number. The 95% interval says what to expect on other rows like them.',
+        'Accuracy is measured on rows that no hospital learned from, and is always shown with their number. The 95% interval says what to expect on other rows like them.',
       beside:
         'The hospitals table says for each whether joining made it better, worse, or no clear difference. With fewer than 50 test rows nothing is claimed.',
       compare:
@@ -92,7 +92,7 @@ export const help = defineTexts({
     withdraw: {
       title: 'Taking people out again',
       how: '“Withdraw people or data…” takes out one person, a list, a dataset or the whole hospital. You see what it does before it is done.',
-      when: 'Their rows are in no load from then on. A simulation on this computer stops before its next round; a study goes on without them from its next round, or stops, as its terms say.',
+      when: 'Their rows are never read again. A simulation on this computer stops before its next round; a study goes on without them from its next round, or stops, as its terms say.',
       certificate:
         'A signed certificate names the rounds that had used the rows. What a model learned in them stays learned.',
     },
@@ -169,7 +169,7 @@ export const help = defineTexts({
       text: 'Name, size and shape, before anything is done. In a browser the address works once, and other sites are refused.',
     },
     files: {
-      title: 'Foreign files are read with care.',
+      title: 'Files from elsewhere are read with care.',
       text: 'Sizes and counts are checked before memory is used. No code in a model’s files is run.',
     },
     logs: {
@@ -181,13 +181,13 @@ export const help = defineTexts({
       text: 'One HTML file without scripts, which loads nothing from elsewhere.',
     },
     server: {
-      title: 'A study’s server is believed for its proof alone.',
+      title: 'A study’s server is accepted only on its evidence.',
       text: 'It has to run the software that the policy lists, on hardware that says so itself, proved for this connection and again on a timer. Simulated studies prove nothing, and say so everywhere.',
     },
   },
   notHolds: {
     wall: {
-      title: 'A process wall is no enclave of hardware.',
+      title: 'A separate process is not a hardware enclave.',
       text: 'Another program of the same user, or an administrator of this computer, can read the memory of the isolated process. Keep such programs off the computer that holds the data.',
     },
     simulation: {
@@ -211,8 +211,8 @@ export const help = defineTexts({
       text: 'Its extensions can read the page. Other programs on this computer that serve pages on 127.0.0.1 receive the page’s cookie when this browser visits them. Use a browser profile without extensions.',
     },
     keystore: {
-      title: 'Without a system keystore a token lies open.',
-      text: 'Then, and always in a browser, it is protected by file rights only. Settings says which it is.',
+      title: 'Without a system keystore a token is not encrypted.',
+      text: 'Then, and always in a browser, it is protected by file permissions only. Settings says which it is.',
     },
     hub: {
       title: 'The hub sees who asks.',
@@ -236,7 +236,7 @@ export const help = defineTexts({
       interval:
         'The 95% interval of an accuracy comes from the number of test rows. It does not cover what another seed or another split would give. Make several runs before you rely on a small difference.',
       difference:
-        'The interval of a difference uses that both were tried on the same rows, where the run wrote that down; runs of older versions have a wider one.',
+        'The interval of a difference is a paired one where the run recorded its results by row; runs of older versions have a wider one.',
       perplexity: 'Perplexity has no interval.',
       names:
         'Long names are shortened in charts; the tables have them whole. From about 37 hospitals on, two lines can look the same.',
@@ -249,13 +249,13 @@ export const help = defineTexts({
       adapters:
         'LoRA, P-tuning v2 and classification heads. The command line also trains prompts, DoRA, and LoRA on embeddings.',
       dropout: 'Attention probabilities are not dropped in training; hidden values and adapter inputs are.',
-      text: 'Written answers are compared with the wanted ones at the end; rounds report loss and perplexity. What an answer adds to its input is found by comparing words: a false statement without a number or name is not.',
+      text: 'Written answers are compared with the expected ones at the end; rounds report loss and perplexity. What an answer adds to its input is found by comparing words: a false statement without a number or name is not.',
     },
     hub: {
       title: 'Model hubs',
       tested:
         'Downloads were tested against an imitation of the public hub on one computer, not against huggingface.co itself.',
-      names: 'Old models without an organisation need their present name: openai-community/gpt2 instead of gpt2.',
+      names: 'Old models without an organisation need their current name: openai-community/gpt2 instead of gpt2.',
       one: 'One download of a model at a time. Two programs that load the same one disturb each other; the check of the digests then refuses the file.',
     },
     folder: {
@@ -279,7 +279,7 @@ export const help = defineTexts({
     licences: 'Licences',
     own: 'Cloister is under the Apache License 2.0.',
     others:
-      'The software of others that it is made with, and its licences, are in the file THIRD-PARTY-LICENCES.txt that is installed with it.',
+      'Third-party software and its licences are listed in the file THIRD-PARTY-LICENCES.txt that is installed with it.',
     sample: 'The model and the typeface that come with it, and who made them, are named in the file NOTICE.',
     use: 'Use',
     research: 'For research. Not for care decisions.',

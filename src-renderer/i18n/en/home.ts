@@ -40,7 +40,7 @@ export const home = defineTexts({
     done_one: '{{rounds}} round · {{adapter}} on {{model}} · {{rows}} rows · started {{time}}',
     done_other: '{{rounds}} rounds · {{adapter}} on {{model}} · {{rows}} rows · started {{time}}',
   },
-  also: { title: 'Also going on' },
+  also: { title: 'Also running' },
   idle: {
     title: 'Home',
     // The two sentences of an idle hospital.
@@ -54,7 +54,7 @@ export const home = defineTexts({
     start: 'Start simulation',
     new: 'New simulation…',
     see: 'See result',
-    waiting: 'These runs can go on',
+    waiting: 'These runs can be resumed',
     waitingHelp: 'Their place is kept.',
     resume: 'Resume',
     open: 'Open',
@@ -76,7 +76,7 @@ export const home = defineTexts({
     text: 'The adapter so far is kept, and the run can be resumed.',
     textEarly: 'There is no adapter yet. The run can be resumed.',
     confirm: 'Stop',
-    keep: 'Go on training',
+    keep: 'Keep training',
   },
   accuracy: {
     tag: '{{accuracy}} after round {{round}}',
@@ -197,9 +197,9 @@ export const home = defineTexts({
     restartingSince: 'Since {{since}}.',
     restartingNext: 'The run goes on from its last saved step; nothing is sent twice.',
     enclaveFailed: 'Broken: the isolated process ended at {{since}} and does not start again.',
-    enclaveFailedNext: 'What was saved is whole. Restart it, then resume the run.',
+    enclaveFailedNext: 'What was saved is intact. Restart it, then resume the run.',
     broken: 'Broken: {{failure}}',
-    brokenAt: 'Stopped {{since}}. What was saved before is whole; Resume goes on from there.',
+    brokenAt: 'Stopped {{since}}. What was saved before is intact; Resume goes on from there.',
     brokenNext: '{{done}} of {{rounds}} rounds are saved. Resume goes on from there once the cause is gone.',
     offline: 'Offline since {{since}}. The program behind this page does not answer.',
     offlineNext: 'If it still runs, training goes on there. This page tries again by itself.',

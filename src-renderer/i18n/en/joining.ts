@@ -3,7 +3,7 @@
 import { defineTexts } from '../texts.ts';
 
 export const joining = defineTexts({
-  title: 'What joining brought this hospital',
+  title: 'What this hospital gained by joining',
   help: 'together and alone, on the same test rows',
   what: 'Find out what this hospital would have without the study: the same model is trained on its {{rows}} rows alone, on this computer, and both are tried on the same {{test}} test rows.',
   stays: 'Nothing leaves, and the model that is trained for it is thrown away. It may take as long as the study did.',

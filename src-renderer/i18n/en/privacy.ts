@@ -13,7 +13,7 @@ export const privacy = defineTexts({
     guesses:
       'Whoever gets the model, even knowing all other records, can tell whether a given person was in the data about {{right}} times in 100. A coin is right 50 times. Where the data does not say whose a row is, that holds for a row.',
     budget:
-      'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Without noise nothing may learn from it; a run that the budget does not last for is refused.',
+      'This dataset has a privacy budget, and ε {{spent}} of {{budget}} is spent. Without noise nothing may learn from it; a run that would exceed the budget is refused.',
   },
   sees: {
     title: 'Who can learn what',

@@ -94,14 +94,14 @@ export const runs = defineTexts({
     down: 'to hospitals',
   },
   hospitals: {
-    help: 'What joining brought each, on the same test rows',
+    help: 'What each gained by joining, on the same test rows',
     rows: 'Rows used',
     share: 'Answer “{{label}}”',
     alone: 'Alone',
     all: 'All',
     footAll:
       'Measured on {{examples}} test rows that no hospital learned from. “All” is the mean of what hospitals reach alone.',
-    footEarly: 'This run did not train each hospital alone, so it cannot say what joining brought.',
+    footEarly: 'This run did not train each hospital alone, so it cannot say what was gained by joining.',
     together: 'Together',
     difference: 'Difference in points (95% interval)',
     differenceValue: '{{difference}} ({{between}})',
@@ -242,7 +242,7 @@ export const runs = defineTexts({
     title: 'Train on your data',
     help: 'On this computer. No network is used.',
     start: 'Start training',
-    anew: 'Train anew…',
+    anew: 'Train again…',
   },
   newSimulation: {
     title: 'New simulation',
@@ -272,7 +272,7 @@ export const runs = defineTexts({
     tokensHelp: '1 to 256',
     compare: 'Compare with',
     local: 'Each hospital training alone',
-    localHelp: 'Shows what joining brings. About doubles the time.',
+    localHelp: 'Shows the gain from joining. About doubles the time.',
     central: 'All data in one place',
     centralHelp: 'What would be possible if data could be pooled. Takes about as long as the rounds.',
     seedHelp: 'The same seed and choices give the same numbers',
@@ -292,14 +292,14 @@ export const runs = defineTexts({
   renameDialog: {
     done: 'Renamed.',
     title: 'Rename this run',
-    help: 'Leave it empty to call it after its data and time.',
+    help: 'Leave it empty to name it after its data and time.',
   },
   meaning: {
     adapter:
       'The small file that training makes. The model itself stays as it was; the adapter changes its answers, and it is all that hospitals share.',
     attestation:
       'A proof by the computer’s chip of which program runs on it. A simulated one proves nothing; it only shows how it looks.',
-    seed: 'The number that all chance in a run begins with: which rows go where, and in which order. The same seed with the same choices gives the same result.',
+    seed: 'The number that fixes every random choice in a run: which rows go where, and in which order. The same seed with the same choices gives the same result.',
     epsilon:
       'A mathematical limit on what a model can give away about one person; smaller is stricter. It needs noise in the training, which costs accuracy.',
   },

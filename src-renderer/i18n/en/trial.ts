@@ -14,9 +14,9 @@ export const trial = defineTexts({
   rows: 'First rows, identifiers masked',
   columns: { text: 'Text to learn from', pair: 'Second text', answer: 'Answer to predict' },
   mayUse: 'I may use this file here, for a trial on this computer.',
-  untold: 'Say that you may use it',
+  untold: 'Confirm that you may use it',
   start: 'Start trial',
-  rowsHidden: 'A trial takes each row for a person of its own: who has several rows is hidden less.',
+  rowsHidden: 'A trial treats each row as one person: someone with several rows is less well hidden.',
   kept: 'A trial is never part of a study. The result and what was learned are deleted after {{days}} days, or once the file is imported. The letters are not kept.',
   keptCopy:
     'A trial is never part of a study. The result, what was learned and this copy of the file are deleted after {{days}} days, or once the file is imported.',

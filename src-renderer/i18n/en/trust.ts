@@ -28,11 +28,11 @@ export const trust = defineTexts({
       asked: 'on purpose, {{time}}',
       crashed: 'by a crash, {{time}}',
       killed: 'by the system or another program, {{time}}',
-      'out-of-memory': 'for want of memory, {{time}}',
+      'out-of-memory': 'out of memory, {{time}}',
       'launch-failed': 'before it had started, {{time}}',
       unresponsive: 'because it did not answer, {{time}}',
     },
-    foot: 'A process wall is no enclave of hardware: another program of the same user, or an administrator of this computer, can read the memory of the isolated process.',
+    foot: 'A separate process is not a hardware enclave: another program of the same user, or an administrator of this computer, can read the memory of the isolated process.',
     facts: {
       isSeparateProcess: {
         title: 'A process of its own',
@@ -190,7 +190,7 @@ export const trust = defineTexts({
     source: 'Random bytes from',
     systemSource: 'the operating system’s random number generator',
     listed: 'Listed',
-    listedValue: 'as long as its folder lies in the folder “pads” of the data folder',
+    listedValue: 'as long as its folder is in the folder “pads” of the data folder',
     forget: 'Forget',
     forgetLabel: 'Forget pad book {{name}}',
     forgetTitle: 'Take pad book {{name}} off the list?',
@@ -204,7 +204,7 @@ export const trust = defineTexts({
   },
   checkup: {
     again: 'Check again',
-    running: 'Checking this computer, and the way to the servers of its studies',
+    running: 'Checking this computer, and the connection to the servers of its studies',
     headline: 'Changes nothing. Each line says what was found, why it matters, and what to ask for.',
     checkedAt: 'Checked {{time}}',
     fix: 'For the help desk',
@@ -242,10 +242,11 @@ export const trust = defineTexts({
       },
       keystore: {
         title: 'Keystore',
-        why: 'A hub token is kept here. In the system’s keystore it is encrypted for this user. The keys of studies lie in files.',
-        proved: 'The system’s keystore protects a stored token. The keys of studies are only protected by file rights.',
-        caution: 'No system keystore: a stored token and the keys of studies are only protected by file rights.',
-        failed: 'The system’s keystore refused its service.',
+        why: 'A hub token is kept here. In the system’s keystore it is encrypted for this user. Study keys are kept in files.',
+        proved:
+          'The system’s keystore protects a stored token. The keys of studies are only protected by file permissions.',
+        caution: 'No system keystore: a stored token and the keys of studies are only protected by file permissions.',
+        failed: 'The system’s keystore refused access.',
         'not-checked': 'The keystore was not asked.',
         fix: 'Cloister finds no system keystore. On Linux, please install and unlock a secret service (GNOME Keyring or KWallet) for this user.',
       },
@@ -261,7 +262,7 @@ export const trust = defineTexts({
       },
       update: {
         title: 'Version',
-        why: 'Faults are repaired in newer versions.',
+        why: 'Newer versions fix faults.',
         proved: 'This is the newest version.',
         caution: 'There is a newer version.',
         failed: 'This version must not be used any more.',

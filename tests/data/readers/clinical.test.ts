@@ -176,7 +176,7 @@ describe('FHIR', () => {
     expect(summary.notes.map(({ message }) => message)).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/^2 attachments are kept elsewhere and were not fetched/),
-        expect.stringMatching(/^1 attachment is no text/),
+        expect.stringMatching(/^1 attachment is not text/),
       ]),
     );
   });

@@ -175,7 +175,7 @@ describe('a blob', () => {
   it('that is no text is left out, and named where nothing else is left', async () => {
     const pdf = Buffer.from(`%PDF-1.4 ${'1 0 obj endobj '.repeat(20)}`).toString('base64');
     await expect(trained(table(['ward', 'text'], ['A', pdf], ['B', pdf]), 'text', 'ward')).rejects.toThrow(
-      /"text" is empty in all rows\. 2 cells hold files in base64 or hexadecimal that are no text/,
+      /"text" is empty in all rows\. 2 cells hold files in base64 or hexadecimal that are not text/,
     );
   });
 });

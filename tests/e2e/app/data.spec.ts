@@ -31,11 +31,11 @@ test.afterAll(async () => await rm(folder, { recursive: true, force: true }));
 /** The stored data of a computer without a keystore: a passphrase is chosen the first time. */
 async function setPassphrase(page: Page): Promise<void> {
   await page.getByLabel('New passphrase').fill('short');
-  await page.getByLabel('The same once more').fill('short');
+  await page.getByLabel('Repeat the passphrase').fill('short');
   await page.getByRole('button', { name: 'Set passphrase' }).click();
   await expect(page.getByText('Use at least 12 characters.')).toBeVisible();
   await page.getByLabel('New passphrase').fill(passphrase);
-  await page.getByLabel('The same once more').fill(passphrase);
+  await page.getByLabel('Repeat the passphrase').fill(passphrase);
   await page.getByRole('button', { name: 'Set passphrase' }).click();
 }
 
@@ -138,7 +138,7 @@ test('an export with mistakes is put right, signed by two, learned from; a perso
       await page.evaluate(() => (window.location.hash = '#/withdraw'));
       await page.getByRole('textbox', { name: 'Person key' }).fill(String(firstPerson + 7));
       await page.getByRole('button', { name: 'See what it does' }).click();
-      await expect(page.getByText('Every load leaves out 2 rows of 1 person.')).toBeVisible();
+      await expect(page.getByText('Every run leaves out 2 rows of 1 person.')).toBeVisible();
       await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
       await page.getByRole('button', { name: 'Remove and write certificate' }).click();
       await expect(page.getByText('Certificate WC-0001 is signed')).toBeVisible();

@@ -104,7 +104,7 @@ test('Word letters that name their patients are tried in three clicks, imported,
       await press(app, 'Remove people or the dataset…');
       await page.getByRole('textbox', { name: 'Person key' }).fill(letterFile(7));
       await press(app, 'See what it does');
-      await expect(page.getByText('Every load leaves out 1 row of 1 person.')).toBeVisible();
+      await expect(page.getByText('Every run leaves out 1 row of 1 person.')).toBeVisible();
       await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
       await press(app, 'Remove and write certificate');
       await expect(page.getByText('Left out from now on: 1 row. Certificate WC-0001 is signed')).toBeVisible();

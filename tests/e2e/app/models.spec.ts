@@ -102,7 +102,7 @@ test('a made-up case is classified by base and adapter', async () => {
       await expect(page.getByText(/untrained/i).first()).toBeVisible();
       await expect(page.getByText('%').first()).toBeVisible();
       // What it says beside what it was worth on rows that it had not seen.
-      await expect(page.getByText('How far can the trained model be believed?')).toBeVisible();
+      await expect(page.getByText('How reliable is the trained model?')).toBeVisible();
     },
     { prepare: addTinyModel },
   );

@@ -48,7 +48,7 @@ async function agree({ page, pick }: RunningApp): Promise<void> {
   await expect(page.getByText('3 of 4 columns reach training.', { exact: false })).toBeVisible();
   // It can be reached, and says what it waits for.
   await expect(page.getByText('Tick both statements first.')).toBeVisible();
-  await page.getByText('The key of the office is the one').click();
+  await page.getByText('I have confirmed the office’s key').click();
   await page.getByText('I may give this permission').click();
   await button.click();
 }

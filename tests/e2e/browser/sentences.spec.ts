@@ -46,7 +46,7 @@ const fixed = new Set([
   'Data hash (SHA-256)',
   'SHA-256',
   'Exchanged, 0 bytes left',
-  'As it stands in your export; for a folder of letters, the file with its subfolder, as in “Ward 3/Letter 12.docx”. It is kept as a keyed hash, and shown nowhere.',
+  'As it appears in your export; for a folder of letters, the file with its subfolder, as in “Ward 3/Letter 12.docx”. It is kept as a keyed hash, and shown nowhere.',
   'Choose 2 to 4 runs in the list to compare them.',
   'computational security: as strong as AES-256',
   'Someone with the server and special hardware could forge this report (TEE.fail, 2025). The operator’s word and the chip list are your protection.',

@@ -67,7 +67,7 @@ test('find the worst mistakes', async ({ page }) => {
   await using _opened = await openScenario(page, home);
   const { on, clicks } = clicking(page);
   await on('See result');
-  await on('Read the surest mistakes');
+  await on('Read the most confident mistakes');
   await expect(page.getByText('It said “yes”, 99.1% sure. Right is “no”.')).toBeVisible();
   expect(clicks()).toBe(2);
 });
@@ -77,7 +77,7 @@ test('join a study', async ({ page }) => {
   const { on, clicks } = clicking(page);
   await on('Open');
   await expect(page.getByRole('heading', { level: 1, name: invitedStudy().terms.title })).toBeVisible();
-  await on(/^The key of the office is the one/);
+  await on(/^I have confirmed the office’s key/);
   await on(/^I may give this permission/);
   await on('Agree and take part');
   await expect(page.getByText(/^Agreed\./).first()).toBeVisible();

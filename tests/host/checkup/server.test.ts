@@ -114,13 +114,13 @@ describe('a server', () => {
     ['that there is nothing', 404, '', 'caution', 'answers 404 where'],
     ['with a redirection', 302, '', 'caution', 'answers 302 where'],
     ['with a page', 200, '<html>Welcome to the guest network', 'caution', 'sign-in page'],
-    ['at length', 200, 'x'.repeat(200_000), 'caution', 'no Cloister server'],
+    ['at length', 200, 'x'.repeat(200_000), 'caution', 'not a Cloister server'],
     [
       'with a version that steers terminals',
       200,
       '{"product":"cloister","version":"\\u001b[2J","status":"serving"}',
       'caution',
-      'no Cloister server',
+      'not a Cloister server',
     ],
   ])('that answers %s is not taken for one that is well', async (_how, status, body, state, words) => {
     setProxies({});
@@ -156,7 +156,7 @@ describe('the clock', () => {
     });
     expect((await visit(`ws://127.0.0.1:${port}`)).clock).toMatchObject({
       state: 'not-checked',
-      found: expect.stringContaining('does not say what time it has'),
+      found: expect.stringContaining('does not report its time'),
     });
   });
 });

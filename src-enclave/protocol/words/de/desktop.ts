@@ -2,7 +2,7 @@ const menu = {
   label: 'Menüs',
   groups: { file: 'Datei', edit: 'Bearbeiten', run: 'Lauf', view: 'Ansicht', trust: 'Vertrauen', help: 'Hilfe' },
   roles: {
-    undo: 'Widerrufen',
+    undo: 'Rückgängig',
     redo: 'Wiederholen',
     cut: 'Ausschneiden',
     copy: 'Kopieren',
@@ -42,7 +42,7 @@ const menu = {
     'save-evidence': 'Nachweis sichern …',
     'close-gate': 'Tor schließen',
     'check-computer': 'Diesen Computer prüfen',
-    'show-what-left': 'Was hinausging',
+    'show-what-left': 'Ausgehende Daten',
     help: 'Hilfe',
     'error-codes': 'Fehlercodes',
     'threat-model': 'Bedrohungsmodell',
@@ -70,7 +70,7 @@ export const desktop = {
   chooseSaveFolder: 'Ordner zum Speichern wählen',
   save: 'Hier speichern',
   windowStopped: {
-    title: 'Das Fenster ist zweimal abgebrochen.',
+    title: 'Das Fenster ist zweimal abgestürzt.',
     text: 'Läufe sind davon nicht betroffen: Sie gehen in einem eigenen Prozess weiter, und ihr Stand bleibt erhalten. Dadurch hat nichts diesen Computer verlassen.',
     again: 'Fenster wieder öffnen',
   },

@@ -20,13 +20,13 @@ export const cases = {
   casesFound: 'Gefundene Fälle',
   falseAlarms: 'Fehlalarme',
   of: 'von',
-  interval: '95-%-Intervall',
+  interval: '95-%-KI',
   short_one: '{{found}} von {{cases}} gefunden, {{count}} Fehlalarm',
   short_other: '{{found}} von {{cases}} gefunden, {{count}} Fehlalarme',
   macroNote: 'jede Antwort zählt gleich',
   among: 'unter {{others}} anderen Zeilen',
   title: 'Befund „{{label}}“',
-  columns: { figure: 'Kennzahl', model: 'Dieses Modell', words: 'Wörter zählen', meaning: 'Was sie sagt' },
+  columns: { figure: 'Kennzahl', model: 'Dieses Modell', words: 'Worthäufigkeiten', meaning: 'Bedeutung' },
   figures: {
     sensitivity: { name: 'Sensitivität', meaning: 'Fälle, die gefunden werden' },
     specificity: { name: 'Spezifität', meaning: 'andere Zeilen ohne Alarm' },
@@ -47,11 +47,11 @@ export const cases = {
 export const labels = {
   reached:
     'Mikro-F1 {{f1}} auf {{rows}}: Es findet {{recall}} dessen, was vergeben war, und {{precision}} seiner Angaben stimmen.',
-  expect: 'Auf anderen Zeilen dieser Art sind {{interval}} zu erwarten (95-%-Intervall).',
+  expect: 'Auf anderen Zeilen dieser Art sind {{interval}} zu erwarten (95-%-KI).',
   overlap: 'Zählt auch eine Textstelle, die sich mit der richtigen überlappt, ist F1 {{f1}}.',
   few: 'Zu wenige Testzeilen, um zu sagen, wie gut es ist.',
-  guessing: 'Das ist nicht klar besser, als immer die häufigsten Antworten zu geben ({{commonest}}).',
-  nothing: 'Es hat nicht klar etwas gelernt.',
+  guessing: 'Das ist nicht eindeutig besser, als immer die häufigsten Antworten zu geben ({{commonest}}).',
+  nothing: 'Ein Lernerfolg ist nicht nachweisbar.',
   rare: 'Zu selten für ein Urteil, mit weniger als {{fewestCases}} Fällen in diesen Zeilen: {{some}} von {{all}} Antworten ({{names}}).',
   missed: 'Nie gefunden: {{names}}.',
   microNote: 'jeder Fall zählt gleich',
@@ -94,20 +94,20 @@ export const written = {
 };
 
 export const calibration = {
-  few: 'Es war selten zu mindestens {{from}} sicher, zu selten, um zu sagen, ob man ihm dann glauben kann.',
+  few: 'Es war selten zu mindestens {{from}} sicher, zu selten, um zu sagen, wie zuverlässig es dann ist.',
   honest:
-    'Wenn es zu mindestens {{from}} sicher ist, kann man ihm so weit glauben, wie es sagt: {{right}} solche Antworten waren richtig ({{share}}).',
+    'Wenn es zu mindestens {{from}} sicher ist, trifft das zu: {{right}} solche Antworten waren richtig ({{share}}).',
   'too-sure':
-    'Es ist sicherer, als es sein dürfte: Von den Antworten, bei denen es zu mindestens {{from}} sicher war, im Mittel zu {{mean}}, waren {{right}} richtig ({{share}}).',
+    'Das Modell überschätzt sich: Von den Antworten, bei denen es zu mindestens {{from}} sicher war, im Mittel zu {{mean}}, waren {{right}} richtig ({{share}}).',
   'too-shy':
-    'Es hat öfter recht, als es sagt: Von den Antworten, bei denen es zu mindestens {{from}} sicher war, im Mittel zu {{mean}}, waren {{right}} richtig ({{share}}).',
+    'Das Modell unterschätzt sich: Von den Antworten, bei denen es zu mindestens {{from}} sicher war, im Mittel zu {{mean}}, waren {{right}} richtig ({{share}}).',
 };
 
 export const predicted = {
   done: '{{answered}} von {{rows}} Zeilen beantwortet.',
-  right: 'Richtig: {{right}} der {{known}} mit wahrer Antwort.',
-  found: 'Gefunden: {{right}} der {{known}} wahren Antworten; insgesamt wurden {{given}} gegeben.',
-  unknownLabels: 'Zeilen mit einer wahren Antwort, die das Modell nicht kennt: {{unknownLabels}}.',
+  right: 'Richtig: {{right}} der {{known}} mit bekannter Antwort.',
+  found: 'Gefunden: {{right}} der {{known}} richtigen Antworten; insgesamt wurden {{given}} gegeben.',
+  unknownLabels: 'Zeilen mit einer richtigen Antwort, die das Modell nicht kennt: {{unknownLabels}}.',
   unsure: 'Weniger als {{sure}} sicher und einen Blick wert: {{unsure}}.',
   masked: 'Identifizierende Angaben wurden maskiert, wie im Training.',
   withoutText: 'Zeilen ohne Text: {{withoutText}}. Die Tabelle vermerkt es.',

@@ -40,28 +40,28 @@ export const finding = {
   },
   ranked: {
     sentence:
-      'Seine Antworten sind nicht klar besser als die häufigste: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
+      'Seine Antworten sind nicht eindeutig besser als die häufigste: {{right}} Testzeilen richtig ({{share}}); immer die häufigste Antwort zu geben, trifft {{commonest}}.',
     detail:
       'Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei {{ranked}} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten.',
   },
   gain: {
-    sentence: 'Gemeinsam wurde es besser: {{together}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Gemeinsames Training war besser: {{together}} gemeinsam, {{alone}} {{who}}.',
     detail:
-      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Punkte (95-%-Intervall {{between}}).',
+      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte (95-%-KI {{between}}).',
   },
   noGain: {
-    sentence: 'Gemeinsam macht keinen klaren Unterschied: {{together}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Kein klarer Unterschied: {{together}} gemeinsam, {{alone}} {{who}}.',
     detail:
-      'Auf {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Punkte und kann alles von {{between}} sein.',
+      'Auf {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte und kann alles von {{between}} sein.',
   },
   worse: {
-    sentence: 'Gemeinsam wurde es schlechter: {{together}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Gemeinsames Training war schlechter: {{together}} gemeinsam, {{alone}} {{who}}.',
     detail:
-      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Punkte (95-%-Intervall {{between}}). {{advice}}',
+      'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte (95-%-KI {{between}}). {{advice}}',
   },
   measured: {
     sentence: 'Richtig bei {{share}} der Testzeilen{{heldOut}}: {{right}}.',
-    detail: 'Auf anderen Zeilen dieser Art sind {{interval}} zu erwarten (95-%-Intervall).',
+    detail: 'Auf anderen Zeilen dieser Art sind {{interval}} zu erwarten (95-%-KI).',
   },
   unlearned: {
     sentence:
@@ -69,7 +69,7 @@ export const finding = {
     detail: '{{advice}}',
   },
   worsePerplexity: {
-    sentence: 'Gemeinsam wurde es schlechter: Perplexität {{perplexity}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Gemeinsames Training war schlechter: Perplexität {{perplexity}} gemeinsam, {{alone}} {{who}}.',
     detail: 'Weniger ist besser. {{advice}}',
   },
   perplexity: {
@@ -90,42 +90,41 @@ export const verdict = {
   alarms_other: '{{count}} Fehlalarmen',
   noCase:
     'Keine Testzeile hat „{{label}}“, also ist nicht bekannt, ob es das findet. Es blieb bei {{alarms}} in {{rows}}.',
-  expect: 'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet (95-%-Intervalle).',
+  expect: 'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet (95-%-KI).',
   expectBoth:
-    'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet und {{right}} seiner Alarme stimmen (95-%-Intervalle).',
+    'Auf anderen Zeilen dieser Art ist zu erwarten, dass es {{found}} der Fälle findet und {{right}} seiner Alarme stimmen (95-%-KI).',
   fewCases: 'Zu wenige Fälle, um zu sagen, wie gut es ist.',
-  chance: 'Das ist nicht klar besser als Zufall.',
+  chance: 'Das ist nicht eindeutig besser als Zufall.',
   only: 'Es sagt „{{label}}“ zu allen {{rows}}',
   baseline: {
-    better: 'Es ist besser als Wörter zu zählen',
-    worse: 'Wörter zu zählen ist besser',
-    ahead: 'Es ist nicht klar besser als Wörter zu zählen',
-    level: 'Es ist nicht besser als Wörter zu zählen',
-    few: 'Zu wenige Zeilen, um zu sagen, ob es besser ist als Wörter zu zählen',
+    better: 'Es übertrifft ein Worthäufigkeitsmodell',
+    worse: 'Ein Worthäufigkeitsmodell ist besser',
+    ahead: 'Es übertrifft ein Worthäufigkeitsmodell nicht eindeutig',
+    level: 'Es übertrifft ein Worthäufigkeitsmodell nicht',
+    few: 'Zu wenige Zeilen, um zu sagen, ob es ein Worthäufigkeitsmodell übertrifft',
   },
   against:
-    'Dieses Modell hat {{own}}, ein Modell aus Worthäufigkeiten {{words}} ({{points}} Punkte, 95-%-Intervall {{between}}).',
+    'Dieses Modell hat {{own}}, ein Modell aus Worthäufigkeiten {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
   folds:
     'Mit {{folds}}-facher Kreuzvalidierung: Jede Zeile wurde von einem Modell beurteilt, das nicht mit ihr trainiert wurde.',
   moved:
     'Seine Schwelle wurde verschoben, um {{find}} von 100 Fällen zu finden; Vergleiche gelten für die Schwelle aus dem Training.',
   unread: '{{share}} des Textes wurden abgeschnitten und nicht gelesen.',
   suspect:
-    'Der erste Verdacht: {{share}} des Textes wurden abgeschnitten und nicht gelesen. Trainieren Sie noch einmal mit einer höheren Grenze für die Länge der Texte oder ohne.',
+    'Wahrscheinlichste Ursache: {{share}} des Textes wurden abgeschnitten und nicht gelesen. Trainieren Sie noch einmal mit einer höheren Grenze für die Länge der Texte oder ohne.',
 };
 
 export const remarks = {
-  'steps-few':
-    'Die Krankenhäuser machen in allen Runden zusammen wenige Schritte, wenig zum Lernen. Mehr Runden helfen.',
+  'steps-few': 'Über alle Runden sind es zu wenige Trainingsschritte, um viel zu lernen. Mehr Runden helfen.',
   'rounds-shortened': 'Es gab weniger Runden als geplant, damit es nicht länger dauert.',
-  'begun-again': 'Das Training begann von vorn, sanfter, weil anfangs nichts gelernt wurde.',
+  'begun-again': 'Das Training begann von vorn, mit kleinerer Lernrate, weil anfangs nichts gelernt wurde.',
   'learns-nothing-yet': 'Die erste Messung gab kein klares Zeichen, dass es lernt.',
   'worse-than-alone-yet':
     'Nach der ersten Runde war das gemeinsame Modell schlechter als die eigenen Modelle der Krankenhäuser.',
   'test-rows-repeated':
-    'Testzeilen sagen dasselbe wie Zeilen, mit denen trainiert wurde. Auf neuen kann das Ergebnis schlechter sein.',
+    'Einige Testzeilen sind Dubletten von Trainingszeilen. Auf neuen kann das Ergebnis schlechter sein.',
   'test-people-known':
-    'Testzeilen sind von Menschen, mit deren anderen Zeilen trainiert wurde. Bei neuen Menschen kann das Ergebnis schlechter sein.',
+    'Einige Personen kommen in Trainings- und Testdaten vor. Bei neuen Personen kann das Ergebnis schlechter sein.',
   'not-calibrated':
     'Mit Rauschen gibt es seine wahrscheinlichste Antwort und hat keine Schwelle: Eine, die an zurückgehaltenen Zeilen gewählt ist, würde etwas über sie verraten.',
   'permission-ends': 'Die Erlaubnis, diesen Datensatz zu benutzen, endet bald. Dann enden auch die Läufe.',

@@ -48,17 +48,17 @@ export const importProblems = {
     'sample-left':
       'In {{texts}} von {{read}} gelesenen maskierten Texten war etwas übrig; es wird überall maskiert. Bis zu {{percent}} % aller Texte können etwas enthalten haben.',
     'language-not-covered':
-      'Die Prüfung kann Englisch, Französisch, Deutsch, Spanisch und Chinesisch; {{percent}} % der Texte sehen nach einer anderen Sprache aus ({{language}}).',
+      'Die Prüfung beherrscht Englisch, Französisch, Deutsch, Spanisch und Chinesisch; {{percent}} % der Texte sehen nach einer anderen Sprache aus ({{language}}).',
     'language-unknown':
-      'Die meisten Texte sind zu kurz, um ihre Sprache zu erkennen. Die Prüfung kann Englisch, Französisch, Deutsch, Spanisch und Chinesisch.',
+      'Die meisten Texte sind zu kurz, um ihre Sprache zu erkennen. Die Prüfung beherrscht Englisch, Französisch, Deutsch, Spanisch und Chinesisch.',
     undecided: 'Noch nicht entschieden: {{classes}}',
-    'override-needed': 'Kennzeichen zu behalten, braucht eine Begründung und zwei Personen.',
+    'override-needed': 'Identifikatoren zu behalten, braucht eine Begründung und zwei Personen.',
     'override-same-person': 'Die zweite verantwortliche Person muss jemand anderes sein.',
-    'outlives-approval': 'Die Genehmigung endet am {{approval}}. Wählen Sie diesen Tag oder einen früheren.',
-    'permission-over': 'Der {{until}} ist vorbei. Wählen Sie einen späteren Tag.',
+    'outlives-approval': 'Das Votum endet am {{approval}}. Wählen Sie diesen Tag oder einen früheren.',
+    'permission-over': 'Der {{until}} liegt in der Vergangenheit. Wählen Sie einen späteren Tag.',
     'approval-ends-before-study':
       'Das Votum endet vor der Studie ({{approval}}, {{study}}). Läufe halten am {{approval}} an.',
-    'permission-later': 'Der Datensatz ist nicht nutzbar, bevor eine Einwilligung dazukommt.',
+    'permission-later': 'Der Datensatz ist erst mit einer Freigabe nutzbar.',
     'no-test-rows': 'Zum Testen bleibt keine Zeile. Geben Sie dem Testteil einen größeren Anteil.',
     'duplicates-across':
       'Einige Zeilen sagen auf beiden Seiten der Aufteilung dasselbe (Paare: {{exact}}) oder fast dasselbe (Paare: {{near}}). Legen Sie sie auf eine Seite.',
@@ -66,7 +66,7 @@ export const importProblems = {
     'small-group_one': '{{labels}} Antwort hat weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
     'small-group_other': '{{labels}} Antworten haben weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
     'statements-unticked': 'Beiden Erklärungen muss zugestimmt werden.',
-    'second-signature': 'Kennzeichen werden behalten, deshalb muss eine zweite Person unterschreiben.',
+    'second-signature': 'Identifikatoren werden behalten, deshalb muss eine zweite Person unterschreiben.',
     'second-signature-same': 'Die zweite Unterschrift muss von jemand anderem sein.',
   },
 };

@@ -20,7 +20,7 @@ export const machineChecks = {
   roots: {
     title: 'Vertrauensanker',
     why: 'An diesen Schlüsseln der Hersteller attestierter Hardware erkennt Cloister einen echten Server.',
-    proved: 'Alle {{keys}} Schlüssel sind die, mit denen Cloister kam.',
+    proved: 'Alle {{keys}} Schlüssel sind die mitgelieferten.',
     caution: 'Ein Schlüssel muss bald ersetzt werden.',
     failed: 'Ein Schlüssel fehlt oder wurde verändert. Kein Server einer Studie kann geprüft werden.',
     'not-checked': 'Die Schlüssel wurden nicht angesehen.',

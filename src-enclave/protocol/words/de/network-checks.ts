@@ -4,8 +4,7 @@
 const unasked = {
   'no-server': 'Dieses Krankenhaus nimmt an keiner Studie teil; deshalb wird kein Server angesprochen.',
   'studies-unread': 'Die Studien dieses Krankenhauses ließen sich nicht lesen; deshalb wurde kein Server angesprochen.',
-  'server-address':
-    'Die Adresse des Servers einer Studie ist nicht zu gebrauchen; deshalb wurde er nicht angesprochen.',
+  'server-address': 'Die Adresse des Servers einer Studie ist nicht verwendbar; deshalb wurde er nicht angesprochen.',
   broken: 'Das ließ sich nicht ansehen ({{code}}).',
 };
 
@@ -37,10 +36,10 @@ export const networkChecks = {
         'Cloister geht zu {{host}} durch {{proxy}}. {{exceptions}} nennt Bereiche wie 10.0.0.0/8, die Cloister nicht versteht.',
     },
     failed: {
-      'no-address': '{{variable}} ist gesetzt und keine Adresse, die zu gebrauchen ist.',
+      'no-address': '{{variable}} ist gesetzt und keine gültige Adresse.',
       'no-http': '{{variable}} nennt einen Proxy, der kein HTTP-Proxy ist (sondern etwa SOCKS).',
       'system-unusable':
-        'Das System nennt für {{host}} einen Proxy, der kein HTTP-Proxy ist oder dessen Adresse nicht zu gebrauchen ist.',
+        'Das System nennt für {{host}} einen Proxy, der kein HTTP-Proxy ist oder dessen Adresse nicht verwendbar ist.',
     },
     'not-checked': unasked,
     fix: {
@@ -77,7 +76,7 @@ export const networkChecks = {
       'not-reached': '{{host}} ist nicht zu erreichen ({{code}}).',
       'proxy-unreached': 'Der Proxy {{proxy}} ist nicht zu erreichen ({{code}}), also auch {{host}} nicht.',
       'proxy-password':
-        'Der Proxy {{proxy}} will einen Namen und ein Passwort, bevor er sich mit {{host}} verbindet (407).',
+        'Der Proxy {{proxy}} verlangt Benutzername und Passwort, bevor er sich mit {{host}} verbindet (407).',
       'proxy-password-wrong':
         'Der Proxy {{proxy}} nimmt den Namen und das Passwort nicht an, die er für {{host}} bekam (407).',
       'proxy-failed':
@@ -95,7 +94,7 @@ export const networkChecks = {
     },
     'not-checked': {
       ...unasked,
-      'proxy-unusable': 'Der Proxy ist nicht zu gebrauchen; deshalb wurde {{host}} nicht gefragt.',
+      'proxy-unusable': 'Der Proxy ist nicht verwendbar; deshalb wurde {{host}} nicht gefragt.',
     },
     fix: {
       answered: `${comparePlease} und die Studienleitung fragen, ob der Server läuft. Er antwortet {{status}} auf /health.`,
@@ -140,7 +139,7 @@ export const networkChecks = {
     },
     caution: {
       private:
-        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, keiner öffentlichen Stelle: Ein Proxy öffnet TLS, oder die Studie hat eine eigene Stelle. Cloister arbeitet hindurch.',
+        'Das Zertifikat von {{host}} ist von {{signer}} unterschrieben, keiner öffentlichen Stelle: Ein Proxy öffnet TLS, oder die Studie hat eine eigene Stelle. Cloister funktioniert trotzdem.',
     },
     failed: {
       expired:
@@ -192,9 +191,9 @@ export const networkChecks = {
     },
     'not-checked': {
       ...unasked,
-      'proxy-unusable': 'Der Proxy ist nicht zu gebrauchen; deshalb wurde {{host}} nicht nach der Zeit gefragt.',
+      'proxy-unusable': 'Der Proxy ist nicht verwendbar; deshalb wurde {{host}} nicht nach der Zeit gefragt.',
       'not-reached': '{{host}} war nicht zu erreichen und konnte nicht nach der Zeit gefragt werden.',
-      'no-time': '{{host}} sagt nicht, wie spät es dort ist.',
+      'no-time': '{{host}} meldet keine Uhrzeit.',
     },
     fix: {
       behind: `Die Uhr dieses Computers geht gegenüber der von {{host}} {{offMs, ms}} nach. ${clockFix}`,

@@ -1,10 +1,10 @@
 export const noise = {
-  cost: 'Bei {{people}} Menschen sind etwa {{points}} Punkte weniger Genauigkeit zu erwarten als ohne Rauschen, wie bei öffentlichen Daten dieser Art.',
+  cost: 'Bei {{people}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Rauschen, wie bei öffentlichen Daten dieser Art.',
   costBySize:
-    'Bei insgesamt {{few}} Menschen sind etwa {{points}} Punkte weniger Genauigkeit zu erwarten als ohne Rauschen, bei {{many}} etwa {{fewer}}, wie bei öffentlichen Daten dieser Art.',
+    'Bei insgesamt {{few}} Personen sind etwa {{points}} Prozentpunkte weniger Genauigkeit zu erwarten als ohne Rauschen, bei {{many}} etwa {{fewer}}, wie bei öffentlichen Daten dieser Art.',
   notMeasured: 'Was solches Rauschen kostet, ist für diese Aufgabe und diesen Adapter nicht gemessen.',
   needs:
-    'Bei ε {{epsilon, epsilon}} braucht es insgesamt etwa {{fewest}} Menschen. Mit weniger lernt es wohl wenig oder nichts.',
+    'Bei ε {{epsilon, epsilon}} braucht es insgesamt etwa {{fewest}} Personen. Mit weniger lernt es wohl wenig oder nichts.',
   tooFew:
-    '{{people}} Menschen sind zu wenige für ε {{epsilon, epsilon}}: Es lernt wohl wenig oder nichts. Es braucht etwa {{fewest}} oder ein größeres ε.',
+    '{{people}} Personen sind zu wenige für ε {{epsilon, epsilon}}: Es lernt wohl wenig oder nichts. Es braucht etwa {{fewest}} oder ein größeres ε.',
 };

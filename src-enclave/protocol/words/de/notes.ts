@@ -83,7 +83,7 @@ export const notes = {
   'other-files_other':
     '{{count}} Dateien im Ordner sind von Arten, die nicht gelesen werden, und werden weggelassen: {{endings}}.',
   misread:
-    'Der Datensatz {{dataset}} wurde mit einem älteren Cloister importiert, das manche Dateien falsch las, ohne es zu sagen. Seine Seite in der App oder cloister dataset show sagt, was falsch sein kann. Importieren Sie ihn neu.',
+    'Der Datensatz {{dataset}} wurde mit einer älteren Version von Cloister importiert, die manche Dateien ohne Hinweis falsch las. Seine Seite in der App oder cloister dataset show sagt, was falsch sein kann. Importieren Sie ihn neu.',
   'misread-documents':
     'In Briefen kann mg statt µg stehen, 109 statt 10⁹ und „4020 mg“ statt einer berichtigten Dosis. Ausgeblendete Wörter können im Text stehen; Kästchen, Antworten in Formularen, Fußnoten und Chinesisch in PDFs können fehlen.',
   'misread-attachments':
@@ -97,7 +97,7 @@ export const notes = {
   'misread-numbers':
     'Zahlen mit mehr als 15 Stellen wurden gerundet, sodass zwei Personen dieselbe Kennung haben können.',
   'misread-exports':
-    'Ein Text über nummerierte Zeilen steht in Stücken da. Wo Zeilenumbrüche als \\n oder Texte in Base64 oder hexadezimal geschrieben waren, können Kennzeichen unmaskiert sein.',
+    'Ein Text über nummerierte Zeilen steht in Stücken da. Wo Zeilenumbrüche als \\n oder Texte in Base64 oder hexadezimal geschrieben waren, können Identifikatoren unmaskiert sein.',
   'encoding-guessed': 'Die Datei ist kein UTF-8 und sagt nicht, was sie ist. Sie sieht aus wie {{encoding}}.',
   'no-header': 'Die erste Zeile sieht nach Daten aus, nicht nach Namen. Die Spalten heißen 1, 2, 3…',
   'title-rows': 'Die Tabelle beginnt in Zeile {{line}}; was darüber steht, wird weggelassen.',
@@ -132,8 +132,8 @@ export const notes = {
   scans_one: '{{count}} PDF ist ein Scan ohne Text und wird weggelassen. Lassen Sie den Text zuerst erkennen.',
   scans_other: '{{count}} PDFs sind Scans ohne Text und werden weggelassen. Lassen Sie den Text zuerst erkennen.',
   'file-table': '{{file}} nennt die Briefe. Die übrigen Spalten gehören zu ihnen.',
-  'entered-in-error_one': '{{count}} Eintrag war ein Irrtum und wird weggelassen.',
-  'entered-in-error_other': '{{count}} Einträge waren ein Irrtum und werden weggelassen.',
+  'entered-in-error_one': '{{count}} Eintrag ist als Fehleingabe markiert und wird weggelassen.',
+  'entered-in-error_other': '{{count}} Einträge sind als Fehleingabe markiert und werden weggelassen.',
   'older-versions_one': '{{count}} ältere Fassung wird weggelassen: Gelesen wird die neueste.',
   'older-versions_other': '{{count}} ältere Fassungen werden weggelassen: Gelesen werden die neuesten.',
   deleted_one: '{{count}} Eintrag wurde auf dem Server gelöscht und wird weggelassen.',

@@ -9,11 +9,11 @@ export const options = {
   projection: 'Präfix durch ein kleines Netz',
   spf: 'Trainierte Köpfe und FFN-Zeilen des Basismodells (SPF)',
   spfRanking: 'Rangfolge der Köpfe',
-  batch: 'Stapel',
+  batch: 'Batch',
   learningRate: 'Lernrate',
   headLearningRate: 'Lernrate des Kopfes',
-  warmup: 'Anlauf',
-  weightDecay: 'Gewichtsabnahme',
+  warmup: 'Warm-up',
+  weightDecay: 'Weight Decay',
   seed: 'Startwert',
 };
 

@@ -3,6 +3,6 @@ export const prompts = {
   noOther: 'Mir ist keine andere Angabe darin bekannt, die eine Person erkennbar machen könnte.',
   secondSteward: 'Zweite verantwortliche Person, als Unterschrift',
   stopped: 'Angehalten. Was beantwortet wurde, bleibt.',
-  passphraseChanged: 'Die Passphrase ist geändert. Die alte öffnet nichts mehr, außer ältere Sicherungen.',
+  passphraseChanged: 'Die Passphrase ist geändert. Die alte öffnet nichts mehr, außer älteren Sicherungen.',
   passphraseWrong: 'Das ist nicht die Passphrase der gespeicherten Daten.',
 };

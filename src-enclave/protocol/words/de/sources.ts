@@ -14,7 +14,7 @@ export const sourceKinds = {
 
 export const encodings = {
   ...english,
-  'utf-8-bom': 'UTF-8 mit Byte-Reihenfolge-Marke',
+  'utf-8-bom': 'UTF-8 mit BOM',
   ibm850: 'DOS (Codepage 850)',
   ibm437: 'DOS (Codepage 437)',
   'windows-1250': 'Windows-1250 (Mitteleuropa)',

@@ -20,9 +20,9 @@ export const terms = {
     trained: 'Trainiert wird',
     begins: 'Beginn',
     result: 'Ergebnis',
-    cost: 'Kosten',
+    cost: 'Einbußen',
     caution: 'Vorsicht',
-    people: 'Menschen',
+    people: 'Personen',
     privacy: 'Schutz',
   },
   mayAdd: 'die Studienleitung kann weitere einladen',
@@ -41,22 +41,21 @@ export const terms = {
     'Bis zu {{most}} Durchgänge, wenn alle wenige Zeilen haben oder das Training neu beginnt oder langsam vorankommt',
   ownPasses:
     'Ihre Zeilen werden öfter gelesen, wenn Sie weit weniger haben als die anderen oder andere fehlen. Wie oft, wird am Ende gesagt',
-  dpSchedule: 'insgesamt {{steps}} Schritte, von denen jeder {{sampleRate, share}} der Menschen zieht',
-  dpBatches: '32 bis 512 Menschen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
+  dpSchedule: 'insgesamt {{steps}} Schritte, von denen jeder {{sampleRate, share}} der Personen zieht',
+  dpBatches: '32 bis 512 Personen auf einmal; Durchgänge durch sie je Runde: {{epochs}}',
   headSteps:
     '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen. Alle Krankenhäuser erfahren ungefähr, wie selten jedes Label in den Zeilen aller ist',
   headStepsUnweighed: '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen',
   leavesRound: 'je Runde: der Adapter ({{size, bytes}}), aus wie vielen Beispielen er lernte und der mittlere Verlust',
   leavesNoisyRound:
-    'je Runde: der Adapter ({{size, bytes}}), mit Rauschen, das jeden Menschen verbirgt, und aus wie vielen Beispielen er lernte',
+    'je Runde: der Adapter ({{size, bytes}}), mit Rauschen, das jede Person schützt, und aus wie vielen Beispielen er lernte',
   labelCounts: 'wie viele davon jedes Label haben',
   labelCountsFirst: 'anfangs, wie viele Ihrer Zeilen jedes Label haben, um zu sehen, ob etwas gelernt wird',
   leavesStep:
     'je Schritt: ein Gradient ({{size, bytes}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust',
   leavesMaskedStep:
     'je Schritt: ein Gradient ({{size, bytes}}) aus Ihrem Anteil an seinen Zeilen und ihr mittlerer Verlust',
-  leavesNoisyStep:
-    'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen, das jeden Menschen verbirgt',
+  leavesNoisyStep: 'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen, das jede Person schützt',
   masked: 'alles maskiert: Der Server kann nur die Summe aller Krankenhäuser lesen',
   gradients:
     'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Die Enklave des Servers sieht Ihren, die anderen Krankenhäuser sehen, was das Mittel aller geändert hat',
@@ -64,7 +63,7 @@ export const terms = {
     'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Der Server und die anderen Krankenhäuser sehen das Mittel aller. Die anderen Krankenhäuser erfahren, wie viele Zeilen Sie haben',
   heldOutToo: ', auch aus den zurückgehaltenen',
   leavesStates:
-    'einmal: was das Modell bis Schicht {{layer}} aus jedem Ihrer Texte macht (Zustände){{heldOut}}, seine Länge und sein Label oder seine Antwort. Aus Zuständen lässt sich Text wiederherstellen: Sie sind so viel wert wie Ihre Datensätze',
+    'einmal: was das Modell bis Schicht {{layer}} aus jedem Ihrer Texte macht (Zustände){{heldOut}}, seine Länge und sein Label oder seine Antwort. Aus Zuständen lässt sich Text wiederherstellen: Sie sind so schutzbedürftig wie Ihre Patientendaten',
   stays: 'jede Zeile, jede Spalte, jeder Schlüssel',
   staysSplit: 'die Datei, jede andere Spalte, jeder Schlüssel',
   channels: {
@@ -74,7 +73,8 @@ export const terms = {
   },
   flowerApp:
     'durch die Flower-App {{app}} auf ihrem Server, der nichts über sich nachweist; hier läuft nichts von der App',
-  flowerSees: 'Wer den Server betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Datensätze erschließen lässt',
+  flowerSees:
+    'Wer den Server betreibt, sieht Ihren Adapter, aus dem sich etwas über Ihre Patientendaten erschließen lässt',
   waits: {
     round: 'eine Runde endet nach {{time, seconds}} ohne die Fehlenden, wenn mindestens {{minimum}} beigetragen haben',
     step: 'ein Schritt wartet {{time, seconds}} auf die Fehlenden und geht weiter, wenn mindestens {{minimum}} Krankenhäuser da sind',
@@ -104,16 +104,17 @@ export const terms = {
     'eine Runde kann mit einem einzigen Krankenhaus enden: Alle anderen bekommen dann unverändert, was es allein gelernt hat',
   wordTable:
     'die Tabelle der Wörter wird trainiert: Wer den Adapter hat, kann daraus lesen, welche Wörter in den Texten standen',
-  noNoise: 'kein Rauschen verbirgt einzelne Menschen: Was hinausgeht, kann Spuren von ihnen tragen',
+  noNoise: 'kein Rauschen verbirgt einzelne Personen: Was hinausgeht, kann Spuren von ihnen tragen',
   noise:
-    'jedes Krankenhaus verbirgt die Menschen in seinen Daten mit Rauschen, bevor etwas hinausgeht. Wer sieht, was es sendet, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Beispiele hat kein Rauschen',
+    'jedes Krankenhaus verbirgt die Menschen in seinen Daten mit Rauschen, bevor etwas hinausgeht. Wer sieht, was es sendet, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Die Zahl der Beispiele hat kein Rauschen',
   serverNoise:
-    'der Server fügt beim Training einmal Rauschen hinzu. Wer das Modell oder seine Antworten bekommt, auch andere Krankenhäuser und die Studienleitung, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Gegenüber der Enklave des Servers gilt das nicht: Sie bekommt Ihre Zustände und erfährt, welche zu einem Menschen gehören; Sie vertrauen ihrem Nachweis. Die Zahl der Beispiele hat kein Rauschen',
+    'der Server fügt beim Training einmal Rauschen hinzu. Wer das Modell oder seine Antworten bekommt, auch andere Krankenhäuser und die Studienleitung, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Gegenüber der Enklave des Servers gilt das nicht: Sie bekommt Ihre Zustände und erfährt, welche zu einem Menschen gehören; Sie vertrauen ihrem Nachweis. Die Zahl der Beispiele hat kein Rauschen',
   sharedNoise:
-    'alle Krankenhäuser verbergen die Menschen in ihren Daten gemeinsam mit einem Rauschen, das auch ohne einen der Anteile vollständig ist. Wer die Summen sieht, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob ein bestimmter Mensch in den Daten war; eine Münze trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
-  unit: 'sagen Ihre Daten nicht, wessen eine Zeile ist, gilt das für eine Zeile, und wer mehrere hat, ist weniger verborgen. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Menschen: Dann ist ε etwa {{epsilon, epsilon}}',
-  restsOnEvidence: 'ruht auf Verschlüsselung, Isolation und dem Nachweis des Servers',
-  restsOnMasks: 'ruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',
+    'alle Krankenhäuser verbergen die Menschen in ihren Daten gemeinsam mit einem Rauschen, das auch ohne einen der Anteile vollständig ist. Wer die Summen sieht, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
+  unit: 'ohne Personenschlüssel gilt das je Zeile, und wer mehrere hat, ist schwächer geschützt. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Menschen: Dann ist ε etwa {{epsilon, epsilon}}',
+  restsOnEvidence: 'beruht auf Verschlüsselung, Isolation und dem Nachweis des Servers',
+  restsOnMasks:
+    'beruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',
   flowerNone: 'keiner gegenüber dem Betreiber des Servers: Es gibt keine sichere Aggregation',
   flowerNoise: 'allein dieses Rauschen gegenüber dem Betreiber des Servers: Es gibt keine sichere Aggregation',
 };

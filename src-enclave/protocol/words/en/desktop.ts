@@ -66,7 +66,7 @@ export const desktop = {
   save: 'Save here',
   windowStopped: {
     title: 'The window stopped twice.',
-    text: 'Runs are not touched: they go on in a process of their own, and their place is kept. Nothing left this computer because of it.',
+    text: 'Runs are not affected: they continue in their own process, and their place is kept. Nothing left this computer because of it.',
     again: 'Open the window again',
   },
   cannotStart: 'Cloister cannot start',

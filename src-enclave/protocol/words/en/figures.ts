@@ -33,7 +33,7 @@ export const cases = {
     sensitivity: { name: 'Sensitivity', meaning: 'cases that are found' },
     specificity: { name: 'Specificity', meaning: 'other rows that raise no alarm' },
     ppv: { name: 'PPV', meaning: 'alarms that are cases' },
-    npv: { name: 'NPV', meaning: 'rows without an alarm that are no case' },
+    npv: { name: 'NPV', meaning: 'rows without an alarm that are not cases' },
     f1: { name: 'F1', meaning: 'sensitivity and PPV in one' },
     auroc: { name: 'AUROC', meaning: 'a case ranks above another row; chance: 0.5' },
     averagePrecision: { name: 'Average precision', meaning: 'PPV over all thresholds; chance: the share of cases' },
@@ -71,20 +71,20 @@ export const labels = {
 
 export const written = {
   title: 'What it writes',
-  help: 'Its answers to {{rows}}, beside the wanted ones',
-  columns: { figure: 'Figure', model: 'This model', before: 'Before training', wanted: 'Wanted answers' },
-  overlap: 'Its answers share {{share}} of their words with the wanted ones (ROUGE-1)',
+  help: 'Its answers to {{rows}}, beside the expected ones',
+  columns: { figure: 'Figure', model: 'This model', before: 'Before training', wanted: 'Expected answers' },
+  overlap: 'Its answers share {{share}} of their words with the expected ones (ROUGE-1)',
   before: '{{value}} before training',
   alone: 'Trained alone: {{share}}.',
   measured: 'Written for {{rows}}. Shared words do not make an answer true: read some.',
   unsupported: '{{some}} of {{all}} answers have something that their input does not',
   supported: 'No answer has a number, dose or name that its input does not',
   counts: 'numbers {{numbers}}, doses {{doses}}, names {{names}}',
-  wanted: '{{count}} of the wanted answers',
+  wanted: '{{count}} of the expected answers',
   json: '{{valid}} of its answers are valid JSON, with an F1 of {{f1}} over all fields.',
   of: 'of',
   figures: {
-    exactMatch: 'Exactly as wanted',
+    exactMatch: 'Exactly as expected',
     answers: 'Answers with additions',
     numbers: 'Numbers not in the input',
     doses: 'Doses not in the input',
@@ -96,11 +96,10 @@ export const written = {
 } as const;
 
 export const calibration = {
-  few: 'It was rarely at least {{from}} sure, too rarely to say whether it can be believed then.',
-  honest:
-    'When it is at least {{from}} sure, it can be believed as far as it says: {{right}} such answers were right ({{share}}).',
+  few: 'It was rarely at least {{from}} sure, too rarely to say how reliable it is then.',
+  honest: 'When it is at least {{from}} sure, that holds: {{right}} such answers were right ({{share}}).',
   'too-sure':
-    'It is surer than it should be: of answers that it was at least {{from}} sure of, {{mean}} on average, {{right}} were right ({{share}}).',
+    'It is overconfident: of answers that it was at least {{from}} sure of, {{mean}} on average, {{right}} were right ({{share}}).',
   'too-shy':
     'It is right more often than it says: of answers that it was at least {{from}} sure of, {{mean}} on average, {{right}} were right ({{share}}).',
 } as const;
@@ -117,7 +116,7 @@ export const predicted = {
     'Texts refused as longer than the {{mostTokens}} tokens that the model can read: {{tooLong}}. Their lines say so.',
   truncated: 'Texts of which only the beginning was read: {{truncated}}. This model reads {{mostTokens}} tokens.',
   otherWords:
-    'These texts use other words than those that the model was trained on (similarity {{similarity}}; texts of one kind have 0.9 to 1). Check a sample of the answers before you rely on them.',
+    'These texts use different words from those the model was trained on (similarity {{similarity}}; texts of one kind have 0.9 to 1). Check a sample of the answers before you rely on them.',
   otherLength:
     'These texts have about {{tokens}} tokens; those that the model was trained on had about {{trainedTokens}}.',
   alike: 'In words and length, the texts are like those that it was trained on.',

@@ -1,7 +1,7 @@
 // What a run found (finding-words.ts, verdict-words.ts). Never stronger than the numbers; nothing is claimed about patients or care.
 
 const ofPerplexity =
-  'Lower is better: between how many words or parts of words it hesitates, on average. No interval is computed for it.';
+  'Lower is better: how many tokens it hesitates between, on average. No interval is computed for it.';
 
 export const finding = {
   alone: {
@@ -105,15 +105,15 @@ export const verdict = {
 
 /** What a run warns of, by its code. */
 export const remarks = {
-  'steps-few': 'Hospitals take few steps in all rounds together, few to learn from. More rounds help.',
+  'steps-few': 'Over all rounds, hospitals take too few steps to learn much. More rounds help.',
   'rounds-shortened': 'There were fewer rounds than planned, so that it would not take longer.',
   'begun-again': 'Training began again, more gently, because nothing was learned at first.',
   'learns-nothing-yet': 'The first measurement gave no clear sign that it learns.',
   'worse-than-alone-yet': 'After the first round the shared model was worse than the hospitals’ own.',
-  'test-rows-repeated': 'Test rows say the same as rows that were trained on. On new ones the result may be worse.',
+  'test-rows-repeated': 'Some test rows duplicate training rows. On new ones the result may be worse.',
   'test-people-known':
-    'Test rows are of people whose other rows were trained on. For new people the result may be worse.',
+    'Some people have rows in both the training and the test set. For new people the result may be worse.',
   'not-calibrated':
-    'With noise it gives its likeliest answer, and has no threshold: one that is chosen on held-out rows would tell of them.',
+    'With noise it gives its likeliest answer, and has no threshold: one chosen on held-out rows would leak information about them.',
   'permission-ends': 'The permission to use this dataset ends soon. Runs stop then.',
 } as const;

@@ -55,7 +55,7 @@ export const importProblems = {
     'override-needed': 'Keeping identifiers needs a reason and two people.',
     'override-same-person': 'The second steward must be another person.',
     'outlives-approval': 'The approval ends on {{approval}}. Choose that day or an earlier one.',
-    'permission-over': '{{until}} is over. Choose a later day.',
+    'permission-over': '{{until}} is in the past. Choose a later day.',
     'approval-ends-before-study':
       'The approval ends before the study does ({{approval}}, {{study}}). Runs will stop on {{approval}}.',
     'permission-later': 'The dataset cannot be used before a consent is added.',

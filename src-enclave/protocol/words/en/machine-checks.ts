@@ -21,7 +21,7 @@ export const machineChecks = {
   },
   roots: {
     title: 'Roots of trust',
-    why: 'By these keys of the makers of attested hardware Cloister knows a genuine server.',
+    why: 'Cloister recognises a genuine server by these keys of the hardware makers.',
     proved: 'All {{keys}} keys are those that Cloister came with.',
     caution: 'A key will have to be replaced soon.',
     failed: 'A key is missing, or was changed. No server of a study can be checked.',

@@ -37,9 +37,9 @@ export const networkChecks = {
     },
     failed: {
       'no-address': '{{variable}} is set, and is not an address that can be used.',
-      'no-http': '{{variable}} names a proxy that is no HTTP proxy (SOCKS, for example).',
+      'no-http': '{{variable}} names a proxy that is not an HTTP proxy (SOCKS, for example).',
       'system-unusable':
-        'The system names a proxy for {{host}} that is no HTTP proxy, or whose address cannot be used.',
+        'The system names a proxy for {{host}} that is not an HTTP proxy, or whose address cannot be used.',
     },
     'not-checked': unasked,
     fix: {
@@ -63,16 +63,16 @@ export const networkChecks = {
       finished: '{{host}} can be reached. It runs Cloister {{version}}, and its study is complete.',
     },
     caution: {
-      answered: '{{host}} can be reached, and answers {{status}} where a Cloister server says that it is well.',
+      answered: '{{host}} can be reached, and answers {{status}} where a Cloister server reports that it is healthy.',
       stranger:
-        '{{host}} can be reached, and what answers is no Cloister server: a wrong address, or a sign-in page of the network.',
+        '{{host}} can be reached, and what answers is not a Cloister server: a wrong address, or a sign-in page of the network.',
     },
     failed: {
       refused: '{{host}} refuses: nothing listens there, or a firewall is in between.',
       'name-unknown': 'This computer’s name service does not know the name in {{host}}.',
       'name-service': 'This computer’s name service does not answer, so {{host}} was not found.',
       timeout: '{{host}} did not answer in time. A firewall may drop the connection.',
-      'no-route': 'There is no way from this network to {{host}}, or no network.',
+      'no-route': 'There is no route from this network to {{host}}, or no network.',
       'not-reached': '{{host}} cannot be reached ({{code}}).',
       'proxy-unreached': 'The proxy {{proxy}} cannot be reached ({{code}}), so {{host}} cannot either.',
       'proxy-password': 'The proxy {{proxy}} wants a name and a password before it connects to {{host}} (407).',
@@ -83,7 +83,7 @@ export const networkChecks = {
       'proxy-strange': '{{proxy}} does not answer as an HTTP proxy does ({{code}}), so {{host}} cannot be reached.',
       'no-tls': '{{host}} accepts connections and does not speak TLS as it should ({{code}}).',
       'no-answer': '{{host}} accepts connections and gives no answer ({{code}}).',
-      'cannot-serve': '{{host}} answers {{status}}: what stands in front of the server is there, the server is not.',
+      'cannot-serve': '{{host}} answers {{status}}: the proxy in front of the server is up, the server is not.',
       'cannot-save': '{{host}} cannot save just now: its disk may be full. Hospitals wait, and nothing is lost.',
       'no-websocket':
         '{{host}} can be reached, and something in between does not pass a WebSocket on ({{status}} instead of 101). A study needs one.',
@@ -96,7 +96,7 @@ export const networkChecks = {
       'name-unknown': `${comparePlease}. If it is right, this computer has to be able to look up that name (DNS), or needs a proxy that can.`,
       'name-service': 'Please check the name service (DNS) of this computer. It has to look up the name in {{host}}.',
       timeout: connectPlease,
-      'no-route': `Please check that this computer has a network with a way to {{host}}. If connections have to go through a proxy, please tell me its address.`,
+      'no-route': `Please check that this computer has a network route to {{host}}. If connections have to go through a proxy, please tell me its address.`,
       'not-reached': connectPlease,
       'proxy-unreached':
         'Please check that {{proxy}} is the right HTTP proxy for this computer and runs. Cloister needs it to reach {{host}}.',
@@ -127,7 +127,7 @@ export const networkChecks = {
     },
     caution: {
       private:
-        'The certificate of {{host}} is signed by {{signer}}, which is no public authority: a proxy opens TLS, or the study has an authority of its own. Cloister works through it.',
+        'The certificate of {{host}} is signed by {{signer}}, which is not a public authority: a proxy opens TLS, or the study has an authority of its own. Cloister works through it.',
     },
     failed: {
       expired: 'The certificate of {{host}} (signed by {{signer}}) has expired, by this computer’s clock.',
@@ -145,7 +145,7 @@ export const networkChecks = {
     'not-checked': {
       ...unasked,
       plain: '{{host}} is asked without TLS, so there is none to open. What Cloister sends is sealed all the same.',
-      'no-connection': 'No TLS connection to {{host}} came about.',
+      'no-connection': 'No TLS connection to {{host}} could be made.',
     },
     fix: {
       private:
@@ -180,7 +180,7 @@ export const networkChecks = {
       ...unasked,
       'proxy-unusable': 'The proxy cannot be used, so {{host}} was not asked for its time.',
       'not-reached': '{{host}} was not reached, so it could not be asked for its time.',
-      'no-time': '{{host}} does not say what time it has.',
+      'no-time': '{{host}} does not report its time.',
     },
     fix: {
       behind: `This computer’s clock is {{offMs, ms}} behind that of {{host}}. ${clockFix}`,

@@ -7,8 +7,8 @@ export const notes = {
   'hidden-rows_other': '{{count}} rows are hidden in the sheet, by a filter or by hand, and are left out.',
   'hidden-rows-read_one': '{{count}} row is hidden in the sheet and is read, as you chose.',
   'hidden-rows-read_other': '{{count}} rows are hidden in the sheet and are read, as you chose.',
-  'lines-joined_one': '{{count}} text stands in several numbered rows, which are joined.',
-  'lines-joined_other': '{{count}} texts stand in several numbered rows, which are joined.',
+  'lines-joined_one': '{{count}} text spans several numbered rows, which are joined.',
+  'lines-joined_other': '{{count}} texts span several numbered rows, which are joined.',
   'lines-apart': 'The rows look like numbered pieces of texts, but differ in {{column}}. They are not joined.',
   'lines-missing_one': '{{count}} joined text lacks one of its numbered rows. Was the export complete?',
   'lines-missing_other': '{{count}} joined texts lack some of their numbered rows. Was the export complete?',
@@ -17,9 +17,9 @@ export const notes = {
   decoded_one: '{{count}} text is written in base64 or hexadecimal, and is decoded.',
   decoded_other: '{{count}} texts are written in base64 or hexadecimal, and are decoded.',
   'blobs-left-out_one':
-    '{{count}} cell holds a file in base64 or hexadecimal that is no text (PDF, Word, image). It is taken as empty.',
+    '{{count}} cell holds a file in base64 or hexadecimal that is not text (PDF, Word, image). It is taken as empty.',
   'blobs-left-out_other':
-    '{{count}} cells hold files in base64 or hexadecimal that are no text (PDF, Word, images). They are taken as empty.',
+    '{{count}} cells hold files in base64 or hexadecimal that are not text (PDF, Word, images). They are taken as empty.',
   'repeating-forms_one': '{{count}} row of a REDCap form or event got what was asked once of its record.',
   'repeating-forms_other': '{{count}} rows of REDCap forms or events got what was asked once of their record.',
   'empty-parts_one': '{{count}} file of the folder is empty.',
@@ -34,9 +34,9 @@ export const notes = {
   'spans-rejected_one': '{{count}} span was rejected in the annotation tool and is not learned.',
   'spans-rejected_other': '{{count}} spans were rejected in the annotation tool and are not learned.',
   'several-annotations_one':
-    '{{count}} text was annotated more than once. Read is its ground truth, or else its newest annotation.',
+    '{{count}} text was annotated more than once. Its ground truth is read, or else its newest annotation.',
   'several-annotations_other':
-    '{{count}} texts were annotated more than once. Read is their ground truth, or else their newest annotation.',
+    '{{count}} texts were annotated more than once. Their ground truth is read, or else their newest annotation.',
   'annotations-left-out_one':
     '{{count}} annotation is neither a label nor a span, such as a relation, and is left out.',
   'annotations-left-out_other':
@@ -56,9 +56,9 @@ export const notes = {
   'hidden-text_other':
     '{{count}} texts have comments, or words that are hidden, deleted or struck out. These are left out.',
   'unknown-signs_one':
-    '{{count}} text has signs that could not be read. They stand as \uFFFD: look whether a unit or a tick is among them.',
+    '{{count}} text has characters that could not be read. They appear as \uFFFD: check whether a unit or a tick is among them.',
   'unknown-signs_other':
-    '{{count}} texts have signs that could not be read. They stand as \uFFFD: look whether a unit or a tick is among them.',
+    '{{count}} texts have characters that could not be read. They appear as \uFFFD: check whether a unit or a tick is among them.',
   'parts-left-out_one':
     '{{count}} text has a part that could not be read, such as a chart, a formula or an embedded file. It is left out.',
   'parts-left-out_other':
@@ -86,7 +86,7 @@ export const notes = {
     'If a filter hid rows, such as those without consent, they were imported too. A hidden sheet may have been read.',
   'misread-numbers': 'Numbers of more than 15 digits were rounded, so that two people may have one key.',
   'misread-exports':
-    'A text over numbered rows stands as pieces. Where line breaks were written as \\n, or texts in base64 or hexadecimal, identifiers may be unmasked.',
+    'A text over numbered rows was kept as pieces. Where line breaks were written as \\n, or texts in base64 or hexadecimal, identifiers may be unmasked.',
   'encoding-guessed': 'The file is not UTF-8 and does not say what it is. It looks like {{encoding}}.',
   'no-header': 'The first row looks like data, not names. The columns are called 1, 2, 3…',
   'title-rows': 'The table begins in line {{line}}; what is above is left out.',
@@ -94,24 +94,24 @@ export const notes = {
   'columns-renamed_other': '{{count}} columns have no name of their own and got one.',
   'short-rows_one': '{{count}} row ends early. Its last cells are taken as empty.',
   'short-rows_other': '{{count}} rows end early. Their last cells are taken as empty.',
-  'footer-rows_one': '{{count}} line below the table is no row and is left out.',
-  'footer-rows_other': '{{count}} lines below the table are no rows and are left out.',
+  'footer-rows_one': '{{count}} line below the table is not a row and is left out.',
+  'footer-rows_other': '{{count}} lines below the table are not rows and are left out.',
   'header-again_one': 'The names of the columns come again in {{count}} row, which is left out.',
   'header-again_other': 'The names of the columns come again in {{count}} rows, which are left out.',
   'page-rows_one': '{{count}} line between the rows, such as a total or the number of a page, is left out.',
   'page-rows_other': '{{count}} lines between the rows, such as totals and numbers of pages, are left out.',
   'quotes-over-lines_one':
-    '{{count}} text in quotation marks goes over lines that could be rows. Look whether a mark is missing.',
+    '{{count}} text in quotation marks goes over lines that could be rows. Check whether a mark is missing.',
   'quotes-over-lines_other':
-    '{{count}} texts in quotation marks go over lines that could be rows. Look whether a mark is missing.',
-  'wrong-letters_one': '{{count}} letter is not in the encoding of the file and stands as \uFFFD in the text.',
-  'wrong-letters_other': '{{count}} letters are not in the encoding of the file and stand as \uFFFD in the text.',
+    '{{count}} texts in quotation marks go over lines that could be rows. Check whether a mark is missing.',
+  'wrong-letters_one': '{{count}} letter is not in the encoding of the file and appears as \uFFFD in the text.',
+  'wrong-letters_other': '{{count}} letters are not in the encoding of the file and appear as \uFFFD in the text.',
   'saved-twice_one': '{{count}} text was saved twice as UTF-8, so that ä became Ã¤. It is read as it was.',
   'saved-twice_other': '{{count}} texts were saved twice as UTF-8, so that ä became Ã¤. They are read as they were.',
-  'marked-up_one': '{{count}} text is written as RTF or HTML. Read is what it shows.',
-  'marked-up_other': '{{count}} texts are written as RTF or HTML. Read is what they show.',
-  'no-value_one': '{{count}} cell holds NULL, NaN or an error of Excel. It is taken as empty.',
-  'no-value_other': '{{count}} cells hold NULL, NaN or an error of Excel. They are taken as empty.',
+  'marked-up_one': '{{count}} text is written as RTF or HTML. Its visible text is read.',
+  'marked-up_other': '{{count}} texts are written as RTF or HTML. Their visible text is read.',
+  'no-value_one': '{{count}} cell holds NULL, NaN or an Excel error. It is taken as empty.',
+  'no-value_other': '{{count}} cells hold NULL, NaN or an Excel error. They are taken as empty.',
   'cut-short': 'The file ends in the middle of a row. Was it exported and copied as a whole?',
   sheet: 'The workbook has several sheets. “{{sheet}}” is read.',
   scans_one: '{{count}} PDF is a scan without text and is left out. Have its text recognised first.',
@@ -145,8 +145,8 @@ export const notes = {
   'without-text_other': '{{count}} entries hold no text and are left out.',
   'without-person_one': '{{count}} entry belongs to nobody in the list of patients.',
   'without-person_other': '{{count}} entries belong to nobody in the list of patients.',
-  'attachments-left-out_one': '{{count}} attachment is no text (PDF, image) or empty and is left out.',
-  'attachments-left-out_other': '{{count}} attachments are no text (PDF, images) or empty and are left out.',
+  'attachments-left-out_one': '{{count}} attachment is not text (PDF, image) or empty and is left out.',
+  'attachments-left-out_other': '{{count}} attachments are not text (PDF, images) or empty and are left out.',
   'outside-references_one':
     '{{count}} attachment is kept elsewhere and was not fetched. Export with attachments inside.',
   'outside-references_other':
@@ -168,7 +168,8 @@ export const notes = {
     'The test rows have {{count}} case of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
   'cases-few_other':
     'The test rows have {{count}} cases of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
-  'labels-commas': 'Commas in “{{column}}” are taken to part labels. If a label has one, part them with semicolons.',
+  'labels-commas':
+    'Commas in “{{column}}” are taken to separate labels. If a label contains one, separate them with semicolons.',
   'labels-none_one': '{{count}} row has no label, and is taken to have none.',
   'labels-none_other': '{{count}} rows have no label, and are taken to have none.',
   'labels-unjoined_one': '{{count}} id of {{file}} belongs to no text. Its labels are left out.',

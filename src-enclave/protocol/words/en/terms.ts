@@ -75,7 +75,7 @@ export const terms = {
   waits: {
     round:
       'a round ends after {{time, seconds}} without those who are missing, if at least {{minimum}} have contributed',
-    step: 'a step waits {{time, seconds}} for who is missing, and goes on if at least {{minimum}} hospitals are there',
+    step: 'a step waits {{time, seconds}} for anyone missing, and goes on if at least {{minimum}} hospitals are there',
   },
   waitsForAll: {
     round: 'none: a round ends when all have contributed',
@@ -89,7 +89,7 @@ export const terms = {
   withdraw: 'It deletes what you sent in the end, or when it is told that you, or people in your rows, have withdrawn',
   beginsWithAll: 'when all hospitals have sent',
   beginsAt:
-    'when all hospitals have sent, or {{time, seconds}} after the first came, with those who have, if they are at least {{minimum}}; who sends later is part of later rounds',
+    'when all hospitals have sent, or {{time, seconds}} after the first came, with those who have, if they are at least {{minimum}}; whoever sends later is part of later rounds',
   keptModel:
     'stays in the server’s enclave, which answers your questions on the same terms; no hospital gets the adapter',
   sharedModel: 'every hospital gets the adapter after each round ({{size, bytes}})',
