@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { EngineLender } from '../../src-enclave/engine/remote/engine-lender.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { ReferenceExecutor } from '../../src-enclave/engine/reference/reference-executor.ts';
+import { loadLibrary } from '../../src-enclave/engine/tfjs/load-library.ts';
 import { TfjsExecutor } from '../../src-enclave/engine/tfjs/tfjs-executor.ts';
 import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
@@ -58,6 +59,11 @@ describe('all executors agree', () => {
 });
 
 describe('TfjsExecutor', () => {
+  it.runIf(process.env['CLOISTER_TFJS_NODE'])('takes the native library where its folder is named', async () => {
+    const { name } = await loadLibrary({ backend: null, threads: 1 });
+    expect(name).toBe('tfjs-node 4.22.0');
+  });
+
   it('holds no tensor after a run, nor after one that was stopped', async () => {
     const { program, inputs } = operatorProgram(randomGraph(1));
     const compiled = await tfjs.compile(program);
