@@ -1,5 +1,6 @@
-# What a package of Cloister holds: the built files, wabt, the packages with native parts for the target platform only, and the
-# assets beside the archive. Everything else is bundled. Run it through `npm run package`, which names the Electron runtime.
+# What a package of Cloister holds: the built files, wabt, the packages with native parts (build/after-pack.ts leaves the target's
+# alone), and the assets beside the archive. Everything else is bundled. Run it through `npm run package`, which
+# names the Electron runtime.
 
 appId: org.cloister.app
 productName: Cloister
@@ -25,13 +26,14 @@ files:
   - dist/**
   - '!dist/THIRD-PARTY-LICENCES.txt'
   - '!dist/browser-shell.js'
-  - '!**/node_modules/!(onnxruntime-node|onnxruntime-common|wabt|libsql|detect-libc|@libsql|@neon-rs|@napi-rs){,/**}'
+  - '!**/node_modules/!(onnxruntime-node|onnxruntime-common|wabt|libsql|detect-libc|@libsql|@neon-rs|@napi-rs|koffi|@koromix){,/**}'
   - '!**/node_modules/onnxruntime-node/{lib,script,README.md}{,/**}'
-  - '!**/node_modules/onnxruntime-node/bin/napi-v6/!(${platform}){,/**}'
-  - '!**/node_modules/onnxruntime-node/bin/napi-v6/${platform}/!(${arch}){,/**}'
+  - '!**/node_modules/onnxruntime-node/bin/napi-v6/*/!(${arch}){,/**}'
   # The same library once more; the binding asks for the other name.
   - '!**/node_modules/onnxruntime-node/bin/napi-v6/darwin/*/libonnxruntime.1.*.*.dylib'
   - '!**/node_modules/onnxruntime-common/{lib,dist/esm,README.md}{,/**}'
+  - '!**/node_modules/koffi/{doc,lib,vendor,cnoke.cjs,*.md}{,/**}'
+  - '!**/node_modules/koffi/src/**/*.{S,asm,cc,def,hh,inc,txt}'
   - '!**/node_modules/wabt/{bin,README.md}{,/**}'
   - '!**/node_modules/**/*.{d.ts,map}'
 
@@ -40,6 +42,7 @@ asarUnpack:
   - node_modules/onnxruntime-node/bin/**
   - node_modules/@libsql/**
   - node_modules/@napi-rs/**
+  - node_modules/@koromix/**
 
 extraResources:
   - { from: assets, to: assets }
@@ -58,6 +61,8 @@ electronFuses:
   onlyLoadAppFromAsar: true
   loadBrowserProcessSpecificV8Snapshot: false
   grantFileProtocolExtraPrivileges: false
+  # Flipping them breaks the signature, without which Apple silicon starts nothing; a build with a certificate is signed after.
+  resetAdHocDarwinSignature: true
 
 linux:
   target: [AppImage, deb]
@@ -77,8 +82,11 @@ nsis:
   differentialPackage: false
 
 mac:
-  # The dmg for people, the zip for the updater.
-  target: [dmg, zip]
+  # The dmg for people, the zip for the updater. ONNX Runtime has no library for Intel Macs.
+  target:
+    - { target: dmg, arch: arm64 }
+    - { target: zip, arch: arm64 }
+  minimumSystemVersion: '13.0'
   category: public.app-category.medical
   hardenedRuntime: true
   gatekeeperAssess: false

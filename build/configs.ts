@@ -41,7 +41,7 @@ function nodeConfig(entries: Readonly<Record<string, string>>, format: 'es' | 'c
       rolldownOptions: {
         input: Object.fromEntries(Object.entries(entries).map(([name, path]) => [name, join(rootFolder, path)])),
         // Those with native parts, and wabt, which asks for `__dirname`.
-        external: [/^node:/, 'electron', /^(onnxruntime-node|libsql|wabt|@napi-rs\/keyring)(\/|$)/],
+        external: [/^node:/, 'electron', /^(onnxruntime-node|libsql|koffi|wabt|@napi-rs\/keyring)(\/|$)/],
         output: {
           format,
           entryFileNames: format === 'cjs' ? '[name].cjs' : '[name].js',

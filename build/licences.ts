@@ -5,6 +5,7 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { rootFolder } from './configs.ts';
+import { nativePackages } from './native-parts.ts';
 
 const descriptionSchema = z.object({
   name: z.string(),
@@ -28,8 +29,10 @@ The above copyright notice and this permission notice shall be included in all c
 
 THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY, FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.`;
 
-/** Of packages that name their licence but ship no file of it; the holder is the one their repository names. */
+/** Of packages and scopes that name their licence but ship no file of it; the holder is the one their repository names. */
 const missingTexts: Readonly<Record<string, string>> = {
+  '@koromix': mit('Niels Martignène'),
+  '@libsql': mit('Pekka Enberg'),
   'franc-min': mit('Titus Wormer <tituswormer@gmail.com>'),
   'client-only': mit('Meta Platforms, Inc. and affiliates.'),
   'lazy-val': mit('Vladimir Krivosheev'),
@@ -43,7 +46,7 @@ function section(folder: string): { readonly title: string; readonly text: strin
   const { name, version, license } = descriptionSchema.parse(
     JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')),
   );
-  const known = name.startsWith('@libsql/') ? mit('Pekka Enberg') : missingTexts[name];
+  const known = missingTexts[name] ?? missingTexts[name.split('/')[0] ?? ''];
   const text = licenceText(folder) ?? known;
   if (text === undefined) throw new Error(`${name} ships no licence; it may not be bundled before one is known`);
   return { title: `${name} ${version} (${license ?? 'see below'})`, text };
@@ -59,20 +62,15 @@ const shippedPackages = [
   'detect-libc',
   '@neon-rs/load',
   '@napi-rs/keyring',
+  'koffi',
   '@fontsource-variable/inter',
 ] as const;
 
-/** The native parts of those, one package for each platform; only this platform's is installed. */
-function nativeParts(): readonly string[] {
-  return ['@libsql', '@napi-rs'].flatMap((scope) => {
-    const folder = join(rootFolder, 'node_modules', scope);
-    const names = existsSync(folder) ? readdirSync(folder) : [];
-    return names.filter((name) => scope === '@libsql' || name.startsWith('keyring-')).map((name) => join(folder, name));
-  });
-}
-
 export function writeLicences(path: string, bundled: ReadonlySet<string>): void {
-  const shipped = [...shippedPackages.map((name) => join(rootFolder, 'node_modules', name)), ...nativeParts()];
+  const shipped = [
+    ...shippedPackages.map((name) => join(rootFolder, 'node_modules', name)),
+    ...nativePackages(join(rootFolder, 'node_modules')),
+  ];
   const sections = [...new Set([...bundled, ...shipped.filter((folder) => existsSync(folder))])]
     .map((folder) => section(folder))
     .toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
