@@ -12,6 +12,7 @@ import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import { neededAddress, neededText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
+import { keepAwake } from './keep-awake.ts';
 
 /** Where to listen unless that is said: at the port of the invitations; on this computer alone where nothing is proved. */
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
@@ -38,6 +39,7 @@ export async function serve(file: string | null, { given, context, tell, print }
     throw new Failure('option-invalid', '--tls-cert and --tls-key belong together. Give both or neither.');
   const logger = pino({ base: { product: 'cloister' }, timestamp: pino.stdTimeFunctions.isoTime }, context.stderr);
   const collateral = given['collateral'];
+  await keepAwake();
   const serving = await serveStudy({
     files,
     policyBytes,

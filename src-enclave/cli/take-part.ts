@@ -14,6 +14,7 @@ import type { AcceleratorChoice } from '../runs/compute/shielded-engine.ts';
 import { printable } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { watchInterrupts } from './interrupts.ts';
+import { keepAwake } from './keep-awake.ts';
 
 type Shielding = Omit<AcceleratorChoice, 'of'>;
 
@@ -62,6 +63,7 @@ export async function takePart(
   { permit, study, shielding, ...options }: TakePartOptions,
   context: CliContext,
 ): Promise<void> {
+  await keepAwake();
   const log = openAuditLog(dataFolders(context.dataRoot).ledger, context.nowMs);
   const accelerated = shielding === undefined ? null : await acceleratorsFor(shielding, study, log);
   const counts: Egress[] = [];

@@ -2,7 +2,7 @@
 // system's session do. The services open while the window loads; the window is shown when both are there.
 
 import { join } from 'node:path';
-import { app, Menu, nativeTheme, powerMonitor, utilityProcess } from 'electron';
+import { app, Menu, nativeTheme, powerMonitor, powerSaveBlocker, utilityProcess } from 'electron';
 import { assetPath } from '../../src-enclave/base/assets.ts';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { electronFork } from '../../src-enclave/host/electron-fork.ts';
@@ -16,6 +16,7 @@ import { serveWindow } from './ipc.ts';
 import { openMainWindow, type MainWindow } from './main-window.ts';
 import { watchMemoryDeaths } from './memory-deaths.ts';
 import { menuBar } from './menu-bar.ts';
+import { awakeWhile, leaveWithSession } from './power.ts';
 import { guardContents } from './session-guard.ts';
 import { wordsFor, type Words } from './words.ts';
 
@@ -48,7 +49,6 @@ export class CloisterApp {
 
   /** Call once the app is ready. Throws what openAppServices throws. */
   async open(): Promise<void> {
-    powerMonitor.on('shutdown', () => void this.#leave());
     const opening = openAppServices({ shell: this.#shell(), dataRoot: this.#dataRoot });
     serveWindow(() => this.#main?.window ?? null, opening);
     const hasDevTools = !app.isPackaged;
@@ -65,8 +65,13 @@ export class CloisterApp {
       },
     });
     this.#main = main;
+    const hasRunUnderWay = (): boolean => this.#services?.hasRunUnderWay() === true;
+    leaveWithSession({ monitor: powerMonitor, window: main.window, hasRunUnderWay, leave: () => void this.#leave() });
     const services = await opening;
     this.#services = services;
+    const adjustAwake = awakeWhile(powerSaveBlocker, hasRunUnderWay);
+    // A change is told before it is taken in.
+    services.listen(() => queueMicrotask(adjustAwake));
     this.#apply(services.settings());
     services.onSettings((settings) => this.#apply(settings));
     await main.isDrawn;
