@@ -36,6 +36,7 @@ export const failureCodes = [
   'invitation-expired',
   'invitation-invalid',
   'label-unknown',
+  'library-missing',
   'message-invalid',
   'model-corrupt',
   'model-exists',
@@ -101,7 +102,7 @@ export function isAbort(thrown: unknown, signal: AbortSignal): boolean {
 }
 
 /**
- * Turns the operating system's refusals (disk full, no permission) into failures; other errors pass through.
+ * Turns the operating system's refusals (disk full, no permission, a library that does not load) into failures; other errors pass through.
  * @param next What to do once there is room, as the rest of a sentence.
  */
 export function asFailure(error: unknown, doing: string, next = 'run the same command with --resume'): unknown {
@@ -120,9 +121,25 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
         `No permission while ${doing}. Choose a folder you may write to, or change its permissions.`,
         { cause: error },
       );
+    case 'EBUSY':
+      return new Failure('no-permission', `Another program held a file while ${doing}. Close it and ${next}.`, {
+        cause: error,
+      });
+    case 'ERR_DLOPEN_FAILED':
+      return new Failure('library-missing', `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`, {
+        cause: error,
+      });
     default:
       return error;
   }
+}
+
+/** Windows does not say which library it missed; those of SQLite, the keystore and ONNX Runtime need the same one. */
+export function libraryRemedy(platform: string = process.platform): string {
+  const again = 'Cloister again, and check whether a security program holds back its files.';
+  return platform === 'win32'
+    ? `Install Microsoft's Visual C++ runtime (vc_redist.x64.exe, 14.44 or newer). If that is there, install ${again}`
+    : `Install ${again}`;
 }
 
 /** What the work gives; whatever it throws is told as this failure. */

@@ -54,7 +54,10 @@ export async function fasterIntegers(
   const known = await keptAnswer(fileIn(folder), answerSchema);
   const here = knownHere(known);
   if (here !== null) return here;
-  const faster = ranked(await probe().catch(() => ({})));
+  const found = await probe().catch(() => null);
+  // What was in the way may be gone next time.
+  if (found === null) return [];
+  const faster = ranked(found);
   await keepAnswer(fileIn(folder), { ...known, faster: { ...known?.faster, [process.versions.v8]: faster } });
   return faster;
 }

@@ -4,7 +4,7 @@
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { Failure } from '../base/failure.ts';
+import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
@@ -115,6 +115,7 @@ export async function chooseEngine(test: typeof probe = probe): Promise<EngineKi
     if (result.isRight) return kind;
     error ??= result.error;
   }
+  if (hasCode(error, 'ERR_DLOPEN_FAILED')) throw asFailure(error, 'loading the engine');
   throw new Failure(
     'engine-failed',
     'No engine computes right on this computer. Run cloister doctor, and install Cloister again with its optional packages.',

@@ -30,7 +30,8 @@ export function startRuntimeThread(file: URL, name: string, options: object): Ru
     resourceLimits: { maxYoungGenerationSizeMb: 12 },
   });
   places.add(place);
-  worker.on('exit', () => places.delete(place));
+  // One that could not load the runtime never left it.
+  for (const event of ['error', 'exit']) worker.on(event, () => places.delete(place));
   return {
     worker,
     end: async () => {

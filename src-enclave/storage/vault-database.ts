@@ -3,7 +3,8 @@
 // damage or as garbage; what must be genuine is in sealed files and in the audit log.
 
 import { copyFileSync, statSync } from 'node:fs';
-import Database from 'libsql';
+import { createRequire } from 'node:module';
+import type Database from 'libsql';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { databaseGuard } from './database-failure.ts';
@@ -23,9 +24,15 @@ export type VaultDatabase = {
   close(): void;
 };
 
+/** At the first opening, so that the enclave starts where a library is missing, and can say so. */
+function loadSqlite(): typeof Database {
+  const require = createRequire(import.meta.url);
+  return require('libsql');
+}
+
 /**
  * Opens or makes the database and brings its tables up to date, each step in one transaction.
- * @throws Failure state-newer (nothing is touched), run-invalid, disk-full, no-permission.
+ * @throws Failure state-newer (nothing is touched), run-invalid, disk-full, no-permission, library-missing.
  */
 export function openVaultDatabase(
   path: string,
@@ -35,7 +42,7 @@ export function openVaultDatabase(
   const guarded = databaseGuard(words);
   // The library's types do not list the last two.
   const options = { timeout: 5000, encryptionCipher: 'aes256cbc', encryptionKey: Buffer.from(key).toString('base64') };
-  const database = guarded(() => new Database(path, options));
+  const database = guarded(() => new (loadSqlite())(path, options));
   try {
     guarded(() => migrate(database, steps));
   } catch (error) {

@@ -25,6 +25,7 @@ export const publicCodes = {
   'accelerator-wrong': 'CL-ENC-108',
   'disk-full': 'CL-SYS-101',
   'no-permission': 'CL-SYS-102',
+  'library-missing': 'CL-SYS-103',
   'run-missing': 'CL-RUN-101',
   'run-exists': 'CL-RUN-102',
   'run-invalid': 'CL-RUN-103',

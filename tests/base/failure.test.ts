@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Failure, isAbort } from '../../src-enclave/base/failure.ts';
+import { asFailure, Failure, isAbort, libraryRemedy } from '../../src-enclave/base/failure.ts';
 
 describe('what an abort throws', () => {
   const reason = new Failure('cancelled', 'Stopped.');
@@ -18,4 +18,14 @@ describe('what an abort throws', () => {
     expect(isAbort(new TypeError('a bug'), aborted)).toBe(false);
     expect(isAbort(reason, new AbortController().signal)).toBe(false);
   });
+});
+
+it('a library that does not load gets a sentence, on Windows with the Visual C++ runtime', () => {
+  const error = Object.assign(new Error('The specified module could not be found.'), { code: 'ERR_DLOPEN_FAILED' });
+  expect(asFailure(error, 'opening')).toMatchObject({
+    code: 'library-missing',
+    message: `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`,
+  });
+  expect(libraryRemedy('win32')).toContain('Visual C++ runtime');
+  expect(libraryRemedy('linux')).toMatch(/^Install Cloister again/);
 });

@@ -33,6 +33,12 @@ it.each([
   expect(await fasterIntegers(temporaryFolder(), probe)).toEqual(wanted);
 });
 
+it('does not remember a trial that threw', async () => {
+  const folder = temporaryFolder();
+  expect(await fasterIntegers(folder, never)).toEqual([]);
+  expect(await fasterIntegers(folder, answer(0.6, 2))).toEqual(['int16']);
+});
+
 it.each([
   ['of another computer', (kept: string) => kept.replace('ONNX', 'another ONNX')],
   ['of another V8', (kept: string) => kept.replace(process.versions.v8, '12.0')],

@@ -72,6 +72,10 @@ export const errors: Texts<typeof english> = {
     title: 'Das Rechenwerk ist stehen geblieben.',
     todo: 'Setzen Sie den Lauf fort. Wählen Sie ein kleineres Modell, falls es an derselben Stelle wieder geschieht.',
   },
+  'library-missing': {
+    title: 'Eine Bibliothek, die Cloister braucht, lässt sich nicht laden.',
+    todo: 'Bitten Sie unter Windows Ihre IT um die Visual C++-Laufzeit von Microsoft. Installieren Sie sonst Cloister neu.',
+  },
   'accelerator-failed': {
     title: 'Der Beschleuniger ist stehen geblieben oder ließ sich nicht starten.',
     todo: 'Setzen Sie den Lauf fort. Er geht beim letzten Schritt weiter.',

@@ -72,6 +72,10 @@ export const errors = defineTexts({
     title: 'The arithmetic engine stopped.',
     todo: 'Resume the run. If it stops again at the same place, choose a smaller model.',
   },
+  'library-missing': {
+    title: 'A library that Cloister needs cannot be loaded.',
+    todo: 'On Windows, ask your IT for Microsoft’s Visual C++ runtime. Otherwise install Cloister again.',
+  },
   'accelerator-failed': {
     title: 'The accelerator stopped, or could not be started.',
     todo: 'Resume the run. It goes on from the last step.',
