@@ -71,6 +71,7 @@ export class FaultSchedule implements FaultHooks {
     strike('sleep', 3, isStep && event.round === Math.min(2, lastRound), () => {
       const processId = federation.process(hospital)?.processId ?? null;
       if (processId === null) return `${hospital} had ended already.`;
+      if (process.platform === 'win32') return 'left out, since Windows has no signal that stops a process.';
       process.kill(processId, 'SIGSTOP');
       setTimeout(() => {
         try {
