@@ -10,6 +10,9 @@ type Node = {
   readonly property?: Node;
   readonly expression?: Node;
   readonly discriminant?: Node;
+  readonly source?: Node;
+  readonly specifiers?: readonly Node[];
+  readonly imported?: Node;
 };
 type Context = { readonly report: (problem: { readonly node: Node; readonly message: string }) => void };
 
@@ -38,4 +41,17 @@ const noTaskLiteral = {
   }),
 };
 
-export default { meta: { name: 'cloister' }, rules: { 'no-task-literal': noTaskLiteral } };
+const noBareRename = {
+  create: (context: Context) => ({
+    ImportDeclaration({ source, specifiers = [] }: Node): void {
+      if (source?.value !== 'node:fs/promises') return;
+      for (const node of specifiers.filter(({ imported }) => imported?.name === 'rename'))
+        context.report({ node, message: 'Take rename from base/rename.ts: it waits while Windows holds the file.' });
+    },
+  }),
+};
+
+export default {
+  meta: { name: 'cloister' },
+  rules: { 'no-task-literal': noTaskLiteral, 'no-bare-rename': noBareRename },
+};

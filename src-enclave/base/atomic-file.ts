@@ -2,10 +2,11 @@
 // Readers never see half a file. Two writers of the same path at once: the last rename wins.
 
 import { randomBytes } from 'node:crypto';
-import { open, rename, rm } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 import { asFailure } from './failure.ts';
+import { rename } from './rename.ts';
 
 /**
  * Replaces the file at `path`. Its folder must exist. On an error the old file stands and the temporary one is gone.

@@ -5,12 +5,13 @@
 
 import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
-import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { basename, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { asFailure, Failure, hasCode } from './failure.ts';
+import { rename } from './rename.ts';
 
 const claimPrefix = '.in-use-';
 const draftSuffix = '.tmp';

@@ -1,8 +1,9 @@
 // Moves a file or folder into a folder that only this person can open, also from another disk.
 
-import { cp, mkdir, rename, rm } from 'node:fs/promises';
+import { cp, mkdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { hasCode } from './failure.ts';
+import { rename } from './rename.ts';
 
 /** Under its own name. @throws what the system says; the original is where it was then. */
 export async function moveInto(folder: string, path: string): Promise<void> {

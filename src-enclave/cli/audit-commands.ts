@@ -3,12 +3,13 @@
 
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { systemClock } from '../base/clock.ts';
 import { dataFolders } from '../base/data-root.ts';
 import { assertNever } from '../base/expect.ts';
 import { asFailure, Failure } from '../base/failure.ts';
+import { rename } from '../base/rename.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
 import { makeDeposit } from '../ledger/deposit.ts';
 import { exportLines } from '../ledger/export-lines.ts';

@@ -3,12 +3,13 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { mkdir, mkdtemp, open, rename, rm, rmdir } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, rm, rmdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 import { syncFolder } from '../base/atomic-file.ts';
 import { expectRoom, type FreeBytes } from '../base/disk-space.ts';
 import { asFailure, Failure, hasCode, throwIfCancelled } from '../base/failure.ts';
+import { rename } from '../base/rename.ts';
 import type { ExportFile } from './export-parts.ts';
 
 export type WrittenFile = { readonly name: string; readonly sizeBytes: number; readonly sha256: string };

@@ -3,10 +3,11 @@
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, open, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '../base/atomic-file.ts';
 import { asFailure } from '../base/failure.ts';
+import { rename } from '../base/rename.ts';
 import { createSealed, fileKeyOfFile, readSealed, type SealedWriter } from './sealed-stream.ts';
 
 export type ContentStore = {

@@ -1,9 +1,10 @@
 // Small sealed files, read and written whole: the state of an import under way.
 
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncFolder } from '../base/atomic-file.ts';
 import { asFailure, Failure } from '../base/failure.ts';
+import { rename } from '../base/rename.ts';
 import { createSealed, readSealed } from './sealed-stream.ts';
 
 /** Replaces the file; after a crash the old or the new one is there, whole. @throws Failure disk-full, no-permission. */

@@ -1,9 +1,11 @@
 // A copy of the stored data in a folder of its own, for a backup, and back. What is in it is encrypted already; its key is
 // wrapped by a passphrase, since the keystore of a lost computer is lost with it.
 
-import { cp, mkdir, rename, rm } from 'node:fs/promises';
+import { cp, mkdir, rm } from 'node:fs/promises';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
 import { takeFolder } from '../base/folder-lock.ts';
+import { rename } from '../base/rename.ts';
+import { releaseClosedDatabases } from './closed-databases.ts';
 import { noKeystore } from './keystore.ts';
 import { openVaultDatabase, type VaultDatabase } from './vault-database.ts';
 import { openDataKey, protectionOf, wrapDataKey, type Passphrase, type Unlock } from './vault-key.ts';
@@ -47,6 +49,7 @@ export async function copyVault(
         copy.close();
       }
     } catch (error) {
+      await releaseClosedDatabases();
       await rm(to, { recursive: true, force: true });
       throw error;
     }
@@ -89,10 +92,12 @@ export async function restoreVault(
     } finally {
       database.close();
     }
+    await releaseClosedDatabases();
     // Folders that an opening made before there was a key.
     await rm(folder, { recursive: true, force: true });
     await rename(staged, folder);
   } catch (error) {
+    await releaseClosedDatabases();
     await rm(staged, { recursive: true, force: true });
     throw asFailure(error, 'restoring the backup', 'try again');
   }

@@ -1,9 +1,10 @@
 // What happened, for the Activity page: one line of JSON each in activity.jsonl. Names only. It is a list for people, neither
 // signed nor chained; the audit chain is another thing. It is kept small: one older file, and only the end of each is read.
 
-import { appendFile, mkdir, open, rename } from 'node:fs/promises';
+import { appendFile, mkdir, open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { asFailure } from '../../src-enclave/base/failure.ts';
+import { rename } from '../../src-enclave/base/rename.ts';
 import { activityEntrySchema, type ActivityEntry } from '../contract/app-contract.ts';
 
 const mostEntries = 2000;

@@ -1,11 +1,12 @@
 // What a study has led to, in a folder of its office: the adapter of each round as PEFT reads it, with a card that says who took part.
 
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rename, rm } from 'node:fs/promises';
+import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { asFailure, Failure, whileDoing } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import { rename } from '../../base/rename.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import type { OfficeJob } from '../../protocol/study/hospital-job.ts';

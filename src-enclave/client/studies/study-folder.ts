@@ -2,7 +2,6 @@
 // process keeps its own state beside them. What is in here never leaves the isolated processes.
 
 import { existsSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
@@ -10,6 +9,7 @@ import { dataFolders } from '../../base/data-root.ts';
 import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 import { readIfThere } from '../../base/read-if-there.ts';
+import { rename } from '../../base/rename.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
 import type { AskingJob, HospitalJob, LeavingJob, LocalData, StudyStart } from '../../protocol/study/hospital-job.ts';
 import { hidingEpsilonSchema, usualDelta } from '../../protocol/dp/dp-plan.ts';

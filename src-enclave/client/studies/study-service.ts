@@ -1,13 +1,14 @@
 // The studies of this hospital: invitations that were opened, what was agreed to, and what is taken out of them. Taking part
 // is done by a process of its own, which reads the same folders.
 
-import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { z } from 'zod';
 import { describePolicy } from '../../attestation/policy-file.ts';
 import { dataFolders } from '../../base/data-root.ts';
 import { asFailure, Failure, hasCode, orFail } from '../../base/failure.ts';
+import { rename } from '../../base/rename.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
 import { decodeEvidence } from '../../channel/evidence-message.ts';
 import { labelsOfColumn } from '../../data/labels-of-column.ts';

@@ -3,9 +3,10 @@
 
 import { createHash, type Hash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { open, rename, rm, stat, writeFile, type FileHandle } from 'node:fs/promises';
+import { open, rm, stat, writeFile, type FileHandle } from 'node:fs/promises';
 
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
+import { rename } from '../../base/rename.ts';
 import type { HubClient, HubResponse } from './hub-client.ts';
 import { LostConnection, type HubSubject } from './hub-errors.ts';
 import type { HubFile } from './hub-listing.ts';

@@ -2,10 +2,11 @@
 // are and then renamed. Durable when it returns. Stopped or failed, the sources are where they were.
 
 import { createHash } from 'node:crypto';
-import { open, rename, stat, type FileHandle } from 'node:fs/promises';
+import { open, stat, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { throwIfCancelled, hasCode } from '../../base/failure.ts';
+import { rename } from '../../base/rename.ts';
 
 export type SourceFile = {
   readonly path: string;

@@ -3,12 +3,13 @@
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, extname, join } from 'node:path';
 
 import { syncFolder } from '../../base/atomic-file.ts';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../base/disk-space.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
+import { rename } from '../../base/rename.ts';
 import { weightFileNames } from '../../base/weight-files.ts';
 import { openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';

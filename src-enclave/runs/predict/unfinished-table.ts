@@ -2,13 +2,14 @@
 // the state that names their end is on disk; the table has its own name only when it is whole.
 
 import { existsSync, statSync } from 'node:fs';
-import { appendFile, mkdir, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { syncFolder, writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, hasCode, orFail } from '../../base/failure.ts';
 import { takeFolder } from '../../base/folder-lock.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
+import { rename } from '../../base/rename.ts';
 import { tallySchema } from '../../protocol/results/predictions.ts';
 import type { TableWriter } from './table-formats.ts';
 
