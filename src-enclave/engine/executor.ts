@@ -20,7 +20,7 @@ export type WeightSource = {
    * gives the same matrix as float32.
    */
   int8Rows(name: string): Int8Rows | null;
-  /** The same for a matrix that is held in groups; absent where none is. */
+  /** A matrix that is held in groups, in memory that is the caller's alone; absent where none is. */
   readonly groups?: (name: string) => WeightGroups | null;
 };
 

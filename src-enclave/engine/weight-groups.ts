@@ -1,37 +1,42 @@
-// Frozen matrices as small integers, 32 neighbours of a row sharing one scale: W[o, i] = value · scales[o, i / 32]. The same
-// numbers as GGML's Q4_0 and Q8_0 blocks, laid out so that a runtime can take them apart in a few passes.
+// Frozen matrices as small integers, neighbours of a row sharing a scale and perhaps a minimum: value = step · scale − minimum. Every
+// block format of GGML comes to this without loss. It is how a matrix is handed to an executor, which packs it in its own way.
 
-export const groupLength = 32;
-
-/** A matrix [rows, columns], rows being output channels. Both arrays may lie over shared memory. */
-export type WeightGroups = {
-  readonly bits: 4 | 8;
-  /**
-   * 8 bits: one int8 a value. 4 bits: a byte has the value of a row in the first half of the rows in its lower bits, and of the
-   * row half a matrix further down in its upper ones, each plus 8.
-   */
-  readonly values: Int8Array | Uint8Array;
-  /** [rows, columns / 32] */
-  readonly scales: Float32Array;
+export type Grouping = {
+  /** Values that share a scale. */
+  readonly length: 16 | 32;
+  /** Of the steps. */
+  readonly least: number;
+  readonly most: number;
+  readonly hasMinimums: boolean;
 };
 
-/** Whether a matrix can be held in groups of 4 bits. */
+export type WeightGroups = {
+  readonly grouping: Grouping;
+  /** One for each value, row by row. */
+  readonly steps: Int8Array<ArrayBuffer>;
+  /** One for each group. */
+  readonly scales: Float32Array<ArrayBuffer>;
+  readonly minimums: Float32Array<ArrayBuffer>;
+};
+
+/** GGML's Q4_0, and what `--weights int4` rounds to. */
+export const int4Grouping: Grouping = { length: 32, least: -8, most: 7, hasMinimums: false };
+
+export const bitsOfSteps = ({ least, most }: Grouping): 4 | 8 => (most - least < 16 ? 4 : 8);
+
+/** Whether a matrix can be rounded to groups of 4 bits. */
 export function fitsGroups([rows = 1, columns = 1]: readonly number[]): boolean {
-  return rows % 2 === 0 && columns % groupLength === 0;
+  return rows % 2 === 0 && columns % int4Grouping.length === 0;
 }
 
-export function emptyGroups(bits: 4 | 8, rows: number, columns: number): WeightGroups {
-  const count = rows * columns;
+export function emptyGroups(grouping: Grouping, values: number): WeightGroups {
+  const groups = values / grouping.length;
   return {
-    bits,
-    values: bits === 8 ? new Int8Array(new SharedArrayBuffer(count)) : new Uint8Array(new SharedArrayBuffer(count / 2)),
-    scales: new Float32Array(new SharedArrayBuffer((count / groupLength) * 4)),
+    grouping,
+    steps: new Int8Array(values),
+    scales: new Float32Array(groups),
+    minimums: new Float32Array(groups),
   };
-}
-
-/** Where the 4 bits of a row begin: a byte's index for column 0, and by how much they are shifted. */
-export function placeOfRow(row: number, rows: number, columns: number): readonly [start: number, shift: number] {
-  return row < rows / 2 ? [row * columns, 0] : [(row - rows / 2) * columns, 4];
 }
 
 /**
@@ -39,39 +44,34 @@ export function placeOfRow(row: number, rows: number, columns: number): readonly
  * @throws RangeError when a value is not finite.
  */
 export function quantiseGroups(matrix: Float32Array, rows: number): WeightGroups {
-  const columns = matrix.length / rows;
-  const groups = emptyGroups(4, rows, columns);
-  for (let row = 0; row < rows; row++) {
-    const [start, shift] = placeOfRow(row, rows, columns);
-    for (let from = 0; from < columns; from += groupLength) {
-      let extreme = 0;
-      for (let i = from; i < from + groupLength; i++) {
-        const value = matrix[row * columns + i] ?? 0;
-        // Written so that NaN is caught too.
-        if (!(Math.abs(value) < Number.POSITIVE_INFINITY))
-          throw new RangeError(`row ${row} has a value that is not finite`);
-        if (Math.abs(value) > Math.abs(extreme)) extreme = value;
-      }
-      const scale = Math.fround(extreme / -8);
-      groups.scales[(row * columns + from) / groupLength] = scale;
-      for (let i = from; i < from + groupLength; i++) {
-        const steps = scale === 0 ? 0 : Math.round((matrix[row * columns + i] ?? 0) / scale);
-        groups.values[start + i] = (groups.values[start + i] ?? 0) | (Math.max(0, Math.min(15, steps + 8)) << shift);
-      }
+  const { length, least, most } = int4Grouping;
+  const groups = emptyGroups(int4Grouping, matrix.length);
+  const { steps, scales } = groups;
+  for (let from = 0; from < matrix.length; from += length) {
+    let extreme = 0;
+    for (let i = from; i < from + length; i++) {
+      const value = matrix[i] ?? 0;
+      // Written so that NaN is caught too.
+      if (!(Math.abs(value) < Number.POSITIVE_INFINITY))
+        throw new RangeError(`row ${Math.floor((i * rows) / matrix.length)} has a value that is not finite`);
+      if (Math.abs(value) > Math.abs(extreme)) extreme = value;
     }
+    const scale = Math.fround(extreme / least);
+    scales[from / length] = scale;
+    if (scale === 0) continue;
+    // Math.round has a branch that the CPU guesses wrong half of the time.
+    for (let i = from; i < from + length; i++)
+      steps[i] = Math.max(least, Math.min(most, Math.floor((matrix[i] ?? 0) / scale + 0.5)));
   }
   return groups;
 }
 
-/** Writes the matrix as float32 into `target`. */
-export function dequantiseGroups({ bits, values, scales }: WeightGroups, rows: number, target: Float32Array): void {
-  const columns = target.length / rows;
-  for (let row = 0; row < rows; row++) {
-    const [start, shift] = bits === 8 ? [row * columns, 0] : placeOfRow(row, rows, columns);
-    for (let i = 0; i < columns; i++) {
-      const value = values[start + i] ?? 0;
-      const steps = bits === 8 ? value : ((value >> shift) & 15) - 8;
-      target[row * columns + i] = steps * (scales[Math.floor((row * columns + i) / groupLength)] ?? 0);
-    }
+/** Writes the values as float32 into `target`. A scale times a step is exact in float64, so each is rounded once. */
+export function dequantiseGroups({ grouping, steps, scales, minimums }: WeightGroups, target: Float32Array): void {
+  const { length } = grouping;
+  for (let group = 0; group < scales.length; group++) {
+    const scale = scales[group] ?? 0;
+    const minimum = minimums[group] ?? 0;
+    for (let i = group * length; i < (group + 1) * length; i++) target[i] = (steps[i] ?? 0) * scale - minimum;
   }
 }

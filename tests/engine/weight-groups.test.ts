@@ -6,29 +6,29 @@ import { noWeights } from '../../src-enclave/engine/self-test.ts';
 import {
   dequantiseGroups,
   emptyGroups,
-  groupLength,
   quantiseGroups,
   type WeightGroups,
 } from '../../src-enclave/engine/weight-groups.ts';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
 import { layOutParameters, sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
+import { groupingOf } from '../../src-enclave/model/weights/gguf-blocks.ts';
 import { gradients } from '../../src-enclave/tensor/gradient.ts';
 import { Graph } from '../../src-enclave/tensor/graph.ts';
 import { operators } from '../../src-enclave/tensor/operators.ts';
 import { largestDifference } from '../support/golden-models.ts';
 
-const [rows, columns] = [1024, 768];
+const [rows, columns, groupLength] = [1024, 768, 32];
 const matrix = Float32Array.from({ length: rows * columns }, (_, i) => Math.sin(i * 0.7) * (1 + (i % 5)));
 
 function floatsOf(groups: WeightGroups): Float32Array {
   const values = sharedFloats(rows * columns);
-  dequantiseGroups(groups, rows, values);
+  dequantiseGroups(groups, values);
   return values;
 }
 
 function eightBits(): WeightGroups {
-  const groups = emptyGroups(8, rows, columns);
-  for (let i = 0; i < groups.values.length; i++) groups.values[i] = (i * 37) % 255;
+  const groups = emptyGroups(groupingOf('Q8_0'), rows * columns);
+  for (let i = 0; i < groups.steps.length; i++) groups.steps[i] = (i * 37) % 255;
   for (let i = 0; i < groups.scales.length; i++) groups.scales[i] = 0.001 * (1 + (i % 7));
   return groups;
 }
@@ -57,14 +57,15 @@ describe('groups of 4 bits', () => {
   });
 });
 
-/** A linear there and back, and the matrix by itself, as DoRA looks at it. */
+/** A linear there and back, the matrix by itself, as DoRA looks at it, and rows of it. */
 function program(): Program {
   const graph = new Graph();
   const op = operators(graph);
   const layout = layOutParameters([['shift', [1, columns]]]);
   const shift = graph.parameter('shift', [1, columns]);
   const weight = graph.weight('linear', [rows, columns]);
-  const x = op.mul(op.add(graph.input('x', [3, columns]), shift), 0.01);
+  const looked = op.gather(weight, graph.constant('ids', [3], Int32Array.of(1023, 0, 513)));
+  const x = op.mul(op.add(op.add(graph.input('x', [3, columns]), looked), shift), 0.01);
   const made = op.tanh(op.add(op.frozenLinear(x, weight), op.reduceSum(op.mul(weight, 0.001), 0, 1)));
   const loss = op.reshape(op.reduceSum(op.mul(made, made), 0, 1), []);
   return { graph, outputs: new Map([['loss', loss]]), layout, gradients: gradients(graph, loss, [shift]) };

@@ -1,10 +1,34 @@
 // Matrices that stay integers in memory: which nodes make them float32 for the product that needs them, and not before.
 
+import { expectDefined } from '../../base/expect.ts';
 import type { Tensor } from '../../tensor/graph.ts';
-import { groupLength } from '../weight-groups.ts';
+import { sharedFloats } from '../parameter-layout.ts';
+import { bitsOfSteps, type WeightGroups } from '../weight-groups.ts';
 import type { IntegerMatrix } from './integer-products.ts';
 import { columnsOf, integersOf, scalesOf, type HeldForm, type LeafInput } from './emitted-program.ts';
 import type { NodeWriter } from './node-writer.ts';
+
+const groupLength = 32;
+
+/**
+ * Groups as the runtime takes them apart, over shared memory; null for those that it has as float32. In 4 bits a byte has a step of the
+ * first half of its row in the lower bits, and of the second half in the upper ones, each plus 8.
+ */
+export function heldGroups({ grouping, steps, scales }: WeightGroups, columns: number) {
+  if (grouping.hasMinimums || grouping.length !== groupLength) return null;
+  const shared = sharedFloats(scales.length);
+  shared.set(scales);
+  if (bitsOfSteps(grouping) === 8) {
+    const values = new Int8Array(new SharedArrayBuffer(steps.length));
+    values.set(steps);
+    return { form: 'int8 groups', values, scales: shared } as const;
+  }
+  const [values, half] = [new Uint8Array(new SharedArrayBuffer(steps.length / 2)), columns / 2];
+  for (let start = 0, to = 0; start < steps.length; start += columns)
+    for (let i = start; i < start + half; i++)
+      values[to++] = ((steps[i] ?? 0) + 8) | (((steps[i + half] ?? 0) + 8) << 4);
+  return { form: 'int4 groups', values, scales: shared } as const;
+}
 
 export class HeldWeights {
   readonly #writer: NodeWriter;
@@ -35,7 +59,7 @@ export class HeldWeights {
       kind: 'weight',
       name: integersOf(name),
       onnxName,
-      shape: [isPacked ? rows / 2 : rows, columns],
+      shape: [rows, isPacked ? columns / 2 : columns],
       dtype: isPacked ? 'uint8' : 'int8',
     };
     return [
@@ -57,25 +81,29 @@ export class HeldWeights {
    * waited, a step of a large model took half as much memory again.)
    */
   operand(tensor: Tensor, output: string, other: Tensor | undefined): string {
-    const { add, integers, byte, name: nameOf } = this.#writer;
     const form = this.#forms.get(tensor);
-    if (form === undefined) return nameOf(tensor);
+    if (form === undefined) return this.#writer.name(tensor);
     const held = this.#integers(tensor);
     const [rows = 0, columns = 0] = tensor.shape;
     const groups = columns / groupLength;
     const name = `${held}_for_${output}`;
     const scales = this.#late(`${held}_scales`, form === 'int8 rows' ? [rows] : [rows, groups], output, other);
-    const grouped = { axis: { int: 1 }, block_size: { int: groupLength } };
-    if (form !== 'int4 groups') {
-      add('DequantizeLinear', [held, scales], [name], form === 'int8 rows' ? { axis: { int: 0 } } : grouped);
-      return name;
-    }
+    if (form === 'int8 rows') this.#writer.add('DequantizeLinear', [held, scales], [name], { axis: { int: 0 } });
+    else this.#ofGroups(form, [held, scales], [rows, groups], name);
+    return name;
+  }
+
+  /** @param sizes Of the scales. */
+  #ofGroups(form: HeldForm, [held, scales]: readonly [string, string], sizes: readonly number[], name: string): void {
+    const { add, byte } = this.#writer;
+    const axis = { int: sizes.length - 1 };
+    const grouped = { axis, block_size: { int: groupLength } };
+    if (form !== 'int4 groups') return add('DequantizeLinear', [held, scales], [name], grouped);
     add('BitwiseAnd', [held, byte(15)], [`${name}_lower`]);
     add('BitShift', [held, byte(4)], [`${name}_upper`], { direction: 'RIGHT' });
-    add('Concat', [`${name}_lower`, `${name}_upper`], [`${name}_steps`], { axis: { int: 0 } });
-    add('Expand', [byte(8), integers([rows, groups])], [`${name}_zero`]);
+    add('Concat', [`${name}_lower`, `${name}_upper`], [`${name}_steps`], { axis });
+    add('Expand', [byte(8), this.#writer.sizes(sizes)], [`${name}_zero`]);
     add('DequantizeLinear', [`${name}_steps`, scales, `${name}_zero`], [name], grouped);
-    return name;
   }
 
   #late(input: string, shape: readonly number[], output: string, other: Tensor | undefined): string {
@@ -115,14 +143,16 @@ export class HeldWeights {
     return this.#forms.get(tensor) === 'int8 rows' ? `${this.#writer.name(tensor)}_scales` : null;
   }
 
-  /** Rows of a matrix that is held as int8 rows: only the wanted ones are made float32. */
+  /** Rows of a matrix that is held: only the wanted ones are made float32. */
   gather(table: Tensor, ids: Tensor, output: string): void {
     const { add, sizes, name } = this.#writer;
-    if (this.#forms.get(table) !== 'int8 rows') throw new TypeError('only int8 rows can be looked up one by one');
+    const form = expectDefined(this.#forms.get(table), 'held form');
     const [rows, scales] = [`${output}_rows`, `${output}_scales`];
     add('Gather', [this.#integers(table), name(ids)], [rows], { axis: { int: 0 } });
-    add('Cast', [rows], [`${rows}_float`], { to: { int: 1 } });
     add('Gather', [`${name(table)}_scales`, name(ids)], [scales], { axis: { int: 0 } });
+    if (form !== 'int8 rows')
+      return this.#ofGroups(form, [rows, scales], [...ids.shape, (table.shape[1] ?? 0) / groupLength], output);
+    add('Cast', [rows], [`${rows}_float`], { to: { int: 1 } });
     add('Reshape', [scales, sizes([...ids.shape, 1])], [`${scales}_each`]);
     add('Mul', [`${rows}_float`, `${scales}_each`], [output]);
   }

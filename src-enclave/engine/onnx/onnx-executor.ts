@@ -19,8 +19,8 @@ import {
   type WeightSource,
 } from '../executor.ts';
 import { columnsOfRows, quantiseRows, type Int8Rows } from '../int8-rows.ts';
-import type { WeightGroups } from '../weight-groups.ts';
 import { emitOnnx } from './emit.ts';
+import { heldGroups } from './held-weights.ts';
 import type { LargestStep } from './integer-products.ts';
 import { columnsOf, integersOf, scalesOf, type HeldForm, type WeightPlacement } from './emitted-program.ts';
 import type { MemorySetting, Provider, WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
@@ -115,13 +115,17 @@ export class OnnxExecutor implements Executor {
     const groups = this.#weights.groups?.(name) ?? null;
     const rows = groups ? null : this.#weights.int8Rows(name);
     if (rows) return this.#holdRows(name, rows);
-    const form = groups && (groups.bits === 4 ? 'int4 groups' : 'int8 groups');
-    if (groups) this.#hold(name, groups);
+    const held = groups && heldGroups(groups, shape[1] ?? 0);
+    const form = held?.form ?? null;
+    if (held) this.#hold(name, held);
     this.#forms.set(name, form);
     return form;
   }
 
-  #hold(name: string, { values, scales }: Pick<Int8Rows | WeightGroups, 'values' | 'scales'>): void {
+  #hold(
+    name: string,
+    { values, scales }: { readonly values: Int8Array | Uint8Array; readonly scales: Float32Array },
+  ): void {
     this.#integers.set(integersOf(name), () => values).set(scalesOf(name), () => scales);
   }
 

@@ -5,8 +5,8 @@ import { blocksOf, weightLength } from './sizes.ts';
 
 const largestInteger = 32_767;
 
-/** Writes `integers` and `scales`, one of which stands for each row. @throws RangeError when a value is not finite. */
-export function roundToInt16(matrix: Float32Array, integers: Int16Array, scales: Float32Array): void {
+/** Writes `scales`, one for each row, and gives what writes a row's integers. @throws RangeError when a value is not finite. */
+export function roundToInt16(matrix: Float32Array, scales: Float32Array): (row: number, integers: Int16Array) => void {
   const rows = scales.length;
   const columns = matrix.length / rows;
   const { terms } = blocksOf(rows);
@@ -24,10 +24,11 @@ export function roundToInt16(matrix: Float32Array, integers: Int16Array, scales:
     columnSquares.fill(0);
   }
   const wanted = Math.min(largestInteger, weightLength / Math.sqrt(longestSquare));
-  for (const [row, length] of lengths.entries()) {
-    scales[row] = length / wanted;
-    roundRow(matrix, length > 0 ? wanted / length : 0, integers, row * columns, (row + 1) * columns);
-  }
+  for (const [row, length] of lengths.entries()) scales[row] = length / wanted;
+  return (row, integers) => {
+    const length = lengths[row] ?? 0;
+    roundRow(matrix.subarray(row * columns, (row + 1) * columns), length > 0 ? wanted / length : 0, integers);
+  };
 }
 
 function squareOf(values: Float32Array): number {
@@ -46,7 +47,7 @@ function addSquares(values: Float32Array, factor: number, sums: Float64Array): v
   }
 }
 
-function roundRow(matrix: Float32Array, factor: number, integers: Int16Array, start: number, end: number): void {
+function roundRow(values: Float32Array, factor: number, integers: Int16Array): void {
   // Math.round has a branch that the CPU guesses wrong half of the time.
-  for (let i = start; i < end; i++) integers[i] = Math.floor((matrix[i] ?? 0) * factor + 0.5);
+  for (let i = 0; i < values.length; i++) integers[i] = Math.floor((values[i] ?? 0) * factor + 0.5);
 }

@@ -20,7 +20,9 @@ export const zerosAddress = 0;
  */
 export const activationLength = 32_700;
 export const weightLength = 65_400;
-const mostTerms = 768;
+export const mostTerms = 768;
+/** Columns of a frozen matrix that are unpacked at once: whole groups, whatever their length. */
+export const stretchColumns = 32;
 
 export type Blocks = {
   readonly count: number;
@@ -32,7 +34,7 @@ export type Blocks = {
 
 /** How a sum of so many integer products is cut. */
 export function blocksOf(depth: number): Blocks {
-  const terms = roundUp(depth / Math.ceil(depth / mostTerms), 16);
+  const terms = roundUp(depth / Math.ceil(depth / mostTerms), stretchColumns);
   return { count: Math.ceil(depth / terms), terms, bytes: 2 * terms + vectorBytes };
 }
 

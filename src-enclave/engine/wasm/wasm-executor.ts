@@ -1,4 +1,4 @@
-// The executor of `--arithmetic int16`: frozen matrices in 16-bit integers, all else in float32, by WebAssembly kernels that are written
+// The executor of `--arithmetic int16`: frozen matrices are multiplied in 16-bit integers, all else in float32, by WebAssembly kernels that are written
 // for each program (docs/decisions/0014-kernels-of-our-own.md). Results are the same to the bit on any number of threads.
 
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
@@ -8,10 +8,11 @@ import type { Shape } from '../../tensor/operation.ts';
 import { EngineThread } from '../engine-thread.ts';
 import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
+import type { HeldMatrix } from './packed-matrix.ts';
 import { makePlan } from './plan/make-plan.ts';
 import { translate } from './plan/translate.ts';
 import type { Source } from './plan/values.ts';
-import type { WasmAnswer, WasmRequest } from './worker.ts';
+import type { WasmAnswer, WasmOptions, WasmRequest } from './worker.ts';
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'wasm-worker');
 
@@ -21,31 +22,39 @@ export class WasmExecutor implements Executor {
   readonly #threads: number;
   readonly #thread: EngineThread<WasmRequest, WasmAnswer>;
   readonly #sent = new Set<string>();
+  readonly #matrices = new Map<string, HeldMatrix>();
   readonly #inTurn = createInTurn();
   #gradients = sharedFloats(0);
   #nextId = 0;
 
-  constructor(weights: WeightSource, { threads }: { readonly threads: number }) {
+  constructor(weights: WeightSource, { threads, bankBytes }: WasmOptions) {
     this.#weights = weights;
     this.#threads = expectPositiveInteger(threads, 'threads');
-    this.#thread = new EngineThread(workerFile, 'kernels', { threads });
+    this.#thread = new EngineThread(workerFile, 'kernels', { threads, bankBytes });
   }
 
-  async #send({ name, part }: Extract<Source, { kind: 'weight' }>, [rows = 1]: Shape): Promise<void> {
+  async #send({ name, part }: Extract<Source, { kind: 'weight' }>, shape: Shape): Promise<void> {
     const key = `${part} ${name}`;
     // Scales come with their integers.
     if (part === 'scales' || this.#sent.has(key)) return;
-    const stored = part === 'integers' ? this.#weights.int8Rows(name) : null;
-    if (stored) await this.#thread.ask({ kind: 'int8 rows', name, ...stored });
+    const weights = this.#weights;
+    const groups = part === 'integers' ? weights.groups?.(name) : null;
+    const rows = part === 'integers' && !groups ? weights.int8Rows(name) : null;
+    const ask = async (request: WasmRequest, own: readonly ArrayBufferView[]): Promise<void> => {
+      const handedOver = own.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));
+      const { held } = await this.#thread.ask(request, undefined, handedOver);
+      if (held) this.#matrices.set(name, held);
+    };
+    if (groups)
+      await ask({ kind: 'matrix', name, shape, matrix: groups }, [groups.steps, groups.scales, groups.minimums]);
+    else if (rows) await ask({ kind: 'matrix', name, shape, matrix: rows }, []);
     else {
-      const own = this.#weights.readOwn?.(name);
-      const request = {
-        kind: part === 'floats' ? part : 'matrix',
-        name,
-        rows,
-        values: own ?? this.#weights.read(name),
-      } as const;
-      await this.#thread.ask(request, undefined, own?.buffer instanceof ArrayBuffer ? [own.buffer] : []);
+      const own = weights.readOwn?.(name);
+      const values = own ?? weights.read(name);
+      await ask(
+        part === 'floats' ? { kind: part, name, values } : { kind: 'matrix', name, shape, matrix: values },
+        own ? [own] : [],
+      );
     }
     this.#sent.add(key);
   }
@@ -57,7 +66,7 @@ export class WasmExecutor implements Executor {
       for (const { source, shape } of given) if (source.kind === 'weight') await this.#send(source, shape);
     });
     const id = this.#nextId++;
-    await this.#thread.ask({ kind: 'load', id, plan: makePlan(values, results, this.#threads) });
+    await this.#thread.ask({ kind: 'load', id, plan: makePlan(values, results, this.#threads, this.#matrices) });
     return this.#compiled(id, {
       inputs: given.flatMap(({ source, shape }) => (source.kind === 'input' ? [{ name: source.name, shape }] : [])),
       outputs: [...program.outputs.keys()],
@@ -77,7 +86,7 @@ export class WasmExecutor implements Executor {
         const gradients = this.#gradients.subarray(0, signature.gradients);
         const answer = await this.#thread.ask({ kind: 'run', id, given, targets, gradients }, signal);
         const outputs = signature.outputs.map(
-          (name, index) => [name, expectDefined(targets[index] ?? answer[index], name)] as const,
+          (name, index) => [name, expectDefined(targets[index] ?? answer.outputs?.[index], name)] as const,
         );
         return { outputs: new Map(outputs), gradients };
       },

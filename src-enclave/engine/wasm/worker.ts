@@ -3,18 +3,18 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../base/expect.ts';
 import { asError } from '../../base/failure.ts';
+import type { Shape } from '../../tensor/operation.ts';
 import type { Question, Reply } from '../engine-thread.ts';
 import type { RunInputs } from '../executor.ts';
-import type { Int8Rows } from '../int8-rows.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
-import { roundToInt16 } from './int16-rows.ts';
+import { pack, packingOf, type FrozenMatrix } from './pack-matrix.ts';
+import { matrixBytesOf, type HeldMatrix } from './packed-matrix.ts';
 import type { Plan } from './plan/steps.ts';
 import { Machine } from './run/machine.ts';
 
 export type WasmRequest =
   | { readonly kind: 'floats'; readonly name: string; readonly values: Float32Array }
-  | { readonly kind: 'matrix'; readonly name: string; readonly values: Float32Array; readonly rows: number }
-  | ({ readonly kind: 'int8 rows'; readonly name: string } & Int8Rows)
+  | { readonly kind: 'matrix'; readonly name: string; readonly shape: Shape; readonly matrix: FrozenMatrix }
   | { readonly kind: 'load'; readonly id: number; readonly plan: Plan }
   | { readonly kind: 'release'; readonly id: number }
   | {
@@ -26,11 +26,15 @@ export type WasmRequest =
       /** Over shared memory: the results after these, one behind the other. */
       readonly gradients: Float32Array;
     };
-export type WasmAnswer = readonly (Float32Array | null)[];
+export type WasmAnswer = { readonly outputs?: readonly (Float32Array | null)[]; readonly held?: HeldMatrix };
+export type WasmOptions = {
+  readonly threads: number;
+  /** Less than there can be: for tests. */ readonly bankBytes?: number | undefined;
+};
 
 // WebAssembly can be ended wherever it is.
 leaveRuntime();
-const { threads }: { readonly threads: number } = workerData;
+const { threads, bankBytes }: WasmOptions = workerData;
 const port = expectDefined(parentPort, 'parent port');
 // Nothing listens yet. Without a timer the thread's event loop would be empty while V8 compiles, and it may never be woken.
 const awake = setInterval(() => {}, 100);
@@ -43,11 +47,12 @@ function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'ru
     gradients.set(values, offset);
     offset += values.length;
   }
-  return targets.map((target, index) => {
+  const outputs = targets.map((target, index) => {
     const values = expectDefined(results[index], 'result');
     target?.set(values);
     return target ? null : values.slice();
   });
+  return { outputs };
 }
 
 function answer(request: WasmRequest): WasmAnswer {
@@ -58,21 +63,23 @@ function answer(request: WasmRequest): WasmAnswer {
       machine.keepFloats(request.name, 'floats', request.values.length).set(request.values);
       break;
     case 'matrix': {
-      const { name, values, rows } = request;
-      roundToInt16(values, machine.keepIntegers(name, values.length), machine.keepFloats(name, 'scales', rows));
-      break;
+      const {
+        name,
+        matrix,
+        shape: [rows = 0, columns = 0],
+      } = request;
+      const packed = { packing: packingOf(matrix), rows, columns };
+      const { bank, words } = machine.keepMatrix(name, matrixBytesOf(packed), bankBytes);
+      pack(matrix, packed, words, machine.keepFloats(name, 'scales', rows));
+      return { held: { ...packed, bank } };
     }
-    case 'int8 rows':
-      machine.keepIntegers(request.name, request.values.length).set(request.values);
-      machine.keepFloats(request.name, 'scales', request.scales.length).set(request.scales);
-      break;
     case 'load':
       machine.load(request.id, request.plan);
       break;
     case 'release':
       machine.release(request.id);
   }
-  return [];
+  return {};
 }
 
 // A request that cannot be read would be waited for without end.

@@ -1,116 +1,126 @@
-// Block formats of GGML to float32, bit for bit as gguf-py: value = scale * quant (+ minimum), in float32.
-// A half-precision scale times small integers is exact, so one rounding when stored gives the same bits. Blocks of 32
-// values are here, those of 256 (K-quants) in gguf-super-blocks.ts.
+// Block formats of GGML as steps, scales and minimums, and from those as float32, bit for bit as gguf-py. Blocks of 32 values are
+// here, those of 256 (K-quants) in gguf-super-blocks.ts.
 
-import {
-  dequantiseIq4Xs,
-  dequantiseQ2K,
-  dequantiseQ3K,
-  dequantiseQ4K,
-  dequantiseQ5K,
-  dequantiseQ6K,
-  IQ4_VALUES,
-} from './gguf-super-blocks.ts';
 import { halfAt } from '../../base/half-floats.ts';
+import {
+  dequantiseGroups,
+  emptyGroups,
+  int4Grouping,
+  type Grouping,
+  type WeightGroups,
+} from '../../engine/weight-groups.ts';
+import { IQ4_VALUES, readIq4Xs, readQ2K, readQ3K, readQ4K, readQ5K, readQ6K } from './gguf-super-blocks.ts';
+import { GGUF_TYPES } from './gguf-types.ts';
 
-/** Fills `target` (whole blocks) from the blocks at the start of `blocks`. */
-type Dequantise = (blocks: Uint8Array, target: Float32Array) => void;
+/** Puts the block that begins `at` a byte into `groups`, from the value `out` on. */
+type ReadBlock = (blocks: Uint8Array, at: number, groups: WeightGroups, out: number) => void;
 
-const DEQUANTISERS = {
-  Q4_0: dequantiseQ40,
-  Q4_1: dequantiseQ41,
-  Q5_0: dequantiseQ50,
-  Q5_1: dequantiseQ51,
-  Q8_0: dequantiseQ80,
-  Q2_K: dequantiseQ2K,
-  Q3_K: dequantiseQ3K,
-  Q4_K: dequantiseQ4K,
-  Q5_K: dequantiseQ5K,
-  Q6_K: dequantiseQ6K,
-  IQ4_NL: dequantiseIq4Nl,
-  IQ4_XS: dequantiseIq4Xs,
-} as const satisfies Readonly<Record<string, Dequantise>>;
+const signed = (bits: number, length: 16 | 32 = 32): Grouping => ({
+  length,
+  least: -(2 ** (bits - 1)),
+  most: 2 ** (bits - 1) - 1,
+  hasMinimums: false,
+});
+const fromMinimum = (bits: number, length: 16 | 32 = 32): Grouping => ({
+  length,
+  least: 0,
+  most: 2 ** bits - 1,
+  hasMinimums: true,
+});
 
-export type BlockFormat = keyof typeof DEQUANTISERS;
+const FORMATS = {
+  Q4_0: [int4Grouping, readQ40],
+  Q4_1: [fromMinimum(4), readQ41],
+  Q5_0: [signed(5), readQ50],
+  Q5_1: [fromMinimum(5), readQ51],
+  Q8_0: [signed(8), readQ80],
+  Q2_K: [fromMinimum(2, 16), readQ2K],
+  Q3_K: [signed(3, 16), readQ3K],
+  Q4_K: [fromMinimum(4), readQ4K],
+  Q5_K: [fromMinimum(5), readQ5K],
+  Q6_K: [signed(6, 16), readQ6K],
+  IQ4_NL: [signed(8), readIq4Nl],
+  IQ4_XS: [signed(8), readIq4Xs],
+} as const satisfies Readonly<Record<string, readonly [Grouping, ReadBlock]>>;
+
+export type BlockFormat = keyof typeof FORMATS;
 
 export function isBlockFormat(typeName: string): typeName is BlockFormat {
-  return Object.hasOwn(DEQUANTISERS, typeName);
+  return Object.hasOwn(FORMATS, typeName);
 }
 
+export const groupingOf = (format: BlockFormat): Grouping => FORMATS[format][0];
+
+/**
+ * So many rows from the start of `blocks`.
+ * @param targetRow Where a row of the file belongs.
+ */
+export function groupsOfBlocks(
+  format: BlockFormat,
+  blocks: Uint8Array,
+  [rows = 1, columns = 0]: readonly number[],
+  targetRow = (row: number): number => row,
+): WeightGroups {
+  const [grouping, read] = FORMATS[format];
+  const { blockLength = 1, blockBytes = 0 } = [...GGUF_TYPES.values()].find(({ name }) => name === format) ?? {};
+  const groups = emptyGroups(grouping, rows * columns);
+  for (let row = 0, at = 0; row < rows; row++) {
+    const start = targetRow(row) * columns;
+    for (let out = start; out < start + columns; out += blockLength, at += blockBytes) read(blocks, at, groups, out);
+  }
+  return groups;
+}
+
+/** Fills `target` (whole blocks) from the blocks at the start of `blocks`. */
 export function dequantiseBlocks(format: BlockFormat, blocks: Uint8Array, target: Float32Array): void {
-  DEQUANTISERS[format](blocks, target);
+  dequantiseGroups(groupsOfBlocks(format, blocks, [1, target.length]), target);
 }
 
-// Low nibbles are the first 16 values of a block, high nibbles the last 16.
-function dequantiseQ40(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 32, at += 18) {
-    const scale = halfAt(blocks, at);
-    for (let i = 0; i < 16; i += 1) {
-      const pair = blocks[at + 2 + i] ?? 0;
-      target[out + i] = scale * ((pair & 15) - 8);
-      target[out + 16 + i] = scale * ((pair >> 4) - 8);
-    }
+/** Low nibbles are the first 16 values of a block, high nibbles the last 16. */
+function readNibbles(blocks: Uint8Array, at: number, steps: Int8Array, out: number, least: number): void {
+  for (let i = 0; i < 16; i += 1) {
+    const pair = blocks[at + i] ?? 0;
+    steps[out + i] = (pair & 15) + least;
+    steps[out + 16 + i] = (pair >> 4) + least;
   }
 }
 
-function dequantiseQ41(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 32, at += 20) {
-    const scale = halfAt(blocks, at);
-    const minimum = halfAt(blocks, at + 2);
-    for (let i = 0; i < 16; i += 1) {
-      const pair = blocks[at + 4 + i] ?? 0;
-      target[out + i] = scale * (pair & 15) + minimum;
-      target[out + 16 + i] = scale * (pair >> 4) + minimum;
-    }
-  }
+/** The fifth bits of the 32 values are one 32-bit word before the nibbles. */
+function readFiveBits(blocks: Uint8Array, at: number, steps: Int8Array, out: number, least: number): void {
+  readNibbles(blocks, at + 4, steps, out, least);
+  for (let i = 0; i < 32; i += 1)
+    steps[out + i] = (steps[out + i] ?? 0) + ((((blocks[at + (i >> 3)] ?? 0) >> (i & 7)) & 1) << 4);
 }
 
-// The fifth bits of the 32 values are one 32-bit word before the nibbles.
-function fifthBits(blocks: Uint8Array, at: number): number {
-  return (
-    (blocks[at] ?? 0) | ((blocks[at + 1] ?? 0) << 8) | ((blocks[at + 2] ?? 0) << 16) | ((blocks[at + 3] ?? 0) << 24)
-  );
+function readQ40(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  scales[out / 32] = halfAt(blocks, at);
+  readNibbles(blocks, at + 2, steps, out, -8);
 }
 
-function dequantiseQ50(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 32, at += 22) {
-    const scale = halfAt(blocks, at);
-    const high = fifthBits(blocks, at + 2);
-    for (let i = 0; i < 16; i += 1) {
-      const pair = blocks[at + 6 + i] ?? 0;
-      target[out + i] = scale * (((pair & 15) | (((high >>> i) & 1) << 4)) - 16);
-      target[out + 16 + i] = scale * (((pair >> 4) | (((high >>> (16 + i)) & 1) << 4)) - 16);
-    }
-  }
+function readQ41(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
+  scales[out / 32] = halfAt(blocks, at);
+  minimums[out / 32] = -halfAt(blocks, at + 2);
+  readNibbles(blocks, at + 4, steps, out, 0);
 }
 
-function dequantiseQ51(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 32, at += 24) {
-    const scale = halfAt(blocks, at);
-    const minimum = halfAt(blocks, at + 2);
-    const high = fifthBits(blocks, at + 4);
-    for (let i = 0; i < 16; i += 1) {
-      const pair = blocks[at + 8 + i] ?? 0;
-      target[out + i] = scale * ((pair & 15) | (((high >>> i) & 1) << 4)) + minimum;
-      target[out + 16 + i] = scale * ((pair >> 4) | (((high >>> (16 + i)) & 1) << 4)) + minimum;
-    }
-  }
+function readQ50(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  scales[out / 32] = halfAt(blocks, at);
+  readFiveBits(blocks, at + 2, steps, out, -16);
 }
 
-function dequantiseQ80(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 32, at += 34) {
-    const scale = halfAt(blocks, at);
-    for (let i = 0; i < 32; i += 1) target[out + i] = scale * (((blocks[at + 2 + i] ?? 0) << 24) >> 24);
-  }
+function readQ51(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
+  scales[out / 32] = halfAt(blocks, at);
+  minimums[out / 32] = -halfAt(blocks, at + 2);
+  readFiveBits(blocks, at + 4, steps, out, 0);
 }
 
-function dequantiseIq4Nl(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 32, at += 18) {
-    const scale = halfAt(blocks, at);
-    for (let i = 0; i < 16; i += 1) {
-      const pair = blocks[at + 2 + i] ?? 0;
-      target[out + i] = scale * (IQ4_VALUES[pair & 15] ?? 0);
-      target[out + 16 + i] = scale * (IQ4_VALUES[pair >> 4] ?? 0);
-    }
-  }
+function readQ80(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  scales[out / 32] = halfAt(blocks, at);
+  for (let i = 0; i < 32; i += 1) steps[out + i] = blocks[at + 2 + i] ?? 0;
+}
+
+function readIq4Nl(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  scales[out / 32] = halfAt(blocks, at);
+  readNibbles(blocks, at + 2, steps, out, 0);
+  for (let i = out; i < out + 32; i += 1) steps[i] = IQ4_VALUES[steps[i] ?? 0] ?? 0;
 }

@@ -6,7 +6,7 @@ import { elementCount } from '../../base/named-tensors.ts';
 import type { ModelConfig } from '../config.ts';
 import { parseModelConfig } from '../parse-config.ts';
 import { allocateFloats } from './float-buffer.ts';
-import { groupsOfBlocks } from './gguf-groups.ts';
+import { groupsOfBlocks, isBlockFormat } from './gguf-blocks.ts';
 import type { GgufValue } from './gguf-header.ts';
 import { weightFormatOf, type GgufFile } from './gguf.ts';
 import { quote } from './strict-json.ts';
@@ -227,7 +227,7 @@ type Place = { readonly source: string; readonly firstRow: number };
 function makeStore(
   file: GgufFile,
   architectureName: string,
-  { layers, hasPairedRows = false }: Architecture,
+  { hasPairedRows = false }: Architecture,
   config: ModelConfig,
 ): WeightStore {
   const tensors = new Map<string, WeightInfo>();
@@ -284,18 +284,14 @@ function makeStore(
     },
     int8Rows: () => null,
     groups(name) {
-      const { source, firstRow } = places.get(name) ?? {};
-      const tensor = file.tensors.get(source ?? '');
-      // Outside of the layers are tables, which are looked up row by row; a part of a matrix has rows of its own.
-      if (!tensor || firstRow !== 0 || !name.startsWith(`${layers}.`) || tensors.get(name)?.shape !== tensor.shape)
-        return null;
+      const { source, firstRow } = places.get(name) ?? { source: name, firstRow: 0 };
+      const [tensor, info] = [file.tensors.get(source), tensors.get(name)];
+      if (!tensor || info?.shape.length !== 2 || !isBlockFormat(info.format)) return null;
       const paired = pairedHeads(name);
-      const size = paired === null ? 0 : (tensor.shape[0] ?? 0) / paired;
-      return groupsOfBlocks(
-        tensor,
-        () => file.readBytes(tensor),
-        (row) => (size === 0 ? row : unpairedRow(row, size)),
-      );
+      const size = paired === null ? 0 : (info.shape[0] ?? 0) / paired;
+      const blocks = file.readBytes(tensor).subarray((firstRow * tensor.byteLength) / (tensor.shape[0] ?? 1));
+      const isPaired = size > 0 && Number.isInteger(size / 2);
+      return groupsOfBlocks(info.format, blocks, info.shape, (row) => (isPaired ? unpairedRow(row, size) : row));
     },
     close: () => file.close(),
   };

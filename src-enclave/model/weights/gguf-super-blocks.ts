@@ -3,114 +3,101 @@
 // Layouts as in https://github.com/ggml-org/ggml/blob/master/src/ggml-common.h
 
 import { halfAt } from '../../base/half-floats.ts';
+import type { WeightGroups } from '../../engine/weight-groups.ts';
 
 /** What the 4-bit codes of IQ4_NL and IQ4_XS stand for. */
 export const IQ4_VALUES = Int8Array.of(-127, -104, -83, -65, -49, -35, -22, -10, 1, 13, 25, 38, 53, 69, 89, 113);
 
 /** Scales (nibbles low) and minimums (high) of 16 groups, 2-bit quants in planes of 32 bytes, scale, scale of minimums. */
-export function dequantiseQ2K(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 256, at += 84) {
-    const scale = halfAt(blocks, at + 80);
-    const minimum = halfAt(blocks, at + 82);
-    for (let group = 0; group < 16; group += 1) {
-      const both = blocks[at + group] ?? 0;
-      const groupScale = scale * (both & 15);
-      const groupMinimum = minimum * (both >> 4);
-      const from = at + 16 + planeOf(group);
-      const shift = 2 * ((group >> 1) & 3);
-      for (let i = 0; i < 16; i += 1)
-        target[out + 16 * group + i] = groupScale * (((blocks[from + i] ?? 0) >> shift) & 3) - groupMinimum;
-    }
+export function readQ2K(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
+  const scale = halfAt(blocks, at + 80);
+  const minimum = halfAt(blocks, at + 82);
+  for (let group = 0; group < 16; group += 1) {
+    const both = blocks[at + group] ?? 0;
+    scales[out / 16 + group] = scale * (both & 15);
+    minimums[out / 16 + group] = minimum * (both >> 4);
+    const from = at + 16 + planeOf(group);
+    const shift = 2 * ((group >> 1) & 3);
+    for (let i = 0; i < 16; i += 1) steps[out + 16 * group + i] = ((blocks[from + i] ?? 0) >> shift) & 3;
   }
 }
 
 /** High bits (a clear one takes 4 off), 2-bit quants, 16 scales of 6 bits less 32, scale. */
-export function dequantiseQ3K(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 256, at += 110) {
-    const scale = halfAt(blocks, at + 108);
-    for (let group = 0; group < 16; group += 1) {
-      const low = ((blocks[at + 96 + (group & 7)] ?? 0) >> (4 * (group >> 3))) & 15;
-      const high = ((blocks[at + 104 + (group & 3)] ?? 0) >> (2 * (group >> 2))) & 3;
-      const groupScale = scale * ((low | (high << 4)) - 32);
-      const from = at + 32 + planeOf(group);
-      const highFrom = at + 16 * (group & 1);
-      const shift = 2 * ((group >> 1) & 3);
-      const highShift = group >> 1;
-      for (let i = 0; i < 16; i += 1) {
-        const below = (((blocks[highFrom + i] ?? 0) >> highShift) & 1) === 0 ? 4 : 0;
-        target[out + 16 * group + i] = groupScale * ((((blocks[from + i] ?? 0) >> shift) & 3) - below);
-      }
+export function readQ3K(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  const scale = halfAt(blocks, at + 108);
+  for (let group = 0; group < 16; group += 1) {
+    const low = ((blocks[at + 96 + (group & 7)] ?? 0) >> (4 * (group >> 3))) & 15;
+    const high = ((blocks[at + 104 + (group & 3)] ?? 0) >> (2 * (group >> 2))) & 3;
+    scales[out / 16 + group] = scale * ((low | (high << 4)) - 32);
+    const from = at + 32 + planeOf(group);
+    const highFrom = at + 16 * (group & 1);
+    const shift = 2 * ((group >> 1) & 3);
+    const highShift = group >> 1;
+    for (let i = 0; i < 16; i += 1) {
+      const below = (((blocks[highFrom + i] ?? 0) >> highShift) & 1) === 0 ? 4 : 0;
+      steps[out + 16 * group + i] = (((blocks[from + i] ?? 0) >> shift) & 3) - below;
     }
   }
 }
 
 /** Scale, scale of minimums, 8 scales and minimums of 6 bits, nibbles in planes of 32 bytes. */
-export function dequantiseQ4K(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 256, at += 144) {
-    const scale = halfAt(blocks, at);
-    const minimum = halfAt(blocks, at + 2);
-    for (let group = 0; group < 8; group += 1) {
-      const groupScale = scale * sixBitScale(blocks, at + 4, group);
-      const groupMinimum = minimum * sixBitMinimum(blocks, at + 4, group);
-      const from = at + 16 + 32 * (group >> 1);
-      const shift = 4 * (group & 1);
-      for (let i = 0; i < 32; i += 1)
-        target[out + 32 * group + i] = groupScale * (((blocks[from + i] ?? 0) >> shift) & 15) - groupMinimum;
-    }
+export function readQ4K(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
+  const scale = halfAt(blocks, at);
+  const minimum = halfAt(blocks, at + 2);
+  for (let group = 0; group < 8; group += 1) {
+    scales[out / 32 + group] = scale * sixBitScale(blocks, at + 4, group);
+    minimums[out / 32 + group] = minimum * sixBitMinimum(blocks, at + 4, group);
+    const from = at + 16 + 32 * (group >> 1);
+    const shift = 4 * (group & 1);
+    for (let i = 0; i < 32; i += 1) steps[out + 32 * group + i] = ((blocks[from + i] ?? 0) >> shift) & 15;
   }
 }
 
 /** As Q4_K, with the fifth bits (group g in bit g of 32 bytes) before the nibbles. */
-export function dequantiseQ5K(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 256, at += 176) {
-    const scale = halfAt(blocks, at);
-    const minimum = halfAt(blocks, at + 2);
-    for (let group = 0; group < 8; group += 1) {
-      const groupScale = scale * sixBitScale(blocks, at + 4, group);
-      const groupMinimum = minimum * sixBitMinimum(blocks, at + 4, group);
-      const from = at + 48 + 32 * (group >> 1);
-      const shift = 4 * (group & 1);
-      for (let i = 0; i < 32; i += 1) {
-        const high = ((blocks[at + 16 + i] ?? 0) >> group) & 1;
-        const quant = (((blocks[from + i] ?? 0) >> shift) & 15) | (high << 4);
-        target[out + 32 * group + i] = groupScale * quant - groupMinimum;
-      }
+export function readQ5K(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
+  const scale = halfAt(blocks, at);
+  const minimum = halfAt(blocks, at + 2);
+  for (let group = 0; group < 8; group += 1) {
+    scales[out / 32 + group] = scale * sixBitScale(blocks, at + 4, group);
+    minimums[out / 32 + group] = minimum * sixBitMinimum(blocks, at + 4, group);
+    const from = at + 48 + 32 * (group >> 1);
+    const shift = 4 * (group & 1);
+    for (let i = 0; i < 32; i += 1) {
+      const high = ((blocks[at + 16 + i] ?? 0) >> group) & 1;
+      const quant = (((blocks[from + i] ?? 0) >> shift) & 15) | (high << 4);
+      steps[out + 32 * group + i] = quant;
     }
   }
 }
 
 /** Low nibbles in planes of 64 bytes, two high bits in planes of 32, 16 signed scales, scale. */
-export function dequantiseQ6K(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 256, at += 210) {
-    const scale = halfAt(blocks, at + 208);
-    for (let group = 0; group < 16; group += 1) {
-      const groupScale = scale * (((blocks[at + 192 + group] ?? 0) << 24) >> 24);
-      const from = at + 64 * (group >> 3) + 16 * (group & 3);
-      const shift = 4 * ((group >> 2) & 1);
-      const highFrom = at + 128 + planeOf(group);
-      const highShift = 2 * ((group >> 1) & 3);
-      for (let i = 0; i < 16; i += 1) {
-        const low = ((blocks[from + i] ?? 0) >> shift) & 15;
-        const high = ((blocks[highFrom + i] ?? 0) >> highShift) & 3;
-        target[out + 16 * group + i] = groupScale * ((low | (high << 4)) - 32);
-      }
+export function readQ6K(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  const scale = halfAt(blocks, at + 208);
+  for (let group = 0; group < 16; group += 1) {
+    scales[out / 16 + group] = scale * (((blocks[at + 192 + group] ?? 0) << 24) >> 24);
+    const from = at + 64 * (group >> 3) + 16 * (group & 3);
+    const shift = 4 * ((group >> 2) & 1);
+    const highFrom = at + 128 + planeOf(group);
+    const highShift = 2 * ((group >> 1) & 3);
+    for (let i = 0; i < 16; i += 1) {
+      const low = ((blocks[from + i] ?? 0) >> shift) & 15;
+      const high = ((blocks[highFrom + i] ?? 0) >> highShift) & 3;
+      steps[out + 16 * group + i] = (low | (high << 4)) - 32;
     }
   }
 }
 
 /** Scale, 8 scales of 6 bits less 32 (high bits in 2 bytes, low ones in 4), codes in planes of 16 bytes. */
-export function dequantiseIq4Xs(blocks: Uint8Array, target: Float32Array): void {
-  for (let out = 0, at = 0; out < target.length; out += 256, at += 136) {
-    const scale = halfAt(blocks, at);
-    for (let group = 0; group < 8; group += 1) {
-      const low = ((blocks[at + 4 + (group >> 1)] ?? 0) >> (4 * (group & 1))) & 15;
-      const high = ((blocks[at + 2 + (group >> 2)] ?? 0) >> (2 * (group & 3))) & 3;
-      const groupScale = scale * ((low | (high << 4)) - 32);
-      for (let i = 0; i < 16; i += 1) {
-        const pair = blocks[at + 8 + 16 * group + i] ?? 0;
-        target[out + 32 * group + i] = groupScale * (IQ4_VALUES[pair & 15] ?? 0);
-        target[out + 32 * group + 16 + i] = groupScale * (IQ4_VALUES[pair >> 4] ?? 0);
-      }
+export function readIq4Xs(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
+  const scale = halfAt(blocks, at);
+  for (let group = 0; group < 8; group += 1) {
+    const low = ((blocks[at + 4 + (group >> 1)] ?? 0) >> (4 * (group & 1))) & 15;
+    const high = ((blocks[at + 2 + (group >> 2)] ?? 0) >> (2 * (group & 3))) & 3;
+    scales[out / 32 + group] = scale * ((low | (high << 4)) - 32);
+    for (let i = 0; i < 16; i += 1) {
+      const pair = blocks[at + 8 + 16 * group + i] ?? 0;
+      steps[out + 32 * group + i] = IQ4_VALUES[pair & 15] ?? 0;
+      steps[out + 32 * group + 16 + i] = IQ4_VALUES[pair >> 4] ?? 0;
     }
   }
 }

@@ -2,7 +2,13 @@
 // row by row (embeddings) becomes int8 rows; vectors stay as they are.
 
 import { elementCount } from '../../base/named-tensors.ts';
-import { dequantiseGroups, fitsGroups, quantiseGroups, type WeightGroups } from '../../engine/weight-groups.ts';
+import {
+  dequantiseGroups,
+  fitsGroups,
+  int4Grouping,
+  quantiseGroups,
+  type WeightGroups,
+} from '../../engine/weight-groups.ts';
 import { allocateFloats } from './float-buffer.ts';
 import { withInt8Rows } from './int8-store.ts';
 import type { WeightInfo, WeightStore } from './weight-store.ts';
@@ -20,7 +26,9 @@ export function withInt4Groups(store: WeightStore, linears: ReadonlySet<string>)
   const groups = (name: string): WeightGroups | null => {
     if (!isGrouped(name)) return null;
     const stored = store.groups?.(name) ?? null;
-    return stored?.bits === 4 ? stored : quantiseGroups(store.read(name), tensors.get(name)?.shape[0] ?? 0);
+    return stored?.grouping === int4Grouping
+      ? stored
+      : quantiseGroups(store.read(name), tensors.get(name)?.shape[0] ?? 0);
   };
   return {
     tensors,
@@ -31,7 +39,7 @@ export function withInt4Groups(store: WeightStore, linears: ReadonlySet<string>)
       const shape = tensors.get(name)?.shape ?? [];
       if (found === null) return others.read(name, shared);
       const values = allocateFloats(elementCount(shape), shared);
-      dequantiseGroups(found, shape[0] ?? 0, values);
+      dequantiseGroups(found, values);
       return values;
     },
     close: () => store.close(),

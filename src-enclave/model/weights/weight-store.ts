@@ -29,7 +29,7 @@ export interface WeightStore {
   read(name: string, shared?: boolean): Float32Array;
   /** The stored integers and scales of a tensor of format INT8_ROWS, over shared memory; null for other formats. */
   int8Rows(name: string): Int8Rows | null;
-  /** The same for a matrix that is stored in groups; absent where none is. */
+  /** A matrix that is stored in groups, in memory that is the caller's alone; absent where none is. */
   readonly groups?: (name: string) => WeightGroups | null;
   close(): void;
 }

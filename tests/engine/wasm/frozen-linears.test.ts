@@ -8,6 +8,8 @@ import { layOutParameters } from '../../../src-enclave/engine/parameter-layout.t
 import { ReferenceExecutor } from '../../../src-enclave/engine/reference/reference-executor.ts';
 import { relativeDistance } from '../../../src-enclave/engine/relative-distance.ts';
 import { WasmExecutor } from '../../../src-enclave/engine/wasm/wasm-executor.ts';
+import { dequantiseGroups, emptyGroups, type WeightGroups } from '../../../src-enclave/engine/weight-groups.ts';
+import { groupingOf, type BlockFormat } from '../../../src-enclave/model/weights/gguf-blocks.ts';
 import { Graph, type Tensor } from '../../../src-enclave/tensor/graph.ts';
 import { operators, type Operators } from '../../../src-enclave/tensor/operators.ts';
 import { noise, noWeights } from '../../support/programs.ts';
@@ -19,8 +21,27 @@ const numbers = (length: number, from = 0): Float32Array =>
   new Float32Array(length).map((_, i) => noise(from + i) - 0.5);
 const holding = (matrix: Float32Array): WeightSource => ({ ...noWeights, read: () => matrix });
 
-function opened(weights: WeightSource, threads = 1): Executor {
-  const executor = new WasmExecutor(weights, { threads });
+/** Any steps and scales, in a matrix for each name. */
+function inGroups(format: BlockFormat, values: number): WeightSource {
+  const grouping = groupingOf(format);
+  const groups = (name: string): WeightGroups => {
+    const made = emptyGroups(grouping, values);
+    const { least, most, hasMinimums } = grouping;
+    for (let i = 0; i < values; i++) made.steps[i] = least + Math.floor(noise(i + name.length) * (most - least + 1));
+    made.scales.set(numbers(made.scales.length, 3));
+    if (hasMinimums) made.minimums.set(made.scales.map((scale, i) => scale * most * noise(i + 5)));
+    return made;
+  };
+  const read = (name: string): Float32Array => {
+    const floats = new Float32Array(values);
+    dequantiseGroups(groups(name), floats);
+    return floats;
+  };
+  return { ...noWeights, groups, read };
+}
+
+function opened(weights: WeightSource, threads = 1, bankBytes?: number): Executor {
+  const executor = new WasmExecutor(weights, { threads, bankBytes });
   onTestFinished(async () => await executor.dispose());
   return executor;
 }
@@ -63,6 +84,54 @@ it.each([
     expect(relativeDistance(await linear(executor, ...given), await linear(reference, ...given))).toBeLessThan(
       tolerance,
     );
+  }
+});
+
+it.each(['Q2_K', 'Q4_0', 'Q5_1', 'Q6_K', 'Q8_0'] as const)(
+  'a matrix in %s is multiplied with few rows and many, forth and back',
+  async (format) => {
+    const shape = [37, 800] as const;
+    const weights = inGroups(format, shape[0] * shape[1]);
+    const [executor, reference] = [opened(weights), new ReferenceExecutor(weights)];
+    for (const [rows, transposed] of [
+      [3, false],
+      [17, false],
+      [2, true],
+    ] as const) {
+      const given = [numbers(rows * shape[transposed ? 0 : 1], 7), shape, transposed] as const;
+      expect(relativeDistance(await linear(executor, ...given), await linear(reference, ...given))).toBeLessThan(
+        tolerance,
+      );
+    }
+  },
+);
+
+it('holds matrices in as many memories as they need, and looks up their rows', async () => {
+  const shape = [1000, 768] as const;
+  const weights = inGroups('Q4_K', shape[0] * shape[1]);
+  const ofBoth = async (executor: Executor): Promise<Float32Array> =>
+    await computed(executor, Int32Array.of(999, 0, 17), (op, graph) => {
+      const [first, second] = [graph.weight('w', shape), graph.weight('other', shape)];
+      const rows = op.gather(second, graph.input('x', [3], 'int32'));
+      return op.frozenLinear(op.frozenLinearTransposed(op.frozenLinear(rows, first), second), second);
+    });
+  const inTwo = await ofBoth(opened(weights, 3, 500_000));
+  expect(inTwo).toEqual(await ofBoth(opened(weights)));
+  expect(relativeDistance(inTwo, await ofBoth(new ReferenceExecutor(weights)))).toBeLessThan(2 * tolerance);
+});
+
+it('no sum overflows where every step of a group is as large as it can be', async () => {
+  const groups = emptyGroups(groupingOf('Q8_0'), 768 * 768);
+  groups.steps.fill(-128);
+  groups.scales.fill(1 / 128);
+  const executor = opened({ ...noWeights, groups: () => groups });
+  for (const [rows, transposed] of [
+    [1, false],
+    [17, false],
+    [1, true],
+  ] as const) {
+    const [sum = 0] = await linear(executor, new Float32Array(rows * 768).fill(1), [768, 768], transposed);
+    expect(sum / 768).toBeCloseTo(-1, 2);
   }
 });
 

@@ -146,7 +146,7 @@ describe('GGUF files of the family', () => {
 it.each([
   ['Q4_0', 2, 18],
   ['Q8_0', 8, 34],
-])('linears in %s blocks are held as they are, rows in their places', (_, typeId, blockBytes) => {
+])('matrices in %s blocks are held as they are, rows in their places', (_, typeId, blockBytes) => {
   const sizes = { embedding_length: 64, block_count: 1, feed_forward_length: 64, context_length: 32 };
   const heads = { 'attention.head_count': 2, 'attention.head_count_kv': 1 };
   const blocks = (rows: number): GgufTensorContent => {
@@ -174,10 +174,10 @@ it.each([
   );
   const { weights } = checkpoint;
   const grouped = [...weights.tensors.values()].filter(({ name }) => weights.groups?.(name));
-  expect(grouped).toHaveLength(7);
+  expect(grouped).toHaveLength(8);
   for (const { name, shape } of grouped) {
     const found = new Float32Array((shape[0] ?? 0) * 64);
-    dequantiseGroups(expectDefined(weights.groups?.(name), name), shape[0] ?? 0, found);
+    dequantiseGroups(expectDefined(weights.groups?.(name), name), found);
     expect(found, name).toEqual(weights.read(name));
   }
   checkpoint.close();

@@ -2,12 +2,14 @@
 
 import { setFlagsFromString } from 'node:v8';
 import wabt from 'wabt';
+import { directKernel, type DirectProduct } from './direct-kernel.ts';
 import { panelKernel, type PanelCopy } from './panel-kernel.ts';
 import { productKernel, type PanelProduct } from './product-kernel.ts';
 import type { RowFormula } from './row-formula.ts';
 import { rowKernel } from './row-kernel.ts';
+import { wideningKernel, type Widening } from './widening-kernel.ts';
 
-export type KernelDesign = RowFormula | PanelProduct | PanelCopy;
+export type KernelDesign = RowFormula | PanelProduct | PanelCopy | Widening | DirectProduct;
 export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
 
 /**
@@ -24,14 +26,19 @@ function widenVectors(): void {
 
 function textOf(design: KernelDesign): string {
   if (design.kind === 'rows') return rowKernel(design);
+  if (design.kind === 'widening') return wideningKernel(design);
+  if (design.kind === 'direct') return directKernel(design);
   return design.kind === 'product' ? productKernel(design) : panelKernel(design);
 }
+
+/** The assembler knows the last, though its types do not. */
+const features = { threads: true, relaxed_simd: true, multi_memory: true };
 
 export async function openCompiler(): Promise<CompileKernel> {
   const assembler = await wabt();
   widenVectors();
   return (design) => {
-    const parsed = assembler.parseWat(design.kind, textOf(design), { threads: true, relaxed_simd: true });
+    const parsed = assembler.parseWat(design.kind, textOf(design), features);
     try {
       return new WebAssembly.Module(parsed.toBinary({}).buffer.slice());
     } finally {

@@ -1,4 +1,4 @@
-// Copies a piece of a product's right side into panels, so that one copy of a matrix serves the forward and the backward pass.
+// Copies a piece of a product's right side into panels, where that is no frozen matrix (widening-kernel.ts).
 // Arguments: words of the sum, columns, the piece's address and stride, that of the panels and the bytes of each.
 // It reads up to `rowsBeyond` rows too many, and fills panels up to a multiple of four words.
 
@@ -15,7 +15,8 @@ export type PanelCopy = {
 
 export const rowsBeyond = 3;
 
-const partsOf = (name: string, size: number): string => `(i32.div_u ${plus(get(name), int(size - 1))} ${int(size)})`;
+export const partsOf = (name: string, size: number): string =>
+  `(i32.div_u ${plus(get(name), int(size - 1))} ${int(size)})`;
 
 /** Pieces of `bytes` of two vectors in turn, from their lower or upper half. */
 function interleaved(a: string, b: string, bytes: number, half: number): string {

@@ -20,6 +20,7 @@ export class KernelWriter {
   /** Made once, before all loops: V8 does not move them out. */
   readonly #constants = new Map<string, string>();
   readonly #lines: string[] = [];
+  #readsBank = false;
 
   /** The next argument. */
   parameter(name: string, type: LocalType = 'i32'): string {
@@ -124,6 +125,12 @@ export class KernelWriter {
     return this.apply('f32x4.convert_i32x4_s', integers);
   }
 
+  /** From the second memory, where frozen matrices lie. */
+  loadHeld(address: string, offset = 0): Vector {
+    this.#readsBank = true;
+    return this.vector((half) => `(v128.load $bank offset=${offset + 16 * half} ${address})`);
+  }
+
   /** One word in every lane. */
   loadWord(address: string, offset = 0): Vector {
     return this.twice(`(v128.load32_splat offset=${offset} ${address})`);
@@ -158,6 +165,7 @@ export class KernelWriter {
   text(): string {
     return `(module
       (import "Runner" "memory" (memory 1 65536 shared))
+      ${this.#readsBank ? '(import "Runner" "bank" (memory $bank 1 65536 shared))' : ''}
       (import "Runner" "log" (func $log (param f32) (result f32)))
       (func (export "run") ${this.#parameters.join(' ')} ${this.#locals.join(' ')}
         ${[...this.#constants].map(([expression, local]) => setting(local, expression)).join('\n')}

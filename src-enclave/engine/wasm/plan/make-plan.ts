@@ -4,8 +4,10 @@ import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
+import type { HeldMatrix } from '../packed-matrix.ts';
 import { drawsTogether, elementBytes, lineBytes } from '../sizes.ts';
 import { layOutArena, rowBytesOf } from './arena.ts';
+import { directStep, unpackStep } from './matrix-steps.ts';
 import { productStep } from './product-step.ts';
 import { rowStep } from './row-step.ts';
 import type { Plan, PlannedStep, Planning, Step } from './steps.ts';
@@ -19,7 +21,9 @@ function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
     case 'given':
       return [];
     case 'product':
-      return [productStep(planning, value)];
+      return [directStep(planning, value) ?? productStep(planning, value)];
+    case 'unpacked':
+      return alone(unpackStep(planning, value));
     case 'draws': {
       const count = elementCount(value.shape);
       return alone({ kind: 'draws', tasks: Math.ceil(count / drawsTogether), result, site: value.site, count });
@@ -44,8 +48,16 @@ function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
   }
 }
 
-/** @param results Dense. */
-export function makePlan(values: Values, results: readonly Value[], threads: number): Plan {
+/**
+ * @param results Dense.
+ * @param matrices The frozen ones, by their names.
+ */
+export function makePlan(
+  values: Values,
+  results: readonly Value[],
+  threads: number,
+  matrices: ReadonlyMap<string, HeldMatrix> = new Map(),
+): Plan {
   const stored = storedValues(values.all, results);
   const buffers = new Map(stored.map((value, buffer) => [value, buffer]));
   const kernels: KernelDesign[] = [];
@@ -62,6 +74,11 @@ export function makePlan(values: Values, results: readonly Value[], threads: num
         offset: offset * bytes,
         strides: value.kind === 'narrowed' ? [rowBytesOf(value), 0] : strides.map((stride) => stride * bytes),
       };
+    },
+    held: (value) => {
+      const { whole } = windowOf(value);
+      if (whole.kind !== 'given' || whole.source.kind !== 'weight' || whole.source.part !== 'integers') return null;
+      return expectDefined(matrices.get(whole.source.name), whole.source.name);
     },
     kernel: (design) => {
       const key = JSON.stringify(design);

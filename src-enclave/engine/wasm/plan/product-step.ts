@@ -5,7 +5,8 @@ import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
 import { rowsBeyond } from '../kernels/panel-kernel.ts';
 import type { Sums } from '../kernels/product-kernel.ts';
-import { blocksOf, elementBytes, lineBytes, panelColumns } from '../sizes.ts';
+import { panelBytesOf, stretchBytesOf, type HeldMatrix } from '../packed-matrix.ts';
+import { blocksOf, elementBytes, lineBytes, panelColumns, stretchColumns } from '../sizes.ts';
 import { mostTasks, piecesOf, type Cut, type PlannedStep, type Planning, type Rows } from './steps.ts';
 import { elementOf, inputOf, widthOf, windowOf, type Value, type ValueOf } from './values.ts';
 
@@ -19,15 +20,22 @@ const leastWork = 2 ** 18;
 const cutInto = (size: number, pieces: number, step: number): Cut => ({ size, piece: roundUp(size / pieces, step) });
 
 /** Tiles that the threads can share evenly. */
-function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut) {
-  const widest = Math.max(1, Math.floor(mostPanelBytes / (words.piece * lineBytes))) * panelColumns;
+function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut, step: number) {
+  const widest = Math.max(1, Math.floor(mostPanelBytes / (4 * words.piece * step))) * step;
   let [down, across] = [Math.max(1, Math.round(rows / usualRows)), Math.ceil(columns / widest)];
   const isEven = (count: number): boolean =>
     threads === 1 || count >= 8 * threads || (count % threads === 0 && count >= 2 * threads);
   while (!isEven(matrices * down * across) && rows * columns * words.size > leastWork * down * across)
     if (rows / down > (8 * columns) / across || columns / across < 2 * panelColumns) down++;
     else across++;
-  return { rows: cutInto(rows, down, 8), columns: cutInto(columns, across, panelColumns) };
+  return { rows: cutInto(rows, down, 8), columns: cutInto(columns, across, step) };
+}
+
+/** Where the pieces of a frozen matrix lie. Forward its rows are the product's columns, backward the terms of its sums. */
+function heldStrides(matrix: HeldMatrix, isForward: boolean, terms: number) {
+  const stride = panelBytesOf(matrix);
+  const [ofRow, ofColumn] = [stride / panelColumns, stretchBytesOf(matrix.packing) / stretchColumns];
+  return { stride, columnStride: isForward ? ofRow : ofColumn, pieceStride: terms * (isForward ? ofColumn : ofRow) };
 }
 
 function sumsOf(left: Value, hasScales: boolean): Sums {
@@ -54,7 +62,16 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
   const termsInWord = blocks ? 2 : 1;
   const isByColumns = b.columnStride !== elementBytes[element];
   const stride = isByColumns ? b.columnStride : b.stride;
-  const { rows, columns } = tiles(planning.threads, elementCount(outer), shape.at(-2) ?? 1, widthOf(value), words);
+  const held = planning.held(right);
+  const step = held && !hasScales ? stretchColumns : panelColumns;
+  const { rows, columns } = tiles(
+    planning.threads,
+    elementCount(outer),
+    shape.at(-2) ?? 1,
+    widthOf(value),
+    words,
+    step,
+  );
   // One line more keeps the panels from beginning in the same set of a cache.
   const panelBytes = (words.piece + 1) * lineBytes;
   planning.needScratch(Math.max((columns.piece / panelColumns) * panelBytes, rowsBeyond * stride + lineBytes));
@@ -77,7 +94,11 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
       tasks: Math.min(allTiles, mostTasks(planning)),
       tiles: allTiles,
       kernels: [
-        planning.kernel({ kind: 'panels', from: isByColumns ? 'columns' : 'rows', element }),
+        planning.kernel(
+          held
+            ? { kind: 'widening', packing: held.packing, bank: held.bank, isForward: hasScales }
+            : { kind: 'panels', from: isByColumns ? 'columns' : 'rows', element },
+        ),
         kernelFor(Math.min(columns.size, panelColumns)),
         kernelFor(columns.size % panelColumns || panelColumns),
       ],
@@ -88,7 +109,12 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
       panelBytes,
       factor,
       left: { ...a, pieceStride: blocks?.bytes ?? words.piece * a.columnStride },
-      right: { ...b, stride, pieceStride: words.piece * termsInWord * b.stride },
+      right: {
+        ...b,
+        stride,
+        pieceStride: words.piece * termsInWord * b.stride,
+        ...(held && heldStrides(held, hasScales, 2 * words.piece)),
+      },
       result: matrix(value),
       addend: addend ? matrix(addend, shape.slice(-2)) : null,
       scales: hasScales ? planning.locate(inputOf(value, 2)) : null,

@@ -2,6 +2,7 @@
 // Kernels and buffers are named by their places in the plan. Offsets and strides are bytes.
 
 import type { KernelDesign } from '../kernels/compile.ts';
+import type { HeldMatrix } from '../packed-matrix.ts';
 import type { Source, Value } from './values.ts';
 
 export type Place = { readonly buffer: number; readonly offset: number };
@@ -42,6 +43,27 @@ export type ProductStep = {
   readonly scales: Place | null;
 };
 
+/** A few rows times a frozen matrix as it lies. */
+export type DirectStep = {
+  readonly kind: 'direct';
+  /** For whole panels, and for the columns that are left over. */
+  readonly kernels: readonly [whole: number, rest: number];
+  readonly columns: number;
+  readonly left: Place;
+  /** With the bytes of each of its panels. */
+  readonly matrix: Place & { readonly stride: number };
+  readonly scales: Place;
+  readonly result: Rows;
+  readonly addend: Rows | null;
+};
+
+export type UnpackStep = {
+  readonly kind: 'unpack';
+  readonly matrix: Place & HeldMatrix;
+  readonly ids: Place & { readonly count: number };
+  readonly result: Place;
+};
+
 export type ScatterStep = {
   readonly kind: 'scatter';
   readonly result: Place & { readonly rows: number };
@@ -57,7 +79,9 @@ export type DrawStep = {
   readonly count: number;
 };
 
-export type Step = (RowStep | ProductStep | ScatterStep | DrawStep) & { readonly tasks: number };
+export type Step = (RowStep | ProductStep | DirectStep | UnpackStep | ScatterStep | DrawStep) & {
+  readonly tasks: number;
+};
 
 export type Plan = {
   readonly kernels: readonly KernelDesign[];
@@ -76,6 +100,8 @@ export type Planning = {
   readonly isStored: (value: Value) => boolean;
   /** Of a stored value or a view, broadcast to `shape`. */
   readonly locate: (value: Value, shape?: readonly number[]) => Place & { readonly strides: readonly number[] };
+  /** How a value lies that is a frozen matrix's integers, or a view of them; null for all others. */
+  readonly held: (value: Value) => HeldMatrix | null;
   readonly kernel: (design: KernelDesign) => number;
   readonly needScratch: (bytes: number) => void;
 };

@@ -46,9 +46,10 @@ class Translation {
     };
   }
 
-  /** The rows that `pick` takes. Of what is held in fewer bits, only they are made float32. */
-  #rowsOf(tensor: Tensor, pick: (table: Value) => Value): Value {
+  /** The rows that `ids` name, or all. Of what is held in fewer bits, only they are made float32. */
+  #rowsOf(tensor: Tensor, ids?: Value): Value {
     const { values } = this;
+    const pick = (table: Value): Value => (ids ? values.lookup(table, ids) : table);
     const [{ operation }, { shape }] = [tensor.node, tensor];
     if (operation.kind === 'dropoutMask') {
       const threshold = dropoutThreshold(operation.rate);
@@ -60,7 +61,14 @@ class Translation {
     if (shape.length !== 2 || elementCount(shape) < smallestHeldMatrix)
       return pick(values.given({ kind: 'weight', name: operation.name, part: 'floats' }, shape));
     const { integers, scales } = this.#matrix(operation);
-    return values.map('mul', pick(integers), pick(values.reshape(scales, [...scales.shape, 1])));
+    const all = (): Int32Array => Int32Array.from({ length: shape[0] ?? 0 }, (_, row) => row);
+    const rows = values.dense(ids ?? values.given({ kind: 'table', values: all() }, scales.shape));
+    const unpacked = values.add({
+      kind: 'unpacked',
+      shape: [...rows.shape, widthOf(integers)],
+      inputs: [integers, rows],
+    });
+    return values.map('mul', unpacked, pick(values.reshape(scales, [...scales.shape, 1])));
   }
 
   #round(rows: Value): Value {
@@ -127,10 +135,10 @@ class Translation {
       }
       case 'weight':
       case 'dropoutMask':
-        return this.#rowsOf(result, (all) => all);
+        return this.#rowsOf(result);
       case 'gather':
       case 'selectRows':
-        return this.#rowsOf(tensor(0), (table) => values.lookup(table, input(1)));
+        return this.#rowsOf(tensor(0), input(1));
       case 'scatterAddRows':
         return values.add({ kind: 'scatter', shape, inputs: inputs().map((one) => values.dense(one)) });
       case 'add':

@@ -32,6 +32,8 @@ export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] }
   | { readonly kind: 'sum' | 'max' }
   /** (table [rows, width], ids […, 1]) */
   | { readonly kind: 'lookup' }
+  /** (a frozen matrix's integers, ids […]): its rows, still to be multiplied with their scales. */
+  | { readonly kind: 'unpacked' }
   /** (ids [n], rows [n, width]) */
   | { readonly kind: 'scatter' }
   | { readonly kind: 'joined'; readonly axis: number }

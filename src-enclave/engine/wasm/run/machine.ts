@@ -1,5 +1,6 @@
-// Runs plans on this thread, which it blocks, and on helpers. They share one memory: first what is kept, then the arena of whichever plan
-// runs, then each thread's scratch. It grows to the largest plan and is given back with the threads.
+// Runs plans on this thread, which it blocks, and on helpers. They share one memory: first vectors and scales, then the arena of
+// whichever plan runs, then each thread's scratch. It grows to the largest plan and is given back with the threads. Frozen matrices lie
+// in further memories, the banks: as many as they need.
 
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -9,16 +10,24 @@ import { roundUp } from '../../../base/round-up.ts';
 import type { RunInputs } from '../../executor.ts';
 import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
 import type { Plan } from '../plan/steps.ts';
-import type { Source } from '../plan/values.ts';
 import { lineBytes, zerosAddress } from '../sizes.ts';
 import { hasFailed, Runner, startProgress, type Order } from './runner.ts';
-
-type WeightPart = Extract<Source, { kind: 'weight' }>['part'];
 
 const pageBytes = 65_536;
 /** One less than there could be, so that no address is 2³². */
 const mostPages = 65_535;
 const helperFile = ownModule(import.meta.url, './helper.ts', 'wasm-helper');
+
+const newMemory = (): WebAssembly.Memory => new WebAssembly.Memory({ initial: 1, maximum: mostPages, shared: true });
+
+/** @throws RangeError beyond what WebAssembly can address. */
+function reach(memory: WebAssembly.Memory, end: number): ArrayBufferLike {
+  const pages = Math.ceil(end / pageBytes);
+  if (pages > mostPages) throw new RangeError('a step needs more than the 4 GB that int16 has for it');
+  const missing = pages - memory.buffer.byteLength / pageBytes;
+  if (missing > 0) memory.grow(missing);
+  return memory.buffer;
+}
 
 async function startHelper(memory: WebAssembly.Memory, thread: number): Promise<Worker> {
   const helper = new Worker(helperFile, {
@@ -40,6 +49,7 @@ export class Machine {
   readonly #kernels = new Map<string, number>();
   readonly #weights = new Map<string, number>();
   readonly #plans = new Map<number, Omit<Plan, 'kernels' | 'steps'>>();
+  readonly #banks: { readonly memory: WebAssembly.Memory; end: number }[] = [];
   #arena = zerosAddress + lineBytes;
 
   private constructor(memory: WebAssembly.Memory, helpers: readonly Worker[], compile: CompileKernel) {
@@ -50,7 +60,7 @@ export class Machine {
   }
 
   static async open(threads: number): Promise<Machine> {
-    const memory = new WebAssembly.Memory({ initial: 1, maximum: mostPages, shared: true });
+    const memory = newMemory();
     const starting = Array.from({ length: threads - 1 }, async (_, index) => await startHelper(memory, index + 1));
     const [compile, ...helpers] = await Promise.all([openCompiler(), ...starting]);
     return new Machine(memory, helpers, compile);
@@ -61,37 +71,34 @@ export class Machine {
     this.#runner.obey(order);
   }
 
-  /** @throws RangeError beyond what WebAssembly can address. */
-  #reach(end: number): ArrayBufferLike {
-    const pages = Math.ceil(end / pageBytes);
-    if (pages > mostPages) throw new RangeError('model and batch need more than the 4 GB that int16 can use');
-    const missing = pages - this.#memory.buffer.byteLength / pageBytes;
-    if (missing > 0) this.#memory.grow(missing);
-    return this.#memory.buffer;
-  }
-
-  #keep(name: string, part: WeightPart, bytes: number): readonly [ArrayBufferLike, number] {
-    const address = this.#arena;
-    const memory = this.#reach(address + bytes);
-    this.#weights.set(`${part} ${name}`, address);
-    this.#arena += roundUp(bytes, lineBytes);
-    return [memory, address];
-  }
-
   /** Room for a weight, which the caller fills. */
   keepFloats(name: string, part: 'floats' | 'scales', length: number): Float32Array {
-    return new Float32Array(...this.#keep(name, part, 4 * length), length);
+    const address = this.#arena;
+    const memory = reach(this.#memory, address + 4 * length);
+    this.#weights.set(`${part} ${name}`, address);
+    this.#arena += roundUp(4 * length, lineBytes);
+    return new Float32Array(memory, address, length);
   }
 
-  keepIntegers(name: string, length: number): Int16Array {
-    return new Int16Array(...this.#keep(name, 'integers', 2 * length), length);
+  /** Zeros for a packed matrix, which the caller fills. @param bankBytes Of a bank, unless one matrix has more. */
+  keepMatrix(name: string, bytes: number, bankBytes = mostPages * pageBytes) {
+    let last = this.#banks.at(-1);
+    if (last === undefined || last.end + bytes > bankBytes) {
+      last = { memory: newMemory(), end: 0 };
+      this.#banks.push(last);
+      this.#order({ kind: 'bank', memory: last.memory });
+    }
+    const words = new Int32Array(reach(last.memory, last.end + bytes), last.end, bytes / 4);
+    this.#weights.set(`integers ${name}`, last.end);
+    last.end += bytes;
+    return { bank: this.#banks.length - 1, words };
   }
 
   #kernel(design: KernelDesign): number {
     const key = JSON.stringify(design);
     const known = this.#kernels.get(key);
     if (known !== undefined) return known;
-    this.#order({ kind: 'kernel', module: this.#compile(design) });
+    this.#order({ kind: 'kernel', module: this.#compile(design), bank: 'bank' in design ? design.bank : 0 });
     return this.#kernels.set(key, this.#kernels.size).size - 1;
   }
 
@@ -112,7 +119,7 @@ export class Machine {
     const { buffers, results, arenaBytes, scratchBytes } = expectDefined(this.#plans.get(id), 'plan');
     const scratchOf = (thread: number): number => this.#arena + arenaBytes + thread * scratchBytes;
     const scratches = Array.from({ length: this.#helpers.length + 1 }, (_, thread) => scratchOf(thread));
-    const memory = this.#reach(scratchOf(scratches.length));
+    const memory = reach(this.#memory, scratchOf(scratches.length));
     const addresses = Uint32Array.from(buffers, ({ offset, source }) =>
       source?.kind === 'weight'
         ? expectDefined(this.#weights.get(`${source.part} ${source.name}`), source.name)

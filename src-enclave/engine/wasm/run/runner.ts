@@ -5,9 +5,10 @@ import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
 import { doTask, startOf, type Kernel, type Workplace } from './tasks.ts';
 
-/** Told to every thread. Kernels are numbered in the order in which they come. */
+/** Told to every thread. Kernels and banks are numbered in the order in which they come. */
 export type Order =
-  | { readonly kind: 'kernel'; readonly module: WebAssembly.Module }
+  | { readonly kind: 'kernel'; readonly module: WebAssembly.Module; readonly bank: number }
+  | { readonly kind: 'bank'; readonly memory: WebAssembly.Memory }
   | {
       readonly kind: 'plan';
       readonly plan: number;
@@ -78,6 +79,7 @@ const isKernel = (value: unknown): value is Kernel => typeof value === 'function
 export class Runner {
   readonly #memory: WebAssembly.Memory;
   readonly #thread: number;
+  readonly #banks: WebAssembly.Memory[] = [];
   readonly #kernels: Kernel[] = [];
   readonly #plans = new Map<number, { readonly steps: readonly Step[]; readonly kernels: readonly Kernel[] }>();
 
@@ -88,9 +90,12 @@ export class Runner {
 
   obey(order: Order): void {
     switch (order.kind) {
+      case 'bank':
+        this.#banks.push(order.memory);
+        return;
       case 'kernel': {
-        const { run } = new WebAssembly.Instance(order.module, { Runner: { memory: this.#memory, log: Math.log } })
-          .exports;
+        const imports = { memory: this.#memory, bank: this.#banks[order.bank] ?? this.#memory, log: Math.log };
+        const { run } = new WebAssembly.Instance(order.module, { Runner: imports }).exports;
         if (!isKernel(run)) throw new TypeError('a kernel exports run');
         this.#kernels.push(run);
         return;
@@ -108,7 +113,14 @@ export class Runner {
         const { addresses, dropout, scratches, progress } = order;
         const scratch = expectDefined(scratches[this.#thread], 'scratch');
         takePart(
-          { memory: this.#memory.buffer, kernels, addresses, scratch, dropout },
+          {
+            memory: this.#memory.buffer,
+            banks: this.#banks.map(({ buffer }) => buffer),
+            kernels,
+            addresses,
+            scratch,
+            dropout,
+          },
           steps,
           progress,
           this.#thread,

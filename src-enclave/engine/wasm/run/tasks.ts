@@ -3,8 +3,10 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { dropoutDraws } from '../../dropout.ts';
 import type { RunInputs } from '../../executor.ts';
+import { unpackRow } from '../packed-matrix.ts';
 import {
   piecesOf,
+  type DirectStep,
   type DrawStep,
   type Place,
   type ProductStep,
@@ -12,6 +14,7 @@ import {
   type RowStep,
   type ScatterStep,
   type Step,
+  type UnpackStep,
 } from '../plan/steps.ts';
 import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
 
@@ -20,6 +23,8 @@ export type Kernel = (...values: readonly number[]) => void;
 /** What a thread has for one run. */
 export type Workplace = {
   readonly memory: ArrayBufferLike;
+  /** The memories of frozen matrices. */
+  readonly banks: readonly ArrayBufferLike[];
   readonly kernels: readonly Kernel[];
   /** Of each buffer. */
   readonly addresses: Uint32Array;
@@ -96,6 +101,36 @@ function multiplyTile(at: Workplace, step: ProductStep, tile: number): void {
   }
 }
 
+function multiplyDirectly(at: Workplace, step: DirectStep, task: number, tasks: number): void {
+  const { columns, matrix, result, addend } = step;
+  const all = Math.ceil(columns / panelColumns);
+  const [start, end] = [startOf(task, tasks, all), startOf(task + 1, tasks, all)];
+  const multiply = (kernel: number, first: number, panels: number): void =>
+    expectDefined(at.kernels[kernel], 'kernel')(
+      panels,
+      addressOf(at, step.left),
+      addressOf(at, matrix) + first * matrix.stride,
+      addressOf(at, step.scales) + first * lineBytes,
+      addressOf(at, result) + first * lineBytes,
+      result.stride,
+      addend ? addressOf(at, addend) + first * lineBytes : zerosAddress,
+      addend?.stride ?? 0,
+      addend ? lineBytes : 0,
+      at.scratch,
+    );
+  const whole = Math.min(end, Math.floor(columns / panelColumns));
+  if (whole > start) multiply(step.kernels[0], start, whole - start);
+  if (end > whole) multiply(step.kernels[1], whole, 1);
+}
+
+function unpack(at: Workplace, { matrix, ids, result }: UnpackStep, task: number, tasks: number): void {
+  const words = new Int32Array(expectDefined(at.banks[matrix.bank], 'bank'), addressOf(at, matrix));
+  const rows = new Float32Array(at.memory, addressOf(at, ids), ids.count);
+  const target = new Float32Array(at.memory, addressOf(at, result), ids.count * matrix.columns);
+  for (let place = startOf(task, tasks, ids.count); place < startOf(task + 1, tasks, ids.count); place++)
+    unpackRow(matrix, words, rows[place] ?? -1, target, place * matrix.columns);
+}
+
 function scatter(at: Workplace, { result, ids, added, width }: ScatterStep): void {
   const floats = (place: Place, length: number): Float32Array =>
     new Float32Array(at.memory, addressOf(at, place), length);
@@ -122,6 +157,10 @@ export function doTask(at: Workplace, step: Step, task: number): void {
       for (let tile = startOf(task, step.tasks, step.tiles); tile < startOf(task + 1, step.tasks, step.tiles); tile++)
         multiplyTile(at, step, tile);
       return;
+    case 'direct':
+      return multiplyDirectly(at, step, task, step.tasks);
+    case 'unpack':
+      return unpack(at, step, task, step.tasks);
     case 'scatter':
       return scatter(at, step);
     case 'draws':
