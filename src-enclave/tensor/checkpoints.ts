@@ -21,10 +21,15 @@ function trainedNodes(graph: Graph, loss: Tensor, targets: readonly Tensor[]): r
   return nodes;
 }
 
-/** Bytes that the forward pass makes on the way from the targets to the loss: about what a backward pass keeps of it. */
+/**
+ * Bytes that the forward pass makes on the way from the targets to the loss, whole matrices of attention scores among them: about the
+ * most that a backward pass keeps of it.
+ */
 export function activationBytes(graph: Graph, loss: Tensor, targets: readonly Tensor[]): number {
+  const scoresOf = ({ operation, inputs: [q, k] }: GraphNode) =>
+    operation.kind === 'attention' && q && k ? [{ shape: q.shape.with(3, k.shape[2] ?? 0) }] : [];
   return trainedNodes(graph, loss, targets)
-    .flatMap(({ outputs }) => outputs)
+    .flatMap((node) => [...node.outputs, ...scoresOf(node)])
     .reduce((sum, { shape }) => sum + bytesPerFloat * elementCount(shape), 0);
 }
 

@@ -59,6 +59,7 @@ export function compositeGradients(
     case 'gelu':
       return [graph.apply({ kind: 'geluGradient', approximation: operation.approximation }, input(0), dy)];
     case 'geluGradient':
+    case 'attentionGradient':
       throw new TypeError('the gradient of a gradient is not needed');
     case 'swiglu': {
       const [gate, up] = [input(0), input(1)];
@@ -70,21 +71,8 @@ export function compositeGradients(
         when(1, () => op.mul(dy, silu)),
       ];
     }
-    case 'attention': {
-      const [q, k, v, probabilities] = [input(0), input(1), input(2), output(1)];
-      const { scale } = operation;
-      const scoreGradient = (): Tensor => {
-        const dProbabilities = op.matmul(dy, v, { transposeB: true });
-        const delta = op.reduceSum(op.mul(dy, output(0)), 3);
-        return op.mul(probabilities, op.sub(dProbabilities, delta));
-      };
-      return [
-        when(0, () => op.matmul(scoreGradient(), k, { alpha: scale })),
-        when(1, () => op.matmul(scoreGradient(), q, { transposeA: true, alpha: scale })),
-        when(2, () => op.matmul(probabilities, dy, { transposeA: true })),
-        null,
-      ];
-    }
+    case 'attention':
+      return graph.applyAll({ ...operation, kind: 'attentionGradient' }, ...node.inputs, ...node.outputs, dy);
     case 'softmaxCrossEntropy': {
       const [logits, labels] = [input(0), input(1)];
       const classes = expectDefined(logits.shape[1], 'classes');

@@ -66,8 +66,9 @@ export class Graph {
     return this.apply({ kind: 'dropoutMask', site, rate, shape });
   }
 
-  /** A table of the graph's own. `label` must be unique for the content: the first values given under it stay. */
-  constant(label: string, shape: Shape, values: TableValues): Tensor {
+  /** A table of the graph's own. `label` must be unique for the content: the first values given under it stay, or are made. */
+  constant(label: string, shape: Shape, given: TableValues | (() => TableValues)): Tensor {
+    const values = typeof given === 'function' ? (this.#tables.get(label) ?? given()) : given;
     if (values.length !== elementCount(shape))
       throw new RangeError(`constant ${label}: ${values.length} values for [${shape.join()}]`);
     if (!this.#tables.has(label)) this.#tables.set(label, values);

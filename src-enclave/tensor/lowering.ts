@@ -2,9 +2,10 @@
 // composites an executor takes whole.
 
 import { expectDefined } from '../base/expect.ts';
-import { Graph, reachableNodes, type Tensor } from './graph.ts';
+import { Graph, reachableNodes, type GraphNode, type Tensor } from './graph.ts';
 import { isComposite, type Composite } from './operation.ts';
 import { operators } from './operators.ts';
+import { wholeAttention, wholeAttentionGradient } from './whole-attention.ts';
 
 /** Φ(x) and the derivative of Φ, exact or by the tanh approximation 0.5·(1 + tanh(√(2/π)·(x + 0.044715·x³))). */
 function gaussianDistribution(
@@ -73,21 +74,10 @@ function lowerComposite(graph: Graph, operation: Composite, inputs: readonly Ten
     }
     case 'swiglu':
       return [op.mul(op.mul(input(0), op.sigmoid(input(0))), input(1))];
-    case 'attention': {
-      const [q, k, v, bias] = [input(0), input(1), input(2), input(3)];
-      const scores = op.matmul(q, k, { transposeB: true, alpha: operation.scale });
-      const [batch, groups, rows, keys] = [size(scores, 0), size(scores, 1), size(scores, 2), size(scores, 3)];
-      const queries = size(bias, 2);
-      const biased =
-        queries === 1
-          ? op.add(scores, bias)
-          : op.reshape(
-              op.add(op.reshape(scores, [batch, (groups * rows) / queries, queries, keys]), bias),
-              scores.shape,
-            );
-      const probabilities = op.softmax(biased);
-      return [op.matmul(probabilities, v), probabilities];
-    }
+    case 'attention':
+      return wholeAttention(graph, operation, inputs);
+    case 'attentionGradient':
+      return wholeAttentionGradient(graph, operation, inputs);
     case 'softmaxCrossEntropy': {
       const [logits, labels] = [input(0), input(1)];
       const largest = op.reduceMax(logits, 1);
@@ -112,11 +102,15 @@ function lowerComposite(graph: Graph, operation: Composite, inputs: readonly Ten
 
 export type LoweredGraph = { readonly graph: Graph; readonly outputs: readonly Tensor[] };
 
-/** A new graph that gives the same outputs and holds no composite but the `kept` kinds, nor what matters to gradients only. */
+/**
+ * A new graph that gives the same outputs and holds no composite but the `kept` kinds, nor what matters to gradients only.
+ * @param needless Nodes that give their first input, and are left out.
+ */
 export function lowerGraph(
   source: Graph,
   outputs: readonly Tensor[],
   kept: ReadonlySet<string> = new Set(),
+  needless: ReadonlySet<GraphNode> = new Set(),
 ): LoweredGraph {
   const graph = new Graph();
   const replaced = new Map<Tensor, Tensor>();
@@ -129,7 +123,7 @@ export function lowerGraph(
         ? [graph.constant(operation.label, operation.shape, source.table(operation.label))]
         : isComposite(operation) && !kept.has(operation.kind)
           ? lowerComposite(graph, operation, inputs)
-          : operation.kind === 'stopGradient'
+          : operation.kind === 'stopGradient' || needless.has(node)
             ? inputs
             : graph.applyAll(operation, ...inputs);
     for (const [index, output] of node.outputs.entries())

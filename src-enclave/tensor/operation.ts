@@ -56,6 +56,13 @@ type Primitive =
   /** ids [n] to float rows [n, depth] with a single 1. */
   | { readonly kind: 'oneHot'; readonly depth: number };
 
+/**
+ * The keys that a query sees: so many `before` and `after` its own, null for all. The last query's own key is the last one; keys in
+ * front of the first query's are a prefix.
+ */
+export type Band = { readonly before: number | null; readonly after: number | null; readonly isPrefixSeen: boolean };
+export type Attending = { readonly scale: number; readonly band: Band };
+
 export type Composite =
   /** (x [n, h], gamma [h], beta [h]) to (y, mean [n, 1], inverse deviation [n, 1]). */
   | { readonly kind: 'layerNorm'; readonly epsilon: number }
@@ -70,10 +77,13 @@ export type Composite =
   /** silu(gate) · up. Shazeer 2020, eq. 6. */
   | { readonly kind: 'swiglu' }
   /**
-   * (q [b, kv, g·t, d], k [b, kv, s, d], v [b, kv, s, d], bias [b, 1, t, s] added to the scores) to
-   * (o [b, kv, g·t, d], probabilities [b, kv, g·t, s]). Query heads of a group are folded into rows.
+   * (q [b, heads, t, d], k [b, kv, s, d], v [b, kv, s, d], bias [b, 1, 1, s]) to (o [b, heads, t, d], log Σ exp of each query's
+   * scores [b, heads, t, 1]). The bias is 0, or very negative on a key that nobody sees. A query whose own key is such is padding: it
+   * may give any finite numbers, and no gradient may come back to it.
    */
-  | { readonly kind: 'attention'; readonly scale: number }
+  | ({ readonly kind: 'attention' } & Attending)
+  /** (the inputs of an attention, its outputs, dy) to the gradients of (q, k, v). */
+  | ({ readonly kind: 'attentionGradient' } & Attending)
   /** (logits [n, c], labels [n]) to (loss [n]). */
   | { readonly kind: 'softmaxCrossEntropy' }
   /**
@@ -94,6 +104,7 @@ const compositeKinds: ReadonlySet<string> = new Set([
   'geluGradient',
   'swiglu',
   'attention',
+  'attentionGradient',
   'softmaxCrossEntropy',
   'linearCrossEntropy',
 ] satisfies Composite['kind'][]);

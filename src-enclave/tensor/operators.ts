@@ -3,9 +3,12 @@
 
 import { expectDefined } from '../base/expect.ts';
 import type { Graph, Tensor } from './graph.ts';
-import type { Shape, UnaryKind } from './operation.ts';
+import type { Band, Shape, UnaryKind } from './operation.ts';
 
 type MatmulOptions = { readonly transposeA?: boolean; readonly transposeB?: boolean; readonly alpha?: number };
+
+export const allKeys: Band = { before: null, after: null, isPrefixSeen: true };
+export const earlierKeys: Band = { ...allKeys, after: 0 };
 
 export function operators(graph: Graph) {
   const unary = (kind: UnaryKind) => (x: Tensor) => graph.apply({ kind }, x);
@@ -71,8 +74,8 @@ export function operators(graph: Graph) {
       graph.apply({ kind: 'rope', inverse }, x, positions, cos, sin),
     gelu: (x: Tensor, approximation: 'none' | 'tanh'): Tensor => graph.apply({ kind: 'gelu', approximation }, x),
     swiglu: (gate: Tensor, up: Tensor): Tensor => graph.apply({ kind: 'swiglu' }, gate, up),
-    attention: (q: Tensor, k: Tensor, v: Tensor, bias: Tensor, scale: number): Tensor =>
-      graph.apply({ kind: 'attention', scale }, q, k, v, bias),
+    attention: (q: Tensor, k: Tensor, v: Tensor, bias: Tensor, scale: number, band: Band = allKeys): Tensor =>
+      graph.apply({ kind: 'attention', scale, band }, q, k, v, bias),
     softmaxCrossEntropy: (logits: Tensor, labels: Tensor): Tensor =>
       graph.apply({ kind: 'softmaxCrossEntropy' }, logits, labels),
     linearCrossEntropy: (hidden: Tensor, head: Tensor, labels: Tensor, bias?: Tensor | null): Tensor =>

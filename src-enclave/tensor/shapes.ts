@@ -152,18 +152,14 @@ export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]
       check(shape(0).length === 4 && isSameShape(shape(1), [size(0, 0), size(0, 2)]) && inputs[1]?.dtype === 'int32');
       check(isSameShape(shape(2), shape(3)) && size(2, 1) * 2 === size(0, 3));
       return [float(shape(0))];
-    case 'attention': {
-      const [batch, heads, queries, width] = [size(0, 0), size(0, 1), size(0, 2), size(0, 3)];
-      const keys = size(1, 2);
-      check(isSameShape(shape(1), [batch, heads, keys, width]) && isSameShape(shape(2), shape(1)));
-      check(
-        shape(3).length === 4 &&
-          size(3, 0) === batch &&
-          size(3, 1) === 1 &&
-          size(3, 3) === keys &&
-          (size(3, 2) === 1 || queries % size(3, 2) === 0),
-      );
-      return [float(shape(0)), float([batch, heads, queries, keys])];
+    case 'attention':
+    case 'attentionGradient': {
+      const [batch, groups, keys] = [size(0, 0), size(1, 1), size(1, 2)];
+      check(isSameShape(shape(1), [batch, groups, keys, size(0, 3)]) && isSameShape(shape(2), shape(1)));
+      check(size(0, 1) % groups === 0 && size(0, 2) <= keys && isSameShape(shape(3), [batch, 1, 1, keys]));
+      if (operation.kind === 'attention') return [float(shape(0)), float(shape(0).with(3, 1))];
+      check(isSameShape(shape(6), shape(0)));
+      return [float(shape(0)), float(shape(1)), float(shape(2))];
     }
     case 'softmaxCrossEntropy':
       check(shape(0).length === 2 && isSameShape(shape(1), [size(0, 0)]) && inputs[1]?.dtype === 'int32');

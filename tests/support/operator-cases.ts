@@ -2,7 +2,7 @@
 // integer inputs, and a builder. Shared by the finite-difference test and the test that executors agree.
 
 import type { Graph, Tensor } from '../../src-enclave/tensor/graph.ts';
-import type { Operators } from '../../src-enclave/tensor/operators.ts';
+import { allKeys, earlierKeys, type Operators } from '../../src-enclave/tensor/operators.ts';
 
 export type OperatorCase = {
   readonly name: string;
@@ -172,30 +172,16 @@ export const operatorCases: readonly OperatorCase[] = [
     range: [-3, 3],
     build: (op, t) => op.swiglu(t('gate'), t('up')),
   },
-  {
-    name: 'attention with grouped queries and a causal bias',
-    parameters: { q: [2, 2, 6, 4], k: [2, 2, 5, 4], v: [2, 2, 5, 4] },
-    build: (op, t, graph) => {
-      const bias = graph.constant(
-        'bias',
-        [2, 1, 3, 5],
-        Float32Array.from({ length: 30 }, (_, i) => (i % 5 > 2 + (Math.floor(i / 5) % 3) ? -1e4 : 0)),
-      );
-      return op.attention(t('q'), t('k'), t('v'), bias, 0.5);
-    },
-  },
-  {
-    name: 'attention with one bias row',
-    parameters: { q: [2, 2, 3, 4], k: [2, 2, 3, 4], v: [2, 2, 3, 4] },
-    build: (op, t, graph) =>
-      op.attention(
-        t('q'),
-        t('k'),
-        t('v'),
-        graph.constant('row', [2, 1, 1, 3], Float32Array.of(0, 0, -1e4, 0, 0, 0)),
-        0.5,
-      ),
-  },
+  ...Object.entries({ all: allKeys, earlier: earlierKeys, near: { ...allKeys, before: 1, after: 1 } }).map(
+    ([name, band]): OperatorCase => ({
+      name: `attention of grouped queries to a prefix and ${name} keys`,
+      parameters: { q: [2, 4, 3, 4], k: [2, 2, 5, 4], v: [2, 2, 5, 4] },
+      build: (op, t, graph) => {
+        const bias = graph.constant('bias', [2, 1, 1, 5], Float32Array.of(0, -1e4, 0, 0, 0, 0, 0, 0, 0, 0));
+        return op.attention(t('q'), t('k'), t('v'), bias, 0.5, band);
+      },
+    }),
+  ),
   {
     name: 'softmaxCrossEntropy',
     parameters: { x: [3, 4] },

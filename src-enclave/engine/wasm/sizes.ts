@@ -38,5 +38,8 @@ export function blocksOf(depth: number): Blocks {
   return { count: Math.ceil(depth / terms), terms, bytes: 2 * terms + vectorBytes };
 }
 
+/** Of a tile of attention scores. They are the same for all shapes, since the bits of a result depend on them. */
+export const [tileQueries, tileKeys] = [64, 64];
+
 /** Random bytes of one task: so few that the C library has memory for them at hand. */
 export const drawsTogether = 65_536;

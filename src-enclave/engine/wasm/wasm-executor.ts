@@ -9,8 +9,9 @@ import { EngineThread } from '../engine-thread.ts';
 import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import type { HeldMatrix } from './packed-matrix.ts';
+import { fittingPlan } from './plan/fitting-plan.ts';
 import { makePlan } from './plan/make-plan.ts';
-import { translate } from './plan/translate.ts';
+import { translate, type Translated } from './plan/translate.ts';
 import type { Source } from './plan/values.ts';
 import type { WasmAnswer, WasmOptions, WasmRequest } from './worker.ts';
 
@@ -60,13 +61,14 @@ export class WasmExecutor implements Executor {
   }
 
   async compile(program: Program): Promise<CompiledProgram> {
-    const { values, results } = translate(program);
-    const given = values.all.filter((value) => value.kind === 'given');
+    const translated = translate(program);
+    const given = translated.values.all.filter((value) => value.kind === 'given');
     await this.#inTurn(async () => {
       for (const { source, shape } of given) if (source.kind === 'weight') await this.#send(source, shape);
     });
     const id = this.#nextId++;
-    await this.#thread.ask({ kind: 'load', id, plan: makePlan(values, results, this.#threads, this.#matrices) });
+    const planOf = ({ values, results }: Translated) => makePlan(values, results, this.#threads, this.#matrices);
+    await this.#thread.ask({ kind: 'load', id, plan: fittingPlan(program, planOf(translated), planOf) });
     return this.#compiled(id, {
       inputs: given.flatMap(({ source, shape }) => (source.kind === 'input' ? [{ name: source.name, shape }] : [])),
       outputs: [...program.outputs.keys()],

@@ -4,6 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
+import { masked } from '../../tensor/whole-attention.ts';
 import type { ModelConfig } from '../config.ts';
 
 /** A frozen linear of the base model that an adapter may act on. */
@@ -155,9 +156,6 @@ export function applyDropout(graph: Graph, x: Tensor, rate: number, site: string
   return rate === 0 ? x : operators(graph).mul(x, graph.dropoutMask(site, rate, x.shape));
 }
 
-/** A large negative number that drowns a masked score without overflowing when two masks add up. */
-export const masked = -1e9;
-
 /** [batch, 1, 1, virtual + tokens]: 0 where a key may be seen, very negative on padding. */
 export function keyBias(graph: Graph, inputs: ForwardInputs, virtualTokens: number): Tensor {
   const op = operators(graph);
@@ -165,15 +163,6 @@ export function keyBias(graph: Graph, inputs: ForwardInputs, virtualTokens: numb
   const own = op.mul(op.sub(1, op.reshape(op.toFloat(inputs.mask), [inputs.batch, 1, 1, seen])), masked);
   const unmasked = virtualTokens + inputs.tokens - seen;
   return unmasked === 0 ? own : op.concat(3, op.expand(graph.scalar(0), [inputs.batch, 1, 1, unmasked]), own);
-}
-
-/** [1, 1, tokens, virtual + tokens]: very negative on keys after the query. */
-export function causalBias(graph: Graph, tokens: number, virtualTokens: number): Tensor {
-  const keys = virtualTokens + tokens;
-  const values = Float32Array.from({ length: tokens * keys }, (_, i) =>
-    i % keys > virtualTokens + Math.floor(i / keys) ? masked : 0,
-  );
-  return graph.constant(`causal ${tokens} ${virtualTokens}`, [1, 1, tokens, keys], values);
 }
 
 /** Rows [batch·tokens, heads·size] as [batch, heads, tokens, size]. */

@@ -5,7 +5,7 @@ import { z } from 'zod';
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Tensor } from '../../tensor/graph.ts';
-import { operators } from '../../tensor/operators.ts';
+import { earlierKeys, operators } from '../../tensor/operators.ts';
 import type { Gpt2Config } from '../config.ts';
 import {
   count,
@@ -22,7 +22,6 @@ import {
 import {
   adaptedLinear,
   applyDropout,
-  causalBias,
   embedTokens,
   joinHeads,
   keyBias,
@@ -100,10 +99,7 @@ export const gpt2Forward: Forward<Gpt2Config> = (graph, config, inputs, options)
   const op = operators(graph);
   const { hooks, dropout } = options;
   const { hiddenSize, heads, headDim } = config;
-  const bias = op.add(
-    keyBias(graph, inputs, hooks.virtualTokens),
-    causalBias(graph, inputs.tokens, hooks.virtualTokens),
-  );
+  const bias = keyBias(graph, inputs, hooks.virtualTokens);
   const norm = (name: string, x: Tensor): Tensor =>
     op.layerNorm(
       x,
@@ -134,7 +130,7 @@ export const gpt2Forward: Forward<Gpt2Config> = (graph, config, inputs, options)
       const part = (index: number): Tensor =>
         splitHeads(graph, op.slice(together, 1, index * hiddenSize, (index + 1) * hiddenSize), inputs, heads, headDim);
       const [keys, values] = withPrefix(graph, hooks, layer, part(1), part(2));
-      const mixed = op.attention(part(0), keys, values, bias, 1 / Math.sqrt(headDim));
+      const mixed = op.attention(part(0), keys, values, bias, 1 / Math.sqrt(headDim), earlierKeys);
       const attended = linear(1, joinHeads(graph, mixed, inputs, heads, headDim));
       const middle = op.add(x, applyDropout(graph, attended, dropout, `${base}.attn`));
       const widened = op.gelu(linear(2, norm(`${base}.ln_2`, middle)), config.activation === 'gelu' ? 'none' : 'tanh');

@@ -2,18 +2,17 @@
 // transformers' LlamaModel computes them, under its weight names; a family's file says where it differs.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
-import { operators } from '../../tensor/operators.ts';
+import { earlierKeys, operators } from '../../tensor/operators.ts';
+import { masked } from '../../tensor/whole-attention.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { elementCount } from '../../base/named-tensors.ts';
 import type { LlamaConfig } from '../config.ts';
 import {
   adaptedLinear,
-  causalBias,
   embedTokens,
   joinHeads,
   keyBias,
   linearSite,
-  masked,
   splitHeads,
   withPrefix,
   type Forward,
@@ -78,19 +77,18 @@ export function llamaHead(graph: Graph, config: LlamaConfig): Tensor {
 }
 
 /**
- * [batch, 1, tokens, virtual + tokens]: very negative on keys that lie `window` or more positions before their query. It goes by the
+ * [batch, 1, 1, virtual + 1] for a single token: very negative on keys that lie `window` or more positions before it. It goes by the
  * positions, since a text that is being written has room in its cache between the keys that were kept and its new token.
  */
 function windowBias(graph: Graph, inputs: ForwardInputs, virtualTokens: number, window: number): Tensor {
   const op = operators(graph);
-  const { batch, tokens } = inputs;
-  const positions = op.toFloat(inputs.positions);
-  const own = op.reshape(positions, [batch, 1, 1, tokens]);
+  const { batch } = inputs;
+  const own = op.reshape(op.toFloat(inputs.positions), [batch, 1, 1, 1]);
   const counted = Float32Array.from({ length: virtualTokens }, (_, key) => key);
   const before = (): Tensor =>
     op.expand(graph.constant(`keys ${virtualTokens}`, [1, 1, 1, virtualTokens], counted), [batch, 1, 1, virtualTokens]);
   const keys = virtualTokens === 0 ? own : op.concat(3, before(), own);
-  const beyond = op.sub(op.sub(op.reshape(positions, [batch, 1, tokens, 1]), window - 1), keys);
+  const beyond = op.sub(op.sub(own, window - 1), keys);
   const column = [elementCount(beyond.shape), 1];
   const positive = op.reduceMax(op.concat(1, op.reshape(beyond, column), op.expand(graph.scalar(0), column)), 1);
   return op.mul(op.reshape(positive, beyond.shape), masked);
@@ -101,17 +99,16 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
   const { hooks } = options;
   const { heads, keyValueHeads, headDim, hiddenSize, intermediateSize, sliding } = config;
   const keyCount = hooks.virtualTokens + inputs.tokens;
-  const causal = op.add(
-    keyBias(graph, inputs, hooks.virtualTokens),
-    causalBias(graph, inputs.tokens, hooks.virtualTokens),
-  );
-  const full = { ...ropeTables(graph, config, keyCount), bias: causal };
+  const unpadded = keyBias(graph, inputs, hooks.virtualTokens);
+  const full = { ...ropeTables(graph, config, keyCount), bias: unpadded, band: earlierKeys };
+  const within = (window: number) =>
+    inputs.tokens === 1
+      ? { bias: op.add(unpadded, windowBias(graph, inputs, hooks.virtualTokens, window)) }
+      : { band: { before: window - 1, after: 0, isPrefixSeen: false } };
   const near = sliding && {
+    ...full,
     ...ropeTables(graph, { ...config, ropeTheta: sliding.ropeTheta, ropeScaling: null }, keyCount),
-    bias:
-      keyCount <= sliding.window
-        ? causal
-        : op.add(causal, windowBias(graph, inputs, hooks.virtualTokens, sliding.window)),
+    ...(keyCount > sliding.window && within(sliding.window)),
   };
   const norm = (name: string, x: Tensor, size = hiddenSize): Tensor => {
     const weight = graph.weight(`${name}.weight`, [size]);
@@ -132,7 +129,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
     },
     layer: (layer, x) => {
       const at = `model.layers.${layer}`;
-      const { cos, sin, bias } = near && sliding.isSliding[layer] ? near : full;
+      const { cos, sin, bias, band } = near && sliding.isSliding[layer] ? near : full;
       const sites = layerSites(config, layer);
       const linear = (name: string, input: Tensor): Tensor => {
         return adaptedLinear(graph, hooks, expectDefined(sites.get(name), name), input);
@@ -157,13 +154,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
         rotated('k', keyValueHeads),
         projected('v', keyValueHeads),
       );
-      const grouped = op.reshape(query, [
-        inputs.batch,
-        keyValueHeads,
-        (heads / keyValueHeads) * inputs.tokens,
-        headDim,
-      ]);
-      const mixed = op.reshape(op.attention(grouped, keys, values, bias, config.attentionScale), query.shape);
+      const mixed = op.attention(query, keys, values, bias, config.attentionScale, band);
       const attended = linear('self_attn.o_proj', joinHeads(graph, mixed, inputs, heads, headDim));
       const { hasOutputNorms } = config;
       const middle = op.add(x, hasOutputNorms ? norm(`${at}.post_attention_layernorm`, attended) : attended);

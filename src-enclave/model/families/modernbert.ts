@@ -5,7 +5,7 @@ import { z } from 'zod';
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
-import { operators } from '../../tensor/operators.ts';
+import { allKeys, operators } from '../../tensor/operators.ts';
 import type { ModernBertConfig } from '../config.ts';
 import {
   count,
@@ -26,7 +26,6 @@ import {
   joinHeads,
   keyBias,
   linearSite,
-  masked,
   splitHeads,
   withPrefix,
   type ForwardOptions,
@@ -158,16 +157,6 @@ function norm(graph: Graph, { hiddenSize, hasNormBias, layerNormEpsilon }: Moder
   return operators(graph).layerNorm(x, graph.weight(`${name}.weight`, shape), bias, layerNormEpsilon);
 }
 
-/** [1, 1, tokens, virtual + tokens]: very negative on keys out of reach; an adapter's prefix is always seen. */
-function nearBias(graph: Graph, reach: number, tokens: number, virtualTokens: number): Tensor {
-  const keys = virtualTokens + tokens;
-  const values = Float32Array.from({ length: tokens * keys }, (_, i) => {
-    const key = (i % keys) - virtualTokens;
-    return key >= 0 && Math.abs(key - Math.floor(i / keys)) > reach ? masked : 0;
-  });
-  return graph.constant(`near ${reach} ${tokens} ${virtualTokens}`, [1, 1, tokens, keys], values);
-}
-
 export const modernBertForward: Forward<ModernBertConfig> = (graph, config, inputs, options) => {
   const op = operators(graph);
   const { hooks, dropout } = options;
@@ -177,7 +166,7 @@ export const modernBertForward: Forward<ModernBertConfig> = (graph, config, inpu
     ropeTables(graph, { ...turned, ropeTheta: base }, hooks.virtualTokens + inputs.tokens);
   const places = { local: tables(ropeTheta.local), global: tables(ropeTheta.global) };
   const unpadded = keyBias(graph, inputs, hooks.virtualTokens);
-  const near = op.add(unpadded, nearBias(graph, config.reach, inputs.tokens, hooks.virtualTokens));
+  const near = { ...allKeys, before: config.reach, after: config.reach };
   const activation = config.activation === 'gelu' ? 'none' : 'tanh';
   return {
     embed: () => {
@@ -196,7 +185,7 @@ export const modernBertForward: Forward<ModernBertConfig> = (graph, config, inpu
         splitHeads(graph, op.slice(all, 1, index * hiddenSize, (index + 1) * hiddenSize), inputs, heads, headDim);
       const rotated = (index: number): Tensor => rotate(graph, turned, split(index), inputs.positions, cos, sin);
       const [keys, values] = withPrefix(graph, hooks, layer, rotated(1), split(2));
-      const mixed = op.attention(rotated(0), keys, values, isLocal ? near : unpadded, 1 / Math.sqrt(headDim));
+      const mixed = op.attention(rotated(0), keys, values, unpadded, 1 / Math.sqrt(headDim), isLocal ? near : allKeys);
       const middle = op.add(
         x,
         adaptedLinear(graph, options.hooks, attentionOutput, joinHeads(graph, mixed, inputs, heads, headDim)),

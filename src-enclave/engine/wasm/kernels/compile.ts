@@ -7,9 +7,10 @@ import { panelKernel, type PanelCopy } from './panel-kernel.ts';
 import { productKernel, type PanelProduct } from './product-kernel.ts';
 import type { RowFormula } from './row-formula.ts';
 import { rowKernel } from './row-kernel.ts';
+import { softmaxKernel, type TileSoftmax } from './softmax-kernel.ts';
 import { wideningKernel, type Widening } from './widening-kernel.ts';
 
-export type KernelDesign = RowFormula | PanelProduct | PanelCopy | Widening | DirectProduct;
+export type KernelDesign = RowFormula | PanelProduct | PanelCopy | Widening | DirectProduct | TileSoftmax;
 export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
 
 /**
@@ -28,6 +29,7 @@ function textOf(design: KernelDesign): string {
   if (design.kind === 'rows') return rowKernel(design);
   if (design.kind === 'widening') return wideningKernel(design);
   if (design.kind === 'direct') return directKernel(design);
+  if (design.kind === 'softmax') return softmaxKernel(design);
   return design.kind === 'product' ? productKernel(design) : panelKernel(design);
 }
 

@@ -17,7 +17,7 @@ export function multiplyAdd(writer: KernelWriter, a: Vector, b: Vector, addend: 
 }
 
 /** @param factors The highest power's first. */
-function polynomial(writer: KernelWriter, x: Vector, factors: readonly number[]): Vector {
+export function polynomial(writer: KernelWriter, x: Vector, factors: readonly number[]): Vector {
   return factors.map((factor) => writer.number(factor)).reduce((sum, factor) => multiplyAdd(writer, sum, x, factor));
 }
 

@@ -8,6 +8,7 @@ import type { HeldMatrix } from '../packed-matrix.ts';
 import { drawsTogether, elementBytes, lineBytes } from '../sizes.ts';
 import { layOutArena, rowBytesOf } from './arena.ts';
 import { directStep, unpackStep } from './matrix-steps.ts';
+import { attentionStep } from './attention-step.ts';
 import { productStep } from './product-step.ts';
 import { rowStep } from './row-step.ts';
 import type { Plan, PlannedStep, Planning, Step } from './steps.ts';
@@ -24,6 +25,8 @@ function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
       return [directStep(planning, value) ?? productStep(planning, value)];
     case 'unpacked':
       return alone(unpackStep(planning, value));
+    case 'attention':
+      return alone(attentionStep(planning, value));
     case 'draws': {
       const count = elementCount(value.shape);
       return alone({ kind: 'draws', tasks: Math.ceil(count / drawsTogether), result, site: value.site, count });

@@ -1,6 +1,7 @@
 // What threads carry out, as plain data. Steps follow each other; the tasks of one step write different bytes, and any thread takes any.
 // Kernels and buffers are named by their places in the plan. Offsets and strides are bytes.
 
+import type { Attending } from '../../../tensor/operation.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
 import type { HeldMatrix } from '../packed-matrix.ts';
 import type { Source, Value } from './values.ts';
@@ -79,7 +80,44 @@ export type DrawStep = {
   readonly count: number;
 };
 
-export type Step = (RowStep | ProductStep | DirectStep | UnpackStep | ScatterStep | DrawStep) & {
+/** Of [batch, heads, rows, width]. */
+export type Heads = Place & { readonly strides: readonly number[] };
+/** Kernels of a product: for whole panels, and for the columns that are left over. */
+export type Multiplier = readonly [whole: number, rest: number];
+
+export type AttentionStep = Attending & {
+  readonly kind: 'attention';
+  readonly sizes: Readonly<Record<'batch' | 'heads' | 'groups' | 'queries' | 'keys' | 'width', number>>;
+  /** Tiles have a multiple of so many queries and keys. */
+  readonly multiple: number;
+  readonly kernels: Readonly<Record<'turn' | 'copy' | 'scores' | 'softmax' | 'scale' | 'clear', number>>;
+  /** Of a tile with rows that belong to its keys. */
+  readonly overKeys: Multiplier;
+  /** Of a tile, and of the rows of its queries or keys as panels. */
+  readonly tileBytes: number;
+  readonly panelsBytes: number;
+  readonly q: Heads;
+  readonly k: Heads;
+  readonly v: Heads;
+  readonly bias: Heads;
+  /** The output, or the gradient of the queries. */
+  readonly result: Heads;
+  /** Null where no backward pass follows. */
+  readonly logSums: Heads | null;
+  readonly backward: {
+    readonly dy: Heads;
+    readonly delta: Heads;
+    /** The kernel of values times dy, and that of a tile with rows that belong to its queries. */
+    readonly slopes: number;
+    readonly overQueries: Multiplier;
+    /** A group's queries are dealt to so many parts, each with its own sums: [parts · batch, groups, keys, width]. */
+    readonly parts: number;
+    readonly dk: Heads | null;
+    readonly dv: Heads | null;
+  } | null;
+};
+
+export type Step = (RowStep | ProductStep | DirectStep | UnpackStep | AttentionStep | ScatterStep | DrawStep) & {
   readonly tasks: number;
 };
 

@@ -8,6 +8,7 @@ import type { OperationOf } from '../../../tensor/operation.ts';
 import { dropoutScale, dropoutThreshold } from '../../dropout.ts';
 import type { Program } from '../../executor.ts';
 import type { ParameterLayout } from '../../parameter-layout.ts';
+import { attentionValues } from './attention-step.ts';
 import { denseStrides, inputOf, isDense, Values, widthOf, windowOf, type Value } from './values.ts';
 
 /** From so many values on, a matrix is held in integers whatever is done with it. */
@@ -189,6 +190,14 @@ class Translation {
         const kind = operation.kind === 'reduceSum' ? 'sum' : 'max';
         return operation.axes.toSorted((a, b) => b - a).reduce((x, axis) => values.reduce(kind, x, axis), input(0));
       }
+      case 'attention':
+      case 'attentionGradient': {
+        const wanted = node.outputs.map((output) => this.#uses.has(output));
+        const made = attentionValues(values, operation, inputs(), wanted);
+        for (const [index, output] of node.outputs.entries())
+          this.#made.set(output, expectDefined(made[index], 'output'));
+        return this.of(result);
+      }
       case 'softmax':
         return this.#softmax(input(0));
       case 'oneHot': {
@@ -202,9 +211,21 @@ class Translation {
   }
 }
 
+/** The composites that have kernels. A single token has one row of scores, which is no tile. */
+export function tiledKindsOf({ graph }: Program): ReadonlySet<string> {
+  const isTiled = graph.nodes.some(
+    ({ operation, inputs }) => operation.kind === 'attention' && inputs[0]?.shape[2] !== 1,
+  );
+  return new Set(isTiled ? ['attention', 'attentionGradient'] : []);
+}
+
 /** `results` are the program's outputs, then its gradients. */
-export function translate(program: Program): { readonly values: Values; readonly results: readonly Value[] } {
-  const { graph, outputs } = lowerGraph(program.graph, [...program.outputs.values(), ...program.gradients]);
+export type Translated = { readonly values: Values; readonly results: readonly Value[] };
+
+/** @param needless As of lowerGraph. */
+export function translate(program: Program, needless?: ReadonlySet<GraphNode>): Translated {
+  const wanted = [...program.outputs.values(), ...program.gradients];
+  const { graph, outputs } = lowerGraph(program.graph, wanted, tiledKindsOf(program), needless);
   const translation = new Translation(graph, outputs, program.layout);
   const { values } = translation;
   return { values, results: outputs.map((tensor) => values.dense(translation.of(tensor))) };

@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
 import type { TableValues } from '../../../tensor/graph.ts';
-import type { Shape } from '../../../tensor/operation.ts';
+import type { Attending, Shape } from '../../../tensor/operation.ts';
 import { broadcastShapes } from '../../../tensor/shapes.ts';
 import type { Formula } from '../kernels/formulas.ts';
 import type { Narrowing } from '../kernels/row-formula.ts';
@@ -39,6 +39,8 @@ export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] }
   | { readonly kind: 'joined'; readonly axis: number }
   /** Rows as the left side of a product in integers. */
   | { readonly kind: 'narrowed'; readonly narrowing: Narrowing }
+  /** All that a pass of attention gives, one behind the other (attention-step.ts). */
+  | ({ readonly kind: 'attention'; readonly isBackward: boolean; readonly wanted: readonly boolean[] } & Attending)
   /** (left, right[, scales of the columns][, addend]) */
   | { readonly kind: 'product'; readonly factor: number; readonly hasScales: boolean }
 );

@@ -3,7 +3,8 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
-import { doTask, startOf, type Kernel, type Workplace } from './tasks.ts';
+import { doTask } from './tasks.ts';
+import { startOf, type Kernel, type Workplace } from './workplace.ts';
 
 /** Told to every thread. Kernels and banks are numbered in the order in which they come. */
 export type Order =

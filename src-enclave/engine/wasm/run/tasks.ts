@@ -2,7 +2,6 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import { dropoutDraws } from '../../dropout.ts';
-import type { RunInputs } from '../../executor.ts';
 import { unpackRow } from '../packed-matrix.ts';
 import {
   piecesOf,
@@ -17,25 +16,8 @@ import {
   type UnpackStep,
 } from '../plan/steps.ts';
 import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.ts';
-
-export type Kernel = (...values: readonly number[]) => void;
-
-/** What a thread has for one run. */
-export type Workplace = {
-  readonly memory: ArrayBufferLike;
-  /** The memories of frozen matrices. */
-  readonly banks: readonly ArrayBufferLike[];
-  readonly kernels: readonly Kernel[];
-  /** Of each buffer. */
-  readonly addresses: Uint32Array;
-  readonly scratch: number;
-  readonly dropout: RunInputs['dropout'];
-};
-
-const addressOf = ({ addresses }: Workplace, { buffer, offset }: Place): number => (addresses[buffer] ?? 0) + offset;
-
-/** Where one of several even parts of `all` begins. */
-export const startOf = (part: number, parts: number, all: number): number => Math.floor((all * part) / parts);
+import { attend } from './attention-task.ts';
+import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
 
 /** @param place On the axes of `sizes`, counted through. */
 function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: number, row: number): number {
@@ -161,6 +143,8 @@ export function doTask(at: Workplace, step: Step, task: number): void {
       return multiplyDirectly(at, step, task, step.tasks);
     case 'unpack':
       return unpack(at, step, task, step.tasks);
+    case 'attention':
+      return attend(at, step, task);
     case 'scatter':
       return scatter(at, step);
     case 'draws':

@@ -1,0 +1,104 @@
+// What happens to a tile of attention scores between its products. A tile has a row for each key and a lane for each query, so
+// maxima and sums over keys need nothing across lanes. Arguments: keys, panels of queries, the tile, the numbers of the queries.
+
+import { lineBytes, tileQueries, vectorBytes } from '../sizes.ts';
+import { multiplyAdd, polynomial, roundingShift } from './formulas.ts';
+import { get, int, KernelWriter, upTo, type Vector } from './writer.ts';
+
+export type TileSoftmax = { readonly kind: 'softmax'; readonly pass: 'forward' | 'backward' };
+
+/** Of a key's row. With a line more, a panel's lines lie in all sets of a cache. */
+export const tileRowBytes = 4 * tileQueries + lineBytes;
+
+/** Rows of one number for each query, by their offsets. */
+export const ofQueries = {
+  /** Forward: the largest score so far, and Σ exp(score − largest). */
+  largest: 0,
+  sum: tileRowBytes,
+  /** What the tile has made of the weight of all before it, and 1 / sum. */
+  fading: 2 * tileRowBytes,
+  inverse: 3 * tileRowBytes,
+  /** Backward: log Σ exp of all scores, and dy · o. */
+  logSum: 0,
+  delta: tileRowBytes,
+  bytes: 4 * tileRowBytes,
+} as const;
+
+/** 2ʳ from −½ to ½, within 2 · 10⁻⁷. */
+const powersOfTwo = [1.32647272e-3, 9.67151264e-3, 0.0555073374, 0.240222421, 0.693146978, 1];
+/** Less than e⁻⁴⁰ is 0: no sum notices, and some processors are slow with the subnormal numbers that would come of it. */
+const leastExponent = -40;
+
+/** exp(score − top), where that is at most about 1. */
+function weightOf(writer: KernelWriter, score: Vector, top: Vector): Vector {
+  const x = writer.apply('f32x4.sub', score, top);
+  const [shift, log2e] = [writer.number(roundingShift), writer.number(Math.LOG2E)];
+  const exponent = multiplyAdd(writer, x, log2e, shift);
+  const rest = multiplyAdd(writer, x, log2e, writer.apply('f32x4.sub', shift, exponent));
+  const power = writer.apply(
+    'i32x4.add',
+    polynomial(writer, rest, powersOfTwo),
+    writer.apply('i32x4.shl', exponent, int(23)),
+  );
+  return writer.apply('v128.andnot', power, writer.apply('f32x4.lt', x, writer.number(leastExponent)));
+}
+
+function overKeys(writer: KernelWriter, body: (row: string) => void): void {
+  const row = writer.local('i32', get('tile'));
+  writer.repeat(get('keys'), () => {
+    body(row);
+    writer.advance(row, int(tileRowBytes));
+  });
+}
+
+const offsets = upTo(lineBytes / vectorBytes).map((vector) => vector * vectorBytes);
+
+/** Scores become weights, with a running maximum and sum (Milakov & Gimelshein 2018, arXiv 1805.02867). */
+function forward(writer: KernelWriter): void {
+  const numbers = get('numbers');
+  const parts = offsets.map((at) => ({ at, top: writer.load(numbers, ofQueries.largest + at) }));
+  overKeys(writer, (row) => {
+    for (const { at, top } of parts) writer.assign(top, writer.apply('f32x4.pmax', top, writer.load(row, at)));
+  });
+  const sums = parts.map(({ at, top }) => {
+    const fading = weightOf(writer, writer.load(numbers, ofQueries.largest + at), top);
+    writer.store(numbers, ofQueries.fading + at, fading);
+    writer.store(numbers, ofQueries.largest + at, top);
+    return { at, top, sum: writer.apply('f32x4.mul', fading, writer.load(numbers, ofQueries.sum + at)) };
+  });
+  overKeys(writer, (row) => {
+    for (const { at, top, sum } of sums) {
+      const weight = weightOf(writer, writer.load(row, at), top);
+      writer.store(row, at, weight);
+      writer.assign(sum, writer.apply('f32x4.add', sum, weight));
+    }
+  });
+  for (const { at, sum } of sums) {
+    writer.store(numbers, ofQueries.sum + at, sum);
+    writer.store(numbers, ofQueries.inverse + at, writer.apply('f32x4.div', writer.number(1), sum));
+  }
+}
+
+/** Scores become probabilities; a second tile, `slopes` bytes on, turns from the gradient of these into that of the scores. */
+function backward(writer: KernelWriter): void {
+  const numbers = get('numbers');
+  overKeys(writer, (row) => {
+    const slopes = writer.local('i32', `(i32.add ${row} ${get('slopes')})`);
+    for (const at of offsets) {
+      const probability = weightOf(writer, writer.load(row, at), writer.load(numbers, ofQueries.logSum + at));
+      const slope = writer.apply('f32x4.sub', writer.load(slopes, at), writer.load(numbers, ofQueries.delta + at));
+      writer.store(row, at, probability);
+      writer.store(slopes, at, writer.apply('f32x4.mul', probability, slope));
+    }
+  });
+}
+
+export function softmaxKernel({ pass }: TileSoftmax): string {
+  const writer = new KernelWriter();
+  for (const name of ['keys', 'panels', 'tile', 'numbers', 'slopes']) writer.parameter(name);
+  writer.repeat(get('panels'), () => {
+    (pass === 'forward' ? forward : backward)(writer);
+    for (const name of ['tile', 'numbers']) writer.advance(get(name), int(lineBytes));
+  });
+  return writer.text();
+}

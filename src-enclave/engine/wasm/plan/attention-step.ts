@@ -1,0 +1,151 @@
+// Attention as one value and one step for each pass (docs/decisions/0017-attention-in-tiles.md). What a pass gives lies in one buffer,
+// token by token with the heads side by side, as the linears around it have their rows.
+
+import { expectDefined } from '../../../base/expect.ts';
+import { elementCount } from '../../../base/named-tensors.ts';
+import { roundUp } from '../../../base/round-up.ts';
+import type { Attending } from '../../../tensor/operation.ts';
+import { rowsBeyond } from '../kernels/panel-kernel.ts';
+import type { Term } from '../kernels/row-formula.ts';
+import { ofQueries, tileRowBytes } from '../kernels/softmax-kernel.ts';
+import { lineBytes, panelColumns, tileKeys, tileQueries } from '../sizes.ts';
+import { mostTasks, type AttentionStep, type Heads, type Multiplier, type Planning, type Step } from './steps.ts';
+import { denseStrides, inputOf, widthOf, windowOf, type Value, type ValueOf, type Values } from './values.ts';
+
+/** Of a backward pass, where it has so many blocks of queries. It cannot go by the threads: the bits of the sums depend on it. */
+const leastTasks = 8;
+
+function sizesOf([q, k]: readonly Value[]): AttentionStep['sizes'] {
+  const [batch = 0, heads = 0, queries = 0, width = 0] = q?.shape ?? [];
+  const [, groups = 1, keys = 0] = k?.shape ?? [];
+  return { batch, heads, groups, queries, keys, width };
+}
+
+/** Where the outputs of a pass lie in its buffer, in elements. */
+function layoutOf({ batch, heads, groups, queries, keys, width }: AttentionStep['sizes'], isBackward: boolean) {
+  const blocks = (heads / groups) * Math.ceil(queries / tileQueries);
+  const parts = Math.min(blocks, 2 ** Math.max(0, Math.ceil(Math.log2(leastTasks / (batch * groups)))));
+  let length = 0;
+  const next = (shape: readonly number[], strides = denseStrides(shape)) => {
+    const offset = length;
+    length += roundUp(elementCount(shape), panelColumns);
+    return { shape, strides, offset };
+  };
+  const byToken = (texts: number, count: number, tokens: number) =>
+    next([texts, count, tokens, width], [tokens * count * width, width, count * width, 1]);
+  const outputs = isBackward
+    ? [byToken(batch, heads, queries), byToken(parts * batch, groups, keys), byToken(parts * batch, groups, keys)]
+    : [byToken(batch, heads, queries), next([batch, heads, queries, 1])];
+  return { outputs, parts, length };
+}
+
+/** The outputs of `attention` or `attentionGradient`, from its inputs. @param wanted By output. */
+export function attentionValues(
+  values: Values,
+  { scale, band }: Attending,
+  given: readonly Value[],
+  wanted: readonly boolean[],
+): readonly Value[] {
+  const input = (index: number): Value => expectDefined(given[index], 'input');
+  const rows = (value: Value): Value => (windowOf(value).strides.at(-1) === 1 ? value : values.dense(value));
+  const isBackward = given.length > 4;
+  const inputs = given.slice(0, 4).map(rows);
+  if (isBackward) {
+    const byToken = (value: Value): Value => values.transpose(value, [0, 2, 1, 3]);
+    const delta = values.reduce('sum', values.map('mul', byToken(input(6)), byToken(input(4))));
+    inputs.push(input(5), rows(input(6)), byToken(delta));
+  }
+  const sizes = sizesOf(inputs);
+  const { outputs, parts, length } = layoutOf(sizes, isBackward);
+  const all = values.add({ kind: 'attention', scale, band, isBackward, wanted, shape: [length], inputs });
+  return outputs.map(({ shape, strides, offset }, index) => {
+    if (!isBackward || index === 0 || parts === 1) return values.view(all, shape, strides, offset);
+    const { batch, groups, keys, width } = sizes;
+    const sum = Array.from({ length: parts }, (_, part) =>
+      values.view(all, [batch * keys, groups * width], undefined, offset + (part * elementCount(shape)) / parts),
+    ).reduce((some, part) => values.map('add', some, part));
+    return values.view(sum, shape.with(0, batch), strides);
+  });
+}
+
+const read = (isWide: boolean): Term => ({ kind: 'read', element: 'float32', isWide, inputs: [] });
+const scaledRows: readonly Term[] = [
+  read(true),
+  read(false),
+  { kind: 'map', formula: 'mul', isWide: true, inputs: [0, 1] },
+];
+const zeroRows: readonly Term[] = [{ kind: 'number', bits: 0, isWide: false, inputs: [] }];
+
+export function attentionStep(planning: Planning, value: ValueOf<'attention'>): Step {
+  const { scale, band, isBackward, wanted } = value;
+  const sizes = sizesOf(value.inputs);
+  const { batch, heads, groups, queries, keys, width } = sizes;
+  const { outputs, parts } = layoutOf(sizes, isBackward);
+  const input = (index: number): Heads => planning.locate(inputOf(value, index));
+  const output = (index: number): Heads => {
+    const { offset, strides } = expectDefined(outputs[index], 'output');
+    return { ...planning.locate(value), offset: 4 * offset, strides: strides.map((stride) => 4 * stride) };
+  };
+  const ifWanted = (index: number): Heads | null => (wanted[index] ? output(index) : null);
+  const [q, k, v] = [input(0), input(1), input(2)];
+  const multiple = queries % 4 === 0 && keys % 4 === 0 ? 4 : 1;
+
+  const product = (columns: number, rowStride: number, wordStride: number, wordsAtOnce: number): number =>
+    planning.kernel({ kind: 'product', sums: { of: 'float32' }, columns, rowStride, wordStride, wordsAtOnce });
+  const withQueries = ({ strides }: Heads): number =>
+    product(panelColumns, strides[2] ?? 0, 4, width % 4 === 0 ? 4 : 1);
+  const ofTile = (rowStride: number, wordStride: number): Multiplier => [
+    product(Math.min(width, panelColumns), rowStride, wordStride, multiple),
+    product(width % panelColumns || panelColumns, rowStride, wordStride, multiple),
+  ];
+  const rowKernel = (terms: readonly Term[]): number =>
+    planning.kernel({ kind: 'rows', terms, width, storedAs: 'float32' });
+
+  const tileBytes = tileKeys * tileRowBytes;
+  const most = Math.max(tileKeys, tileQueries);
+  const panelsBytes = 4 * (most + panelColumns) * (roundUp(width, panelColumns) + panelColumns);
+  const strides = value.inputs
+    .filter((one) => widthOf(one) === width)
+    .map((one) => planning.locate(one).strides[2] ?? 0);
+  planning.needScratch(
+    Math.max(ofQueries.bytes + 2 * tileBytes + 5 * panelsBytes, rowsBeyond * Math.max(...strides) + lineBytes),
+  );
+  const blocks = batch * heads * Math.ceil(queries / tileQueries);
+  return {
+    kind: 'attention',
+    // Blocks of queries differ in their work.
+    tasks: isBackward ? batch * groups * parts : Math.min(blocks, 4 * mostTasks(planning)),
+    scale,
+    band,
+    sizes,
+    multiple,
+    kernels: {
+      turn: planning.kernel({ kind: 'panels', from: 'columns', element: 'float32' }),
+      copy: planning.kernel({ kind: 'panels', from: 'rows', element: 'float32' }),
+      scores: withQueries(k),
+      softmax: planning.kernel({ kind: 'softmax', pass: isBackward ? 'backward' : 'forward' }),
+      scale: rowKernel(scaledRows),
+      clear: rowKernel(zeroRows),
+    },
+    overKeys: ofTile(4, tileRowBytes),
+    tileBytes,
+    panelsBytes,
+    q,
+    k,
+    v,
+    bias: input(3),
+    result: output(0),
+    logSums: isBackward ? input(4) : ifWanted(1),
+    backward: isBackward
+      ? {
+          dy: input(5),
+          delta: input(6),
+          slopes: withQueries(v),
+          overQueries: ofTile(tileRowBytes, 4),
+          parts,
+          dk: ifWanted(1),
+          dv: ifWanted(2),
+        }
+      : null,
+  };
+}

@@ -1,0 +1,298 @@
+// Attention in tiles (Dao et al. 2022, arXiv 2205.14135). A block of queries goes along the keys that it sees, a tile at a time; of the
+// scores only each query's log Σ exp is kept, from which the backward pass has the probabilities again. Padding costs nothing.
+
+import { expectDefined } from '../../../base/expect.ts';
+import { roundUp } from '../../../base/round-up.ts';
+import { ofQueries, tileRowBytes } from '../kernels/softmax-kernel.ts';
+import type { AttentionStep, Heads, Multiplier } from '../plan/steps.ts';
+import { lineBytes, panelColumns, tileKeys, tileQueries, zerosAddress } from '../sizes.ts';
+import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
+
+/** The score of a key that is not seen. It is finite, so that a query that has seen none yet has no NaN. */
+const hidden = -1e30;
+
+type Rows = { readonly address: number; readonly stride: number };
+/** Of queries, or of keys. */
+type Span = { readonly first: number; readonly count: number };
+type Backward = NonNullable<AttentionStep['backward']>;
+
+/** The attention of one text. */
+class TextAttention {
+  readonly #at: Workplace;
+  readonly #step: AttentionStep;
+  readonly text: number;
+  readonly #floats: Float32Array;
+  readonly #bias: Float32Array;
+  /** Keys up to the last that is no padding; whether any before it is. */
+  readonly #seenKeys: number;
+  readonly #hasGaps: boolean;
+  readonly #prefix: number;
+  readonly #tile: number;
+
+  constructor(at: Workplace, step: AttentionStep, text: number) {
+    const { keys, queries } = step.sizes;
+    this.#at = at;
+    this.#step = step;
+    this.text = text;
+    this.#floats = new Float32Array(at.memory);
+    this.#bias = new Float32Array(at.memory, this.#rows(step.bias, 0, 0).address, keys);
+    this.#seenKeys = this.#bias.lastIndexOf(0) + 1;
+    let key = 0;
+    while (this.#bias[key] === 0) key++;
+    this.#hasGaps = key < this.#seenKeys;
+    this.#prefix = keys - queries;
+    this.#tile = at.scratch + ofQueries.bytes;
+  }
+
+  #rows(tensor: Heads, head: number, first: number, text = this.text): Rows {
+    const { strides } = tensor;
+    const stride = strides[2] ?? 0;
+    const skipped = text * (strides[0] ?? 0) + head * (strides[1] ?? 0) + first * stride;
+    return { address: addressOf(this.#at, tensor) + skipped, stride };
+  }
+
+  #kernel(kernel: number): Kernel {
+    return expectDefined(this.#at.kernels[kernel], 'kernel');
+  }
+
+  /** Copies rows into one of five places, as the right side of a product over their width (`turn`) or over the rows. */
+  #panels(place: number, how: 'turn' | 'copy', { address, stride }: Rows, count: number): Rows {
+    const { kernels, sizes, tileBytes, panelsBytes } = this.#step;
+    const [words, columns] = how === 'turn' ? [sizes.width, count] : [count, sizes.width];
+    const panels = {
+      address: this.#tile + 2 * tileBytes + place * panelsBytes,
+      stride: (roundUp(words, 4) + 1) * lineBytes,
+    };
+    this.#kernel(kernels[how])(words, columns, address, stride, panels.address, panels.stride);
+    return panels;
+  }
+
+  /** A tile of the products of rows of keys with turned rows of queries. */
+  #fill(tile: number, kernel: number, left: Rows, keys: Span, right: Rows, queries: Span, factor: number): void {
+    const [panels, words, none] = [Math.ceil(queries.count / panelColumns), this.#step.sizes.width, zerosAddress];
+    const run = this.#kernel(kernel);
+    run(
+      keys.count,
+      panels,
+      words,
+      left.address,
+      right.address,
+      right.stride,
+      tile,
+      tileRowBytes,
+      none,
+      0,
+      0,
+      none,
+      factor,
+    );
+  }
+
+  /** Adds the product of a tile and panels to `rows` rows of the result, or begins these with it. */
+  #add(
+    kernels: Multiplier,
+    result: Rows,
+    rows: number,
+    tile: number,
+    right: Rows,
+    words: number,
+    factor: number,
+    isFirst = false,
+  ): void {
+    const { width } = this.#step.sizes;
+    const whole = Math.floor(width / panelColumns);
+    for (let first = 0; first * panelColumns < width;) {
+      const [kernel, panels] = first < whole ? [kernels[0], whole] : [kernels[1], 1];
+      const [from, to] = [right.address + first * right.stride, result.address + first * lineBytes];
+      const [added, stride, step] = isFirst ? [zerosAddress, 0, 0] : [to, result.stride, lineBytes];
+      this.#kernel(kernel)(
+        rows,
+        panels,
+        words,
+        tile,
+        from,
+        right.stride,
+        to,
+        result.stride,
+        added,
+        stride,
+        step,
+        zerosAddress,
+        factor,
+      );
+      first += panels;
+    }
+  }
+
+  /** Each row times a number of its query. */
+  #scale({ address, stride }: Rows, count: number, factors: number): void {
+    this.#kernel(this.#step.kernels.scale)(
+      count,
+      0,
+      address,
+      stride,
+      0,
+      address,
+      stride,
+      0,
+      this.#at.scratch + factors,
+      4,
+      0,
+    );
+  }
+
+  #clear({ address, stride }: Rows, count: number): void {
+    if (count > 0) this.#kernel(this.#step.kernels.clear)(count, 0, address, stride, 0);
+  }
+
+  /** The queries of a block without the padding at the end of the text, whose results become zeros. */
+  #block(head: number, block: number): Span {
+    const { sizes, multiple, result } = this.#step;
+    const first = block * tileQueries;
+    const all = Math.min(tileQueries, sizes.queries - first);
+    const count = Math.min(all, roundUp(Math.max(0, this.#seenKeys - this.#prefix - first), multiple));
+    this.#clear(this.#rows(result, head, first + count), all - count);
+    return { first, count };
+  }
+
+  /** The keys of each tile in which these queries see anything. */
+  #tilesOf(queries: Span): readonly Span[] {
+    const { band, multiple } = this.#step;
+    const own = this.#prefix + queries.first;
+    const start = Math.max(0, Math.floor((own - (band.before ?? Infinity)) / multiple) * multiple);
+    const end = roundUp(Math.min(this.#seenKeys, own + queries.count + (band.after ?? Infinity)), multiple);
+    const tiles: Span[] = [];
+    const cut = (from: number, to: number): void => {
+      for (let first = from; first < to; first += tileKeys)
+        tiles.push({ first, count: Math.min(tileKeys, to - first) });
+    };
+    cut(band.isPrefixSeen ? 0 : start, this.#prefix);
+    cut(Math.max(start, this.#prefix), end);
+    return tiles;
+  }
+
+  /** The tile's scores. */
+  #score(group: number, keys: Span, turned: Rows, queries: Span): void {
+    const { kernels, k, scale, band } = this.#step;
+    this.#fill(this.#tile, kernels.scores, this.#rows(k, group, keys.first), keys, turned, queries, scale);
+    const isOpen = band.isPrefixSeen && keys.first < this.#prefix;
+    const [before, after] = isOpen ? [Infinity, Infinity] : [band.before ?? Infinity, band.after ?? Infinity];
+    // The query whose own key is the tile's first.
+    const own = keys.first - this.#prefix - queries.first;
+    const isInBand = own + keys.count - 1 <= after && queries.count - 1 - own <= before;
+    if (isInBand && !this.#hasGaps && keys.first + keys.count <= this.#seenKeys) return;
+    const floats = this.#floats;
+    for (let key = 0; key < keys.count; key++) {
+      const row = (this.#tile + key * tileRowBytes) / 4;
+      const seenFrom = this.#bias[keys.first + key] === 0 ? Math.min(queries.count, own + key - after) : queries.count;
+      for (let query = 0; query < seenFrom; query++) floats[row + query] = hidden;
+      for (let query = Math.max(0, own + key + before + 1); query < queries.count; query++)
+        floats[row + query] = hidden;
+    }
+  }
+
+  forward(head: number, block: number): void {
+    const { sizes, kernels, overKeys, q, v, result, logSums } = this.#step;
+    const [floats, { scratch }] = [this.#floats, this.#at];
+    const queries = this.#block(head, block);
+    const { first, count } = queries;
+    if (count === 0) return;
+    const group = Math.floor((head * sizes.groups) / sizes.heads);
+    const [turned, mixed] = [
+      this.#panels(0, 'turn', this.#rows(q, head, first), count),
+      this.#rows(result, head, first),
+    ];
+    const [largest, sum] = [(scratch + ofQueries.largest) / 4, (scratch + ofQueries.sum) / 4];
+    floats.fill(hidden, largest, largest + tileQueries).fill(0, sum, sum + tileQueries);
+    let isFirst = true;
+    for (const keys of this.#tilesOf(queries)) {
+      this.#score(group, keys, turned, queries);
+      this.#kernel(kernels.softmax)(keys.count, Math.ceil(count / panelColumns), this.#tile, scratch, 0);
+      if (!isFirst) this.#scale(mixed, count, ofQueries.fading);
+      const values = this.#panels(1, 'copy', this.#rows(v, group, keys.first), keys.count);
+      this.#add(overKeys, mixed, count, this.#tile, values, keys.count, 1, isFirst);
+      isFirst = false;
+    }
+    this.#scale(mixed, count, ofQueries.inverse);
+    if (logSums === null) return;
+    const kept = this.#rows(logSums, head, first).address / 4;
+    for (let query = 0; query < count; query++)
+      floats[kept + query] = (floats[largest + query] ?? 0) + Math.log(floats[sum + query] ?? 0);
+  }
+
+  #takeNumbers(offset: number, { address, stride }: Rows, count: number): void {
+    const [floats, to] = [this.#floats, (this.#at.scratch + offset) / 4];
+    for (let query = 0; query < count; query++) floats[to + query] = floats[(address + query * stride) / 4] ?? 0;
+  }
+
+  /** All that one part of a group's queries gives back. */
+  backward(backward: Backward, group: number, part: number): void {
+    const { batch, heads, groups, queries, keys } = this.#step.sizes;
+    const sums = part * batch + this.text;
+    for (const sum of [backward.dk, backward.dv]) if (sum) this.#clear(this.#rows(sum, group, 0, sums), keys);
+    const together = heads / groups;
+    for (let next = part; next < together * Math.ceil(queries / tileQueries); next += backward.parts) {
+      const head = group * together + (next % together);
+      const block = this.#block(head, Math.floor(next / together));
+      if (block.count > 0) this.#goBack(backward, group, head, block, sums);
+    }
+  }
+
+  #goBack(
+    { dy, delta, slopes, overQueries, dk, dv }: Backward,
+    group: number,
+    head: number,
+    queries: Span,
+    sums: number,
+  ): void {
+    const { kernels, overKeys, q, k, v, result, logSums, scale, tileBytes } = this.#step;
+    const { first, count } = queries;
+    const own = (tensor: Heads): Rows => this.#rows(tensor, head, first);
+    const [turned, turnedDy] = [this.#panels(0, 'turn', own(q), count), this.#panels(1, 'turn', own(dy), count)];
+    const [copied, copiedDy] = [this.#panels(2, 'copy', own(q), count), this.#panels(3, 'copy', own(dy), count)];
+    this.#takeNumbers(ofQueries.logSum, own(expectDefined(logSums ?? undefined, 'sums')), count);
+    this.#takeNumbers(ofQueries.delta, own(delta), count);
+    const [probabilities, dScores, dq] = [this.#tile, this.#tile + tileBytes, own(result)];
+    let isFirst = true;
+    for (const keys of this.#tilesOf(queries)) {
+      this.#score(group, keys, turned, queries);
+      this.#fill(dScores, slopes, this.#rows(v, group, keys.first), keys, turnedDy, queries, 1);
+      this.#kernel(kernels.softmax)(
+        keys.count,
+        Math.ceil(count / panelColumns),
+        probabilities,
+        this.#at.scratch,
+        tileBytes,
+      );
+      if (dv)
+        this.#add(overQueries, this.#rows(dv, group, keys.first, sums), keys.count, probabilities, copiedDy, count, 1);
+      if (dk)
+        this.#add(overQueries, this.#rows(dk, group, keys.first, sums), keys.count, dScores, copied, count, scale);
+      const ofKeys = this.#panels(4, 'copy', this.#rows(k, group, keys.first), keys.count);
+      this.#add(overKeys, dq, count, dScores, ofKeys, keys.count, scale, isFirst);
+      isFirst = false;
+    }
+  }
+}
+
+export function attend(at: Workplace, step: AttentionStep & { readonly tasks: number }, task: number): void {
+  const { sizes, backward, tasks } = step;
+  const { batch, heads, groups } = sizes;
+  if (backward) {
+    const group = Math.floor(task / backward.parts);
+    return new TextAttention(at, step, Math.floor(group / groups)).backward(
+      backward,
+      group % groups,
+      task % backward.parts,
+    );
+  }
+  const blocks = Math.ceil(sizes.queries / tileQueries);
+  const all = batch * heads * blocks;
+  let attention: TextAttention | undefined;
+  for (let next = startOf(task, tasks, all); next < startOf(task + 1, tasks, all); next++) {
+    const text = Math.floor(next / (heads * blocks));
+    if (attention?.text !== text) attention = new TextAttention(at, step, text);
+    // The blocks that see most come first, so that threads end together.
+    attention.forward(Math.floor(next / blocks) % heads, blocks - 1 - (next % blocks));
+  }
+}

@@ -1,0 +1,66 @@
+// Attention in primitives, with the whole matrix of scores: for executors that have no kernels for tiles of it. The query heads of a
+// group are folded into rows. The backward pass finds the probabilities of the forward pass again, since nodes are hash-consed.
+
+import { expectDefined } from '../base/expect.ts';
+import type { Graph, Tensor } from './graph.ts';
+import type { Attending, Band } from './operation.ts';
+import { operators } from './operators.ts';
+
+/** A large negative number that drowns a masked score without overflowing when two masks add up. */
+export const masked = -1e9;
+
+/** [1, 1, queries, keys]: very negative outside the band. */
+function bandBias(graph: Graph, { before, after, isPrefixSeen }: Band, queries: number, keys: number): Tensor {
+  const prefix = keys - queries;
+  return graph.constant(`band ${before} ${after} ${isPrefixSeen} ${queries} ${keys}`, [1, 1, queries, keys], () => {
+    const values = new Float32Array(queries * keys);
+    for (let query = 0; query < queries; query++) {
+      const row = values.subarray(query * keys, (query + 1) * keys);
+      if (before !== null) row.fill(masked, isPrefixSeen ? prefix : 0, Math.max(0, prefix + query - before));
+      if (after !== null) row.fill(masked, prefix + query + after + 1);
+    }
+    return values;
+  });
+}
+
+function scoresOf(graph: Graph, { scale, band }: Attending, inputs: readonly Tensor[]) {
+  const op = operators(graph);
+  const input = (index: number): Tensor => expectDefined(inputs[index], `attention input ${index}`);
+  const [batch = 0, heads = 0, queries = 0, width = 0] = input(0).shape;
+  const [, groups = 1, keys = 0] = input(1).shape;
+  const folded = (x: Tensor): Tensor => op.reshape(x, [batch, groups, (heads / groups) * queries, width]);
+  const products = op.matmul(folded(input(0)), input(1), { transposeB: true, alpha: scale });
+  if (band.before === null && (band.after === null || queries === 1))
+    return { input, folded, scores: op.add(products, input(3)) };
+  const bias = op.add(input(3), bandBias(graph, band, queries, keys));
+  const scores = op.reshape(op.add(op.reshape(products, [batch, heads, queries, keys]), bias), products.shape);
+  return { input, folded, scores };
+}
+
+export function wholeAttention(graph: Graph, attending: Attending, inputs: readonly Tensor[]): readonly Tensor[] {
+  const op = operators(graph);
+  const { input, scores } = scoresOf(graph, attending, inputs);
+  const { shape } = input(0);
+  const probabilities = op.softmax(scores);
+  const logSums = op.sub(op.reduceMax(scores, 3), op.log(op.reduceMax(probabilities, 3)));
+  return [op.reshape(op.matmul(probabilities, input(2)), shape), op.reshape(logSums, shape.with(3, 1))];
+}
+
+export function wholeAttentionGradient(
+  graph: Graph,
+  attending: Attending,
+  inputs: readonly Tensor[],
+): readonly Tensor[] {
+  const op = operators(graph);
+  const { input, folded, scores } = scoresOf(graph, attending, inputs);
+  const [q, k, v, dy, alpha] = [input(0), input(1), input(2), folded(input(6)), attending.scale];
+  const probabilities = op.softmax(scores);
+  const dProbabilities = op.matmul(dy, v, { transposeB: true });
+  const delta = op.reduceSum(op.mul(dy, op.matmul(probabilities, v)), 3);
+  const dScores = op.mul(probabilities, op.sub(dProbabilities, delta));
+  return [
+    op.reshape(op.matmul(dScores, k, { alpha }), q.shape),
+    op.matmul(dScores, folded(q), { transposeA: true, alpha }),
+    op.matmul(probabilities, dy, { transposeA: true }),
+  ];
+}
