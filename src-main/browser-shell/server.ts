@@ -3,6 +3,7 @@
 // shows anything of a request in an answer.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { hasCode } from '../../src-enclave/base/failure.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { readStaticFile } from '../static-files.ts';
 import { answer, answerJson, answerPage, type PlainPage } from './answers.ts';
@@ -23,6 +24,8 @@ export type BrowserServerOptions = {
   /** 0: any free one. */
   readonly port: number;
   readonly eventStreamLimits?: EventStreamLimits;
+  /** A connection that brings no request for so long is closed. */
+  readonly headersTimeoutMs?: number;
 };
 
 export type BrowserServer = {
@@ -175,7 +178,6 @@ function refuseOutsider(response: ServerResponse, method: string, path: string):
 }
 
 function limit(server: Server): void {
-  server.headersTimeout = 15_000;
   // An upload may take long; what stands still is cut off by the idle time.
   server.requestTimeout = 0;
   server.timeout = idleMs;
@@ -185,7 +187,12 @@ function limit(server: Server): void {
 
 /** @throws Error with code EADDRINUSE or EACCES when the port cannot be had. */
 export async function startBrowserServer(options: BrowserServerOptions): Promise<BrowserServer> {
-  const server = createServer({ maxHeaderSize: 16_384 });
+  const { headersTimeoutMs = 15_000 } = options;
+  const server = createServer({
+    maxHeaderSize: 16_384,
+    headersTimeout: headersTimeoutMs,
+    connectionsCheckingInterval: headersTimeoutMs,
+  });
   limit(server);
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
@@ -200,8 +207,10 @@ export async function startBrowserServer(options: BrowserServerOptions): Promise
       answerJson(response, 500, { ok: false, code: 'internal', detail: 'The program behind this page failed.' });
     });
   });
-  server.on('clientError', (_error, socket) => {
-    if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
+  server.on('clientError', (error, socket) => {
+    // Browsers open connections ahead, and would take an answer on an unused one for that of their next request.
+    if (hasCode(error, 'ERR_HTTP_REQUEST_TIMEOUT') || !socket.writable) socket.destroy();
+    else socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
   });
   const origin = `http://${loopback}:${port}`;
   return {

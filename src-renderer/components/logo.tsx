@@ -2,10 +2,11 @@
 
 import type { ReactElement } from 'react';
 import '../styles/icon.css';
+import { squareOf } from './icon.tsx';
 
 export function Logo({ size = 18 }: { readonly size?: number }): ReactElement {
   return (
-    <svg className="logo" width={size} height={size} viewBox="0 0 24 24" aria-hidden="true">
+    <svg className="logo" style={squareOf(size)} viewBox="0 0 24 24" aria-hidden="true">
       <path
         fill="currentColor"
         fillRule="evenodd"

@@ -4,6 +4,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useTexts } from '../i18n/use-texts.ts';
 import '../styles/icon.css';
+import { squareOf } from './icon.tsx';
 
 export type VerdictKind = 'proved' | 'unproved' | 'notChecked' | 'caution' | 'failed' | 'simulated';
 
@@ -18,7 +19,7 @@ export function VerdictShape({ kind, size = 16, isDecorative = false }: VerdictS
   const { t } = useTexts();
   return (
     <span className={`verdict-mark verdict-${kind}`}>
-      <svg className="verdict-shape" width={size} height={size} viewBox="0 0 16 16" fill="none" aria-hidden="true">
+      <svg className="verdict-shape" style={squareOf(size)} viewBox="0 0 16 16" fill="none" aria-hidden="true">
         {shapes[kind]}
       </svg>
       {isDecorative ? null : <span className="visually-hidden">{t(`components.verdict.${kind}`)}</span>}

@@ -84,7 +84,7 @@ export async function openScenario(
   // Screens are loaded when they are first shown; until then there is a placeholder.
   await page.getByRole('heading', { level: 1 }).waitFor();
   if (press !== undefined) {
-    const tab = page.getByRole('tab', { name: press, exact: true });
+    const tab = page.getByRole('tab', { name: press });
     await page.getByRole('button', { name: press, exact: true }).or(tab).first().click();
     await page.getByRole('dialog').or(tab).waitFor();
     await double.services.dispatch('settings.change', { language });

@@ -150,6 +150,12 @@ export const findingScenarios: readonly Scenario[] = [
   },
   { name: 'run-several-labels', place: `#/runs/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
+  ...['Mistakes', 'Figures', 'Training', 'Record'].map((press) => ({
+    name: `run-${press.toLowerCase()}`,
+    place: `#/runs/${id}`,
+    press,
+    state: () => withRun(rareFindingEvents(), 'finished'),
+  })),
   {
     name: 'run-export',
     place: `#/runs/${id}`,

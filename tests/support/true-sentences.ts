@@ -137,7 +137,6 @@ export function sentencesOfRun({
     // What hospitals sent in a round under way is in no row yet.
     ...(summary.state === 'finished' ? [] : [bytes(summary.exchangedBytes)]),
     `${exchanged} exchanged between virtual hospitals`,
-    `What left: 0 bytes. ${exchanged} went between the virtual hospitals and their coordinator, inside this computer.`,
     `${Math.round(summary.seconds ?? 0)} s`,
     `${roundRows.length} rounds, tests included`,
     `${roundRows.length} of ${summary.rounds}`,

@@ -4,6 +4,7 @@ import { useState, type ReactElement } from 'react';
 import { auditRoles, type AuditLine, type AuditRole } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { Select } from '../../components/select.tsx';
@@ -20,6 +21,7 @@ export function AuditSection(): ReactElement {
   const { t } = useTexts();
   const { entries, failure, hasMore, read, readOlder } = useAudit();
   const [role, setRole] = useState<AuditRole | 'all'>('all');
+  const [hasSignatures, setSignatures] = useState(false);
   if (entries === null)
     return failure === null ? (
       <Loading shapes={['table']} />
@@ -35,7 +37,10 @@ export function AuditSection(): ReactElement {
         {t('activity.audit.emptyText')}
       </EmptyState>
     );
-  const shown = role === 'all' ? entries : entries.filter(({ event }) => event?.role === role);
+  // A signature follows nearly every entry; the bar above says when the last was made.
+  const shown = entries.filter(({ kind, event }) =>
+    role === 'all' ? hasSignatures || kind !== 'head' : event?.role === role,
+  );
   return (
     <>
       <VerifyBar newest={entries.at(-1)?.index ?? 0} />
@@ -53,17 +58,22 @@ export function AuditSection(): ReactElement {
         <AuditTable
           entries={shown}
           toolbar={
-            <Select
-              label={t('activity.audit.role')}
-              isLabelHidden
-              size="sm"
-              value={role}
-              onChange={setRole}
-              options={[
-                { id: 'all' as const, label: t('activity.audit.allRoles') },
-                ...auditRoles.map((id) => ({ id, label: t(`activity.audit.roles.${id}`) })),
-              ]}
-            />
+            <span className="activity-tools">
+              <Checkbox isSelected={hasSignatures} onChange={setSignatures}>
+                {t('activity.audit.signatures')}
+              </Checkbox>
+              <Select
+                label={t('activity.audit.role')}
+                isLabelHidden
+                size="sm"
+                value={role}
+                onChange={setRole}
+                options={[
+                  { id: 'all' as const, label: t('activity.audit.allRoles') },
+                  ...auditRoles.map((id) => ({ id, label: t(`activity.audit.roles.${id}`) })),
+                ]}
+              />
+            </span>
           }
         />
       </Card>

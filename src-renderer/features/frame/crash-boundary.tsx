@@ -5,6 +5,7 @@ import { Component, type ReactElement, type ReactNode } from 'react';
 import { ErrorPanel } from '../../components/error-panel.tsx';
 import { publicCode } from '../../../src-main/contract/index.ts';
 import { go } from '../../app/places.ts';
+import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useLeftFact } from './left-fact.ts';
 
@@ -28,6 +29,9 @@ export class CrashBoundary extends Component<Props, State> {
 function CrashPage({ onAgain }: { readonly onAgain: () => void }): ReactElement {
   const { t } = useTexts();
   const left = useLeftFact();
+  // A browser remembers a script that failed to arrive, and asks for it again only with the page.
+  const isBrowser = useApp(({ info }) => info?.shell !== 'electron');
+  const again = isBrowser ? () => window.location.reload() : onAgain;
   const code = publicCode('internal');
   return (
     <div className="page">
@@ -45,7 +49,7 @@ function CrashPage({ onAgain }: { readonly onAgain: () => void }): ReactElement 
             who: t('app.failure.anyone'),
             title: t('app.crash.again'),
             text: t('app.crash.againText'),
-            button: { label: t('app.crash.again'), onPress: onAgain, icon: 'redo', isPrimary: true },
+            button: { label: t('app.crash.again'), onPress: again, icon: 'redo', isPrimary: true },
           },
           {
             id: 'home',

@@ -69,10 +69,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
   };
   return (
     <div className="page">
-      {summary.kind === 'simulate' ? (
-        <SimulationBanner hospitals={summary.hospitals} dataset={summary.dataset} />
-      ) : null}
-      <TrialNote run={summary} />
+      {summary.kind === 'simulate' ? <SimulationBanner /> : null}
       <PageHeader
         title={title}
         help={<RunSubline record={record} />}
@@ -130,6 +127,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       {shortened.map(({ message }) => (
         <Note key={message}>{shorterWords(message)}</Note>
       ))}
+      <TrialNote run={summary} />
       {plan === null || plan.federation === null ? null : (
         <div className="split">
           <AccuracyCard record={drawn} roundNow={roundNow} />

@@ -52,7 +52,7 @@ function Marked({ words, wordOf }: Pick<DecidingWordsProps, 'wordOf'> & { readon
     const known = new Set(
       strong.map(({ text }) => text.replaceAll(/^\p{P}+|\p{P}+$/gu, '')).filter((text) => text !== ''),
     );
-    return format.list([...known].slice(0, mostNamed));
+    return format.list([...known].slice(0, mostNamed).map((word) => t('results.words.quoted', { word })));
   };
   const [pro, contra] = [named(1), named(-1)];
   return (

@@ -38,12 +38,7 @@ export function CompareScreen({ ids: asked }: { readonly ids: readonly string[] 
   const isRead = known.length + missing === ids.length;
   return (
     <div className="page">
-      {known.some(({ summary }) => summary.kind === 'simulate') ? (
-        <SimulationBanner
-          hospitals={Math.max(...known.map(({ summary }) => summary.hospitals))}
-          dataset={known[0]?.summary.dataset ?? null}
-        />
-      ) : null}
+      {known.some(({ summary }) => summary.kind === 'simulate') ? <SimulationBanner /> : null}
       <PageHeader
         title={t('runs.comparison.title')}
         help={t('runs.comparison.help')}

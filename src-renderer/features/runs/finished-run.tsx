@@ -1,4 +1,4 @@
-// A run that has finished: the verdict in a sentence, the figures, the curves, the hospitals, and what it was made of.
+// A run that has finished: the verdict in a sentence and the key figures; the rest is a click away.
 
 import type { ReactElement } from 'react';
 import {
@@ -11,8 +11,9 @@ import {
   type RunRecord,
 } from '../../../src-main/contract/index.ts';
 import { KeyFigures } from '../../components/key-figures.tsx';
-import { Note } from '../../components/note.tsx';
+import { Note, type NoteTone } from '../../components/note.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
+import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
@@ -20,19 +21,14 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
 import { useAnswerWords } from '../models/use-answer-words.ts';
 import { TrialNote } from '../trial/trial-note.tsx';
-import { AccuracyCard } from './accuracy-card.tsx';
-import { CasesCards } from './cases-card.tsx';
 import { findingTones, finishedLook } from './finished-look.ts';
 import { hospitalRows, worseOff } from './hospital-rows.ts';
-import { MistakesCard } from './mistakes-card.tsx';
 import { rowsOf } from './plan-words.ts';
-import { BytesCard, LossCard } from './run-charts.tsx';
-import { RunHospitalsCard } from './run-hospitals-card.tsx';
-import { RunNotes } from './run-notes.tsx';
+import { ResultTabs } from './result-tabs.tsx';
 import { RunPageActions } from './run-page-actions.tsx';
-import { RunRecordCard } from './run-record-card.tsx';
 import { summaryFigures } from './summary-figures.ts';
-import { WrittenCard } from './written-card.tsx';
+
+const marks: Partial<Record<NoteTone, StatusTone>> = { info: 'finished', caution: 'learnedNothing' };
 
 type FinishedRunProps = {
   readonly record: RunRecord;
@@ -47,17 +43,11 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
   const { summary } = record;
   const metrics = withLabelWords(mainMetrics(summary), useAnswerWords(summary));
   const finding = findingOf({ ...summary, federated: metrics });
-  const [sentence, detail, ...more] = findingLines(finding, language);
+  const [sentence, ...details] = findingLines(finding, language);
   const worse = worseOff(hospitalRows(record));
-  const areCasesFirst = finding.cases !== undefined || finding.labelled !== undefined;
-  const tried = { id: summary.id, from: 'run' } as const;
-  const cases = <CasesCards metrics={metrics} tried={tried} isSimulated={summary.kind === 'simulate'} />;
   return (
     <div className="page">
-      {summary.kind === 'simulate' ? (
-        <SimulationBanner hospitals={summary.hospitals} dataset={summary.dataset} />
-      ) : null}
-      <TrialNote run={summary} />
+      {summary.kind === 'simulate' ? <SimulationBanner /> : null}
       <PageHeader
         title={words.name(summary)}
         breadcrumb={breadcrumb}
@@ -77,12 +67,17 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
         actions={<RunPageActions run={summary} />}
       />
       {sentence === undefined ? null : (
-        <Note tone={findingTones[finding.kind]} title={sentence}>
-          {detail}
-          {more.map((line) => (
-            <p key={line}>{line}</p>
-          ))}
-        </Note>
+        <StatusLine
+          tone={marks[findingTones[finding.kind]] ?? 'idle'}
+          firstLine={sentence}
+          secondLine={
+            <span className="stack tight">
+              {details.map((line) => (
+                <span key={line}>{line}</span>
+              ))}
+            </span>
+          }
+        />
       )}
       {worse.length === 0 ? null : (
         <Note
@@ -93,26 +88,8 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
         </Note>
       )}
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
-      {areCasesFirst ? cases : null}
-      <WrittenCard metrics={metrics} tried={tried} />
-      {plan.federation === null ? null : (
-        <>
-          <div className="split wide-side">
-            <AccuracyCard record={record} roundNow={null} />
-            <LossCard record={record} />
-          </div>
-          <RunHospitalsCard record={record} />
-        </>
-      )}
-      {areCasesFirst ? null : cases}
-      <MistakesCard record={record} />
-      {plan.federation === null ? null : (
-        <div className="split wide-side">
-          <BytesCard record={record} />
-          <RunNotes record={record} />
-        </div>
-      )}
-      <RunRecordCard record={record} plan={plan} />
+      <TrialNote run={summary} />
+      <ResultTabs record={record} plan={plan} metrics={metrics} />
     </div>
   );
 }

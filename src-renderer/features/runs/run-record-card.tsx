@@ -99,7 +99,7 @@ const remarkCodes = [
 ] as const;
 
 /** What the run warned of, in the window's language where its code has words; else the English sentence that was written down. */
-function useRemarks(
+export function useRemarks(
   warnings: RunRecord['warnings'],
 ): readonly { readonly text: string; readonly isEnglish: boolean }[] {
   const { t, language } = useTexts();

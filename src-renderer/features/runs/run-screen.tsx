@@ -3,6 +3,7 @@
 import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { Disclosure } from '../../components/disclosure.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { formatPlace, go } from '../../app/places.ts';
@@ -41,6 +42,7 @@ export function RunScreen({ id }: { readonly id: string }): ReactElement {
 type KnownRunProps = { readonly record: RunRecord; readonly breadcrumb: readonly Crumb[] };
 
 function KnownRun({ record, breadcrumb }: KnownRunProps): ReactElement {
+  const { t } = useTexts();
   const words = useRunWords();
   const { summary, plan } = record;
   if (summary.state === 'finished' && plan !== null)
@@ -54,7 +56,11 @@ function KnownRun({ record, breadcrumb }: KnownRunProps): ReactElement {
       actions={<RunPageActions run={summary} />}
       hidesStatusAction
     >
-      {plan === null || isLive(summary.state) ? null : <RunRecordCard record={record} plan={plan} />}
+      {plan === null || isLive(summary.state) ? null : (
+        <Disclosure title={t('runs.tabs.record')}>
+          <RunRecordCard record={record} plan={plan} />
+        </Disclosure>
+      )}
     </LiveRun>
   );
 }

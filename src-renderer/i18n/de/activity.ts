@@ -76,6 +76,7 @@ export const activity: Texts<typeof english> = {
     empty: 'Noch ist nichts protokolliert.',
     emptyText:
       'Der erste Eintrag entsteht mit dem ersten Import, oder wenn Spiegelserver oder Token des Hubs gesetzt werden.',
+    signatures: 'Signaturen zeigen',
     older: 'Ältere Einträge zeigen',
     role: 'Rolle',
     allRoles: 'Alle Rollen',

@@ -27,12 +27,7 @@ export const home: Texts<typeof english> = {
   },
   simulation: {
     title: 'Simulation.',
-    text_one:
-      '{{hospitals}} virtuelles Krankenhaus auf diesem Computer, Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
-    text_other:
-      '{{hospitals}} virtuelle Krankenhäuser auf diesem Computer, Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
-    four: 'Vier virtuelle Krankenhäuser auf diesem Computer, Beispieldaten. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
-    own: '{{hospitals}} virtuelle Krankenhäuser auf diesem Computer, mit Zeilen von {{dataset}}. Die Attestierung ist simuliert und beweist nichts über die Hardware.',
+    text: 'Die Krankenhäuser sind virtuell; über Hardware wird nichts nachgewiesen.',
     what: 'Was ist simuliert?',
   },
   sub: {

@@ -44,6 +44,7 @@ export const results: Texts<typeof english> = {
     finding: 'Gesucht werden die Wörter, die entschieden haben',
     title: 'Wörter, die entschieden haben',
     for: 'Für „{{answer}}“ statt „{{against}}“: {{words}}.',
+    quoted: '„{{word}}“',
     against: 'Dagegen: {{words}}.',
     key: 'Durchgezogene Linie: sprach für die Antwort. Gestrichelt: dagegen. Je kräftiger die Farbe, desto mehr zählte es.',
     none: 'Bei diesem Modell lässt sich nicht sagen, welche Wörter entschieden haben.',

@@ -81,11 +81,13 @@ export const runs: Texts<typeof english> = {
     timeResumed_one: '{{rounds}} Runde, über alle Starts',
     timeResumed_other: '{{rounds}} Runden, über alle Starts',
   },
-  notes: {
-    leftTitle: 'Gesendet: 0 Byte.',
-    left: '{{exchanged}} gingen zwischen den virtuellen Krankenhäusern und ihrem Koordinator hin und her, in diesem Computer.',
-    simulatedTitle: 'Simulierte Attestierung.',
-    simulated: 'Keine Hardware wurde gefragt, und nichts über Hardware wurde nachgewiesen.',
+  formHelp: 'Auf diesem Computer, ohne Netzwerk.',
+  tabs: {
+    hospitals: 'Krankenhäuser',
+    mistakes: 'Fehler',
+    figures: 'Kennzahlen',
+    training: 'Training',
+    record: 'Protokoll',
   },
   charts: {
     lossCaption: 'Abstand vom Richtigen, zurückgehaltene Zeilen; weniger ist besser',
@@ -240,13 +242,12 @@ export const runs: Texts<typeof english> = {
   },
   newTraining: {
     title: 'Mit eigenen Daten trainieren',
-    help: 'Auf diesem Computer. Es wird kein Netz benutzt.',
     start: 'Training starten',
     anew: 'Neu trainieren …',
   },
   newSimulation: {
     title: 'Neue Simulation',
-    help: 'Virtuelle Krankenhäuser auf diesem Computer. Es wird kein Netz benutzt.',
+    more: 'Weitere Optionen',
     study: 'In der Studie',
     locked: 'Die Datensätze dieses Krankenhauses sind gesperrt.',
     hospitals: 'Zahl der Krankenhäuser',
@@ -261,7 +262,6 @@ export const runs: Texts<typeof english> = {
     roundsHelp: 'Nach jeder Runde werden die Adapter zusammengeführt. 1 bis 100',
     modelHelp: 'Weitere kommen unter Modelle hinzu.',
     modelBuiltIn: '{{model}} (mitgeliefert)',
-    training: 'Modell und Adapter',
     adapter: 'Was trainiert wird',
     loraHelp: 'Kleine Matrizen neben denen des Modells; die übliche Wahl.',
     prefixHelp: 'Virtuelle Token vor jeder Schicht.',

@@ -74,6 +74,7 @@ export const activity = defineTexts({
     title: 'Audit log',
     empty: 'Nothing is logged yet.',
     emptyText: 'The first entry is written with the first import, or when the hub’s mirror or token is set.',
+    signatures: 'Show signatures',
     older: 'Show older entries',
     role: 'Role',
     allRoles: 'All roles',

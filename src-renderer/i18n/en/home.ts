@@ -25,12 +25,7 @@ export const home = defineTexts({
   },
   simulation: {
     title: 'Simulation.',
-    text_one:
-      '{{hospitals}} virtual hospital on this computer, sample data. Its attestation is simulated and proves nothing about hardware.',
-    text_other:
-      '{{hospitals}} virtual hospitals on this computer, sample data. Its attestation is simulated and proves nothing about hardware.',
-    four: 'Four virtual hospitals on this computer, sample data. Its attestation is simulated and proves nothing about hardware.',
-    own: '{{hospitals}} virtual hospitals on this computer, on rows of {{dataset}}. Its attestation is simulated and proves nothing about hardware.',
+    text: 'The hospitals are virtual, and nothing about hardware is proved.',
     what: 'What is simulated?',
   },
   sub: {

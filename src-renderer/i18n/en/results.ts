@@ -44,6 +44,7 @@ export const results = defineTexts({
     finding: 'Looking for the words that decided',
     title: 'Words that decided',
     for: 'For “{{answer}}” rather than “{{against}}”: {{words}}.',
+    quoted: '“{{word}}”',
     against: 'Against it: {{words}}.',
     key: 'Solid line: for the answer. Dashed: against. The stronger the colour, the more it counted.',
     none: 'For this model it cannot be said which words decided.',

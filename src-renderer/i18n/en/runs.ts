@@ -80,11 +80,13 @@ export const runs = defineTexts({
     timeResumed_one: '{{rounds}} round, over all starts',
     timeResumed_other: '{{rounds}} rounds, over all starts',
   },
-  notes: {
-    leftTitle: 'What left: 0 bytes.',
-    left: '{{exchanged}} went between the virtual hospitals and their coordinator, inside this computer.',
-    simulatedTitle: 'Simulated attestation.',
-    simulated: 'No hardware was asked and nothing about hardware was proved.',
+  formHelp: 'On this computer. No network is used.',
+  tabs: {
+    hospitals: 'Hospitals',
+    mistakes: 'Mistakes',
+    figures: 'Figures',
+    training: 'Training',
+    record: 'Record',
   },
   charts: {
     lossCaption: 'How far the answers are off, on held-out rows; lower is better',
@@ -240,13 +242,12 @@ export const runs = defineTexts({
   },
   newTraining: {
     title: 'Train on your data',
-    help: 'On this computer. No network is used.',
     start: 'Start training',
     anew: 'Train again…',
   },
   newSimulation: {
     title: 'New simulation',
-    help: 'Virtual hospitals on this computer. No network is used.',
+    more: 'More choices',
     study: 'In the study',
     locked: 'Datasets of this hospital are locked.',
     hospitals: 'Number of hospitals',
@@ -261,7 +262,6 @@ export const runs = defineTexts({
     roundsHelp: 'After each round the adapters are combined. 1 to 100',
     modelHelp: 'More can be added under Models.',
     modelBuiltIn: '{{model}} (built in)',
-    training: 'Model and adapter',
     adapter: 'What is trained',
     loraHelp: 'Small matrices beside the model’s own; the usual choice.',
     prefixHelp: 'Virtual tokens in front of every layer.',

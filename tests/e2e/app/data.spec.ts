@@ -131,6 +131,7 @@ test('an export with mistakes is put right, signed by two, learned from; a perso
       await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
       await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
       await choose(page, /Base model/, tinyModel);
+      await page.getByText('More choices').click();
       await page.getByText('Each hospital training alone').click();
       await page.getByRole('button', { name: 'Start simulation' }).click();
       await expect(page.getByText(/^Finished\. /).first()).toBeVisible({ timeout: 240_000 });

@@ -98,6 +98,7 @@ test('a shielded run is chosen, has an accelerator of its own while it lasts, an
     async (app) => {
       const { page } = app;
       await page.evaluate(() => (window.location.hash = '#/new-simulation'));
+      await page.getByText('More choices').click();
       await page.getByText('Shielded', { exact: true }).click();
       await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
       // A list closes when the page moves under it, as it does while what shielding costs is being told: it is opened again then.

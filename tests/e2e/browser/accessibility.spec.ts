@@ -1,5 +1,5 @@
 // Every screen and state of the app, from the contract's test double: no violations that axe knows in either theme, nothing
-// cut off with text 40 % longer at 1024 pixels, and one column without loss at 200 % zoom.
+// cut off with text 40 % longer at 1024 pixels, one column without loss at 200 % zoom, few words and one banner at most.
 
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
@@ -18,6 +18,24 @@ async function overflow(page: Page): Promise<number> {
 const judge = (page: Page): AxeBuilder => new AxeBuilder({ page }).setLegacyMode();
 const axe = (page: Page): ReturnType<AxeBuilder['analyze']> => judge(page).analyze();
 
+/** Words of the page before any click, numbers included, and tinted boxes over its whole width that are no failure. */
+async function atFirstSight(page: Page): Promise<{ readonly words: number; readonly banners: number }> {
+  return await page.getByRole('main').evaluate((main: HTMLElement) => ({
+    words: main.innerText.match(/\S*[\p{L}\d]\S*/gu)?.length ?? 0,
+    banners: [...main.querySelectorAll(':is(.main-inner, .page) > :is(.banner, .note:not(.danger))')].filter(
+      (box) => box.checkVisibility() && getComputedStyle(box).backgroundColor !== 'rgba(0, 0, 0, 0)',
+    ).length,
+  }));
+}
+
+const mostWords: Readonly<Record<string, number>> = {
+  'run-finished': 260,
+  'run-rare-finding': 340,
+  'run-trained-here': 150,
+  'new-simulation': 110,
+  'new-training': 210,
+};
+
 /** What a theme can change. */
 const colourRules = ['color-contrast', 'link-in-text-block'];
 
@@ -25,6 +43,7 @@ test('a shielded simulation is chosen and its cost measured by keyboard', async 
   const scenario = scenarios.find(({ name }) => name === 'new-simulation');
   if (scenario === undefined) throw new Error('no such scenario');
   await using opened = await openScenario(page, scenario);
+  await page.locator('summary').press('Enter');
   await page.getByRole('radio', { name: /^Federated/ }).focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
@@ -44,6 +63,7 @@ test('a split simulation is chosen by keyboard, with what leaves a hospital besi
   const scenario = scenarios.find(({ name }) => name === 'new-simulation');
   if (scenario === undefined) throw new Error('no such scenario');
   await using opened = await openScenario(page, scenario);
+  await page.locator('summary').press('Enter');
   await page.getByRole('radio', { name: /^Federated/ }).focus();
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('radio', { name: /^Split/ })).toBeChecked();
@@ -96,6 +116,10 @@ test.describe('every screen', () => {
     test(`axe, long words and large text: ${scenario.name}`, async () => {
       await page.setViewportSize({ width: 1280, height: 832 });
       await using opened = await openScenario(page, scenario, {}, stage);
+      const { words, banners } = await atFirstSight(page);
+      expect(words, 'words').toBeLessThanOrEqual(mostWords[scenario.name] ?? Infinity);
+      expect(banners, 'banners').toBeLessThanOrEqual(1);
+      await page.locator('details').evaluateAll((all) => all.forEach((one) => one.setAttribute('open', '')));
       for (const theme of ['light', 'dark'] as const) {
         await opened.change({ theme });
         await expect(page.locator('html')).toHaveAttribute('data-theme', theme);

@@ -39,6 +39,16 @@ async function sentencesWithNumbers(page: Page): Promise<readonly string[]> {
   });
 }
 
+async function sentencesOfAllTabs(page: Page): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const tab of await page.getByRole('tab').all()) {
+    await tab.click();
+    await page.getByRole('tabpanel').locator('.card').first().waitFor();
+    found.push(...(await sentencesWithNumbers(page)));
+  }
+  return found;
+}
+
 /** Fixed words that have a digit in them. */
 const fixed = new Set([
   'Difference in points (95% interval)',
@@ -102,15 +112,16 @@ for (const name of names)
     const scenario = scenarios.find((one) => one.name === name);
     if (scenario === undefined) throw new Error('no such scenario');
     const truths = truthsOf(scenario.state());
+    const read = name.startsWith('run-') ? sentencesOfAllTabs : sentencesWithNumbers;
     await using opened = await openScenario(page, scenario, { charts: 'table', language: 'en' });
     await page.locator('table, [role="grid"], .key-figures, .trust-head').first().waitFor();
-    const english = await sentencesWithNumbers(page);
+    const english = await read(page);
     expect(english.length).toBeGreaterThan(name === 'trust-server' ? 2 : 8);
     expect(english.filter((sentence) => !truths.has(sentence))).toEqual([]);
     // The same numbers in German, whatever stands around them.
     await opened.change({ language: 'de' });
     await page.locator('html[lang="de"]').waitFor();
-    const german = new Set(digitsOf(await sentencesWithNumbers(page)));
+    const german = new Set(digitsOf(await read(page)));
     expect(digitsOf(english).filter((number) => !german.has(number))).toEqual([]);
   });
 

@@ -7,7 +7,7 @@ import { openScenario } from '../../support/app-pages.ts';
 import { scenarioRun } from '../../support/app-scenarios.ts';
 import type { AppState, Scenario } from '../../support/app-double.ts';
 import { datasetEntry, withData } from '../../support/data-samples.ts';
-import { certificate } from '../../support/governance-samples.ts';
+import { auditLines, certificate } from '../../support/governance-samples.ts';
 import { invitedStudy } from '../../support/study-views.ts';
 
 /** About what the sample answers, which is chosen already then. */
@@ -34,8 +34,14 @@ function clicking(page: Page) {
     clicks: () => clicks,
     on: async (name: string | RegExp): Promise<void> => {
       clicks += 1;
-      const named = (role: 'button' | 'link' | 'checkbox' | 'rowheader') => page.getByRole(role, { name }).first();
-      const target = named('button').or(named('link')).or(named('checkbox')).or(named('rowheader')).first();
+      const named = (role: 'button' | 'link' | 'checkbox' | 'rowheader' | 'tab') =>
+        page.getByRole(role, { name }).first();
+      const target = named('button')
+        .or(named('link'))
+        .or(named('checkbox'))
+        .or(named('rowheader'))
+        .or(named('tab'))
+        .first();
       // The hidden input of a checkbox lies under its words.
       await ((await target.getAttribute('type')) === 'checkbox' ? page.getByText(name).first() : target).click();
     },
@@ -67,9 +73,31 @@ test('find the worst mistakes', async ({ page }) => {
   await using _opened = await openScenario(page, home);
   const { on, clicks } = clicking(page);
   await on('See result');
+  await on('Mistakes');
   await on('Read the most confident mistakes');
-  await expect(page.getByText('It said “yes”, 99.1% sure. Right is “no”.')).toBeVisible();
-  expect(clicks()).toBe(2);
+  await expect(page.getByText('It said “yes”, 99.1% sure. The correct answer is “no”.')).toBeVisible();
+  expect(clicks()).toBe(3);
+});
+
+test('see a page whose script did not arrive the first time', async ({ page }) => {
+  await using _opened = await openScenario(page, home);
+  const { on } = clicking(page);
+  await page.route(/run-screen.*\.js$/, (route) => route.abort());
+  await on('See result');
+  await expect(page.getByText('This page stopped.').last()).toBeVisible();
+  await page.unrouteAll();
+  await on('Show it again');
+  await expect(page.getByText(/^Joining helped/).first()).toBeVisible();
+});
+
+test('read the audit log without its signatures', async ({ page }) => {
+  const head = { index: 10, atMs: 0, hash: 'a'.repeat(64), kind: 'head', event: null } as const;
+  const signed = (): AppState => withData({ audit: [...auditLines(), head] });
+  await using _opened = await openScenario(page, { name: 'signed', place: '#/activity', state: signed });
+  await expect(page.getByText('Dataset signed')).toBeVisible();
+  await expect(page.getByText('All before this was signed')).toHaveCount(0);
+  await clicking(page).on('Show signatures');
+  await expect(page.getByText('All before this was signed')).toBeVisible();
 });
 
 test('join a study', async ({ page }) => {

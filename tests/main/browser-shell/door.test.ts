@@ -184,3 +184,8 @@ test('it listens on the loopback address and on no other', async () => {
     expect(outcome, host).toBe('refused');
   }
 });
+
+test('a connection that a browser opened ahead and never used is closed without an answer', async () => {
+  const { port } = await startTestServer({ headersTimeoutMs: 50 });
+  expect(await sendRaw(port, '')).toBe('');
+});
