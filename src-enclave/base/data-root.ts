@@ -1,6 +1,7 @@
 // Where this person's models, runs and settings are kept: $CLOISTER_HOME, else the data folder the platform has for
 // applications. One folder each: `models`, `runs`, `downloads` (partial ones), `exports`, `app` (settings, activity, log),
-// `studies`, `ledger` (the audit log), `pads` (where a person may put pad books), `vault` (datasets and records, encrypted).
+// `studies`, `offices` (studies that were made in the app), `ledger` (the audit log), `pads` (where a person may put pad books),
+// `vault` (datasets and records, encrypted).
 
 import { join } from 'node:path';
 
@@ -27,6 +28,7 @@ type DataFolders = {
   readonly exports: string;
   readonly app: string;
   readonly studies: string;
+  readonly offices: string;
   readonly ledger: string;
   readonly pads: string;
   readonly vault: string;
@@ -40,6 +42,7 @@ export function dataFolders(root: string): DataFolders {
     exports: join(root, 'exports'),
     app: join(root, 'app'),
     studies: join(root, 'studies'),
+    offices: join(root, 'offices'),
     ledger: join(root, 'ledger'),
     pads: join(root, 'pads'),
     vault: join(root, 'vault'),

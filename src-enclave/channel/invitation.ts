@@ -107,6 +107,12 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     new Failure('invitation-invalid', `${what} It was not opened. Ask the study office to send it again.`, {
       cause: error,
     });
+  // A safetensors file: the length of its header, then JSON.
+  if (Buffer.from(bytes.subarray(8, 100_000)).includes('{"cloister":'))
+    throw new Failure(
+      'invitation-invalid',
+      'This file is for whoever runs the server. Ask the study office for this hospital’s invitation: its name ends in .cloister-study.',
+    );
   if (bytes.length > largestFileBytes) throw refused('This file is too large for an invitation.');
   let json: unknown;
   try {
@@ -115,6 +121,12 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     throw refused('This file is no study invitation, or it is incomplete.', error);
   }
   const parsed = invitationFileSchema.safeParse(json);
+  if (parsed.error?.issues.every(({ code }) => code === 'unrecognized_keys'))
+    throw new Failure(
+      'invitation-invalid',
+      'This invitation has terms that this version of Cloister does not know. Update Cloister and open it again.',
+      { cause: parsed.error },
+    );
   if (!parsed.success) throw refused('This file is no study invitation of this version of Cloister.', parsed.error);
   const { invitation, signature } = parsed.data;
   const key = Buffer.from(signature.key, 'base64');

@@ -154,6 +154,8 @@ Examples:
   $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same
       shows the terms and asks; goes on by itself after a cut, and with the same command after a stop
   $ cloister join pairs-ash.cloister-study --approve 4be1… --data pairs.csv --text first --pair second --label same --json
+  $ cloister join pairs-ash.cloister-study --dataset pairs --sign "Ada Okafor"
+      with a dataset that was imported for a study of this title: what a real study needs
   $ cloister join pairs-ash.cloister-study --dataset pairs --study pilot --without-withdrawn
       goes on after a withdrawal that stopped this hospital, without those rows
   $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same --alone

@@ -7,7 +7,7 @@ import { join as joinPath } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { readInvitation, type CheckedInvitation } from '../channel/invitation.ts';
-import { allRoundsAreComplete } from '../federation/coordinator-status.ts';
+import { allRoundsAreComplete, describeWait } from '../federation/coordinator-status.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
@@ -25,7 +25,7 @@ import { describeMetrics } from './describe-event.ts';
 import { describeLeft } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
 import { takePart } from './take-part.ts';
-import { neededText, optionalText, readOr } from './given-flags.ts';
+import { optionalText, readOr } from './given-flags.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 
@@ -124,6 +124,8 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
       return `warning: ${event.message}`;
     case 'status':
       return event.message;
+    case 'waiting':
+      return event.hospitals.length === 0 ? null : `Waiting ${describeWait(event)}`;
     case 'alone-step':
       return event.step === event.steps ? `Trained alone here, ${plural(event.steps, 'step', 'steps')}.` : null;
     case 'compared':
@@ -206,7 +208,7 @@ export async function joinStudy(file: string, asked: Asked): Promise<void> {
   await withDatasets(asked, async (datasets) => await join(file, datasets, asked));
 }
 
-async function join(file: string, { flags: given, open }: WithDatasets, asked: Asked): Promise<void> {
+async function join(file: string, { flags: given, open, store }: WithDatasets, asked: Asked): Promise<void> {
   const { context, tell, print } = asked;
   const { checked, terms, link } = joinedStudy(file, given, context);
   const { termsHash } = checked;
@@ -219,6 +221,8 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
   const hasData = ownFlags['data'] !== undefined;
   const dataset = optionalText(given, 'dataset');
   if (dataset !== null && hasData) throw new Failure('option-invalid', 'Give --data or --dataset, not both.');
+  if (dataset === null && given['sign'] !== undefined)
+    throw new Failure('option-invalid', '--sign goes with --dataset.');
   const described = { task, ...(labels.length > 0 ? { labels: labels.join(',') } : {}) };
   const options = parseTrainOptions({ ...ownFlags, ...(hasData ? described : {}) }, context);
   expectRegistered(terms, dataset);
@@ -240,8 +244,9 @@ async function join(file: string, { flags: given, open }: WithDatasets, asked: A
     );
   const isComparing = given['alone'] === true;
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
-  const permit =
-    dataset === null ? null : new StudyPermit(open, { ...part, dataset, study: neededText(given, 'study') });
+  const studyOf = async (name: string): Promise<string> =>
+    await (await import('./join-records.ts')).studyToJoin(await store(), name, { terms, termsHash }, asked);
+  const permit = dataset === null ? null : new StudyPermit(open, { ...part, dataset, study: await studyOf(dataset) });
   const job: HospitalJob = {
     ...link,
     approved,

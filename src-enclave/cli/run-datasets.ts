@@ -13,6 +13,7 @@ export type WithDatasets = {
   readonly flags: GivenFlags;
   readonly machine: Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
   readonly open: OpenDatasets;
+  readonly store: () => Promise<HospitalData>;
 };
 
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong, and what the work throws. */
@@ -35,6 +36,7 @@ export async function withDatasets<Result>(
     const datasetTask = isName ? (await access()).findDataset(await data(), name).task : undefined;
     return await work({
       flags,
+      store: data,
       machine: { cores: context.cores, storeRoot: context.storeRoot, datasetTask },
       open: async (request) => await (await access()).datasetAccess(await data(), context.nowMs)(request),
     });

@@ -5,7 +5,7 @@ import { Failure } from '../base/failure.ts';
 import { formatHostPort, type HostPort } from '../base/host-port.ts';
 import { usualThreads } from '../protocol/options/run-options.ts';
 import { defaultTsmFolder } from '../server/evidence/provider.ts';
-import { serveStudy } from '../server/serve-study.ts';
+import { listeningAddress, serveStudy } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../server/study-files.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
@@ -14,13 +14,9 @@ import { neededAddress, neededText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
 
-/** Where to listen unless that is said: at the port of the invitations; on this computer alone where nothing is proved. */
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
   if (optionalText(given, 'listen') !== null || server === null) return neededAddress(given, 'listen');
-  const { hostname, port, protocol } = new URL(server);
-  const isHere = terms.isSimulated && /^(127\.|localhost$|\[::1\]$)/.test(hostname);
-  const usual = protocol === 'wss:' ? 443 : 80;
-  return { host: isHere ? hostname.replaceAll(/[[\]]/g, '') : '0.0.0.0', port: port === '' ? usual : Number(port) };
+  return listeningAddress(server, terms.isSimulated);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
+import { slugOf } from '../protocol/datasets/record-ids.ts';
 import { samples } from '../protocol/datasets/samples.ts';
 import { withDpRecipe } from '../runs/plan/dp-options.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
@@ -18,16 +19,26 @@ import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { supports, hasLabelSets } from '../protocol/tasks/index.ts';
 
-const idOf = (title: string): string =>
-  title
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, '-')
-    .replaceAll(/^-+|-+$/g, '')
-    .slice(0, 60);
+/** Of `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
+function meaningsOf(text: string, labels: readonly string[]): Record<string, string> {
+  const parts = text.split(';').filter((part) => part.trim() !== '');
+  return Object.fromEntries(
+    parts.map((part) => {
+      const [label = '', ...rest] = part.split('=');
+      const meaning = rest.join('=').trim();
+      if (labels.includes(label.trim()) && meaning !== '') return [label.trim(), meaning];
+      throw new Failure(
+        'option-invalid',
+        `--meanings must be LABEL=WHAT IT MEANS with semicolons between them, not “${part.trim()}”; the labels are ${labels.join(', ') || 'not named'}.`,
+      );
+    }),
+  );
+}
 
 /** Seconds; steps wait shorter than rounds, but longer for the first. */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
 
+type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
 type Chosen = z.output<typeof studySchema>;
 
 function minimumOf({ minimum, simulated }: Chosen, aggregation: Aggregation, hospitals: number): number {
@@ -48,7 +59,7 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
 }
 
 /** How hospitals train is resolved as for `cloister train`, with one pass in a round where no noise asks for more. */
-async function trainingOf(given: GivenFlags, chosen: Chosen, context: CliContext): Promise<TrainOptions> {
+async function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): Promise<TrainOptions> {
   const { task, epsilon, rounds, cut } = chosen;
   const own = Object.entries(given).filter(([name]) => name in adapterOptions || name in trainingOptions);
   const asked = parseTrainOptions(
@@ -59,7 +70,7 @@ async function trainingOf(given: GivenFlags, chosen: Chosen, context: CliContext
 }
 
 /** What the office chooses, from its flags. @throws Failure option-invalid. */
-export async function choicesOf(flags: GivenFlags, context: CliContext): Promise<StudyChoices> {
+export async function choicesOf(flags: GivenFlags, context: Machine): Promise<StudyChoices> {
   const given = withSecure(await withEarlierFlags(flags, context.storeRoot));
   const chosen = parse(studySchema, given);
   const { title, office, purpose, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
@@ -70,12 +81,14 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
   const aggregation = ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg');
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
+  const labels = chosen.labels ?? (given['task'] === undefined ? samples.pairs.labels : []);
   const split = cut === null ? null : { cut, format: chosen.states, noise: chosen.noise };
   return {
-    id: idOf(title),
+    id: slugOf(title) || 'study',
     title,
     office,
     purpose,
+    ...(chosen.meanings !== null && { meanings: meaningsOf(chosen.meanings, labels) }),
     isSimulated: chosen.simulated,
     hospitals,
     ...(chosen.closed || cut !== null ? {} : { mayAddHospitals: true as const }),
@@ -99,7 +112,7 @@ export async function choicesOf(flags: GivenFlags, context: CliContext): Promise
     licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : neededText(given, 'licence')),
     storeRoot: context.storeRoot,
     recipe: {
-      ...recipeOf(training, chosen.labels ?? (given['task'] === undefined ? samples.pairs.labels : []), {
+      ...recipeOf(training, labels, {
         ...(split && { split: { ...split, ...(chosen.keepModel && { keepsModel: true }) } }),
         ...(epsilon !== null && { privacy: { epsilon, delta: delta ?? usualDelta } }),
       }),

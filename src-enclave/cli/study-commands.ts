@@ -11,8 +11,9 @@ import {
   readOfficeFolder,
   trialPolicy,
   writeForOperator,
-  writeInvitation,
+  writeFilesToSend,
   type OfficeFolder,
+  type SentFiles,
 } from '../server/office-folder.ts';
 import { createStudy, studyProposal } from '../studies/create-study.ts';
 import { rememberOffice } from '../host/known-offices.ts';
@@ -55,7 +56,7 @@ export async function makeStudy(path: string, { given, isJson, context, print }:
   const { fitted, line } = choices.together ?? { fitted: [], line: null };
   const reason = line === null || isJson ? [] : ['', await proposalOf(terms, fitted, line, context)];
   const folder = readOfficeFolder(path);
-  const files = place === null ? null : await writeFiles(folder, place);
+  const files = place === null ? null : await writeFilesToSend(folder, place);
   // The app finds the study where it has been told of it; else its folder is opened there.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
   const { officeKey } = folder;
@@ -67,7 +68,7 @@ export async function makeStudy(path: string, { given, isJson, context, print }:
     `Hash of the terms   ${termsHash(terms)}`,
     `Key of the office   ${officeKey}`,
     `Made ${path}. It stays at the office: ${studyFiles.officeKey} and ${studyFiles.secret} in it are secrets.`,
-    ...(files === null ? ['Next: cloister invite, for each hospital.'] : nextSteps(path, files)),
+    ...(files === null ? ['Next: cloister invite, for each hospital.'] : nextSteps(path, terms, files)),
   ]);
 }
 
@@ -90,22 +91,23 @@ async function proposalOf(
   return describeTogether(studyProposal(terms, [...fitted], line), line, stepSeconds);
 }
 
-/** `forOperator`: null in a Flower study, whose server is given what Flower needs. */
-type SentFiles = { readonly forOperator: string | null; readonly invitations: readonly string[] };
-
-async function writeFiles(folder: OfficeFolder, place: Place): Promise<SentFiles> {
-  const { terms } = folder;
-  const forOperator = terms.flower === undefined ? await writeForOperator(folder, place.server, place.policy) : null;
-  const invitations: string[] = [];
-  for (const hospital of terms.hospitals) invitations.push(await writeInvitation(folder, { ...place, hospital }));
-  return { forOperator, invitations };
-}
-
-const nextSteps = (path: string, { forOperator, invitations }: SentFiles): readonly string[] => [
+const nextSteps = (
+  path: string,
+  { isSimulated }: StudyTerms,
+  { forOperator, invitations }: SentFiles,
+): readonly string[] => [
   '',
   'Send each party its file, so that nobody else gets it, and give the hospitals the office’s key separately (by phone, for example):',
   ...(forOperator === null ? [] : [`  ${forOperator}   whoever runs the server: cloister serve FILE`]),
-  ...invitations.map((file) => `  ${file}   this hospital: cloister join FILE --data …`),
+  ...invitations.map(
+    (file) =>
+      `  ${file}   this hospital: cloister join FILE ${isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
+  ),
+  ...(isSimulated
+    ? []
+    : [
+        'Each hospital first imports its rows for a study of this title, with its ethics approval: cloister import FILE',
+      ]),
   ...(forOperator === null ? [] : [`Then follow the study, and get its result: cloister office follow ${path}`]),
 ];
 

@@ -69,7 +69,9 @@ export const joinFlags: readonly FlagGroup[] = [
   ],
   [
     registeredHeading,
-    ...flagsOf(registeredOptions),
+    ...flagsOf({ ...registeredOptions, study: { ...registeredOptions.study, otherwise: 'the one with its title' } }),
+    ['--sign <name>', 'a data steward extends the dataset’s consent in that study to the terms of this invitation'],
+    ['--second-sign <name>', 'the second steward, where the consent needs two'],
     passphraseFlag,
     ['--without-withdrawn', 'go on after a withdrawal that stopped it, without those rows'],
   ],

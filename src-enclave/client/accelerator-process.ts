@@ -2,7 +2,7 @@
 // holds no code that could read data: the engine's exact products and a socket.
 
 import { listenAsAccelerator } from '../engine/shielded/accelerator-server.ts';
-import { openParentPort } from './enclave-port.ts';
+import { openParentPort } from '../base/enclave-port.ts';
 
 const [address, threads] = process.argv.slice(2);
 const port = openParentPort();

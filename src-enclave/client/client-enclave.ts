@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 import { simulate } from '../simulation/simulate.ts';
 import { watchForBugs } from './end-on-bugs.ts';
-import { openParentPort } from './enclave-port.ts';
+import { openParentPort } from '../base/enclave-port.ts';
 import { enclaveExitCodes } from './exit-codes.ts';
 import { startEnclave } from './start-enclave.ts';
 

@@ -1,7 +1,7 @@
 // Where the GPU or integers are tried (host/probes.ts): in a process of its own, without any data.
 
 import { fasterIntegers } from '../engine/choose-arithmetic.ts';
-import { openParentPort } from './enclave-port.ts';
+import { openParentPort } from '../base/enclave-port.ts';
 
 const [what, storeRoot = '', threads] = process.argv.slice(2);
 const port = openParentPort();

@@ -28,7 +28,7 @@ import { describeCrossing } from './crossing-failures.ts';
 import { noted, openActivity, withActivity } from './activity.ts';
 import { createDataService } from './data/data-service.ts';
 import { trialHandlers } from './data/trials.ts';
-import type { EnclavePort } from './enclave-port.ts';
+import type { EnclavePort } from '../base/enclave-port.ts';
 import { enclaveHandlers, refusingDispatch } from './handlers.ts';
 import { createModelService } from './models/model-service.ts';
 import { createModelTrials } from './models/model-trials.ts';

@@ -1,5 +1,6 @@
 // Where a coordinator stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
 
+import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf } from './steering.ts';
@@ -127,6 +128,16 @@ export function describeSteps(state: CoordinatorState, hasAnswered: (id: string)
       .join('; ')
       .concat('.');
   });
+}
+
+/** For a hospital that waits: the end of a sentence. */
+export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote): string {
+  const names = others === 0 ? listOf(hospitals) : `${hospitals.join(', ')} and ${others} more`;
+  const then =
+    deadlineMs === null
+      ? 'there is no deadline'
+      : `from ${isoTime(deadlineMs)} the study goes on without anyone missing, if enough hospitals are there`;
+  return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
 }
 
 export function isoTime(milliseconds: number): string {

@@ -1,6 +1,7 @@
 // Where on this computer studies are whose office this is: cloister study writes it down, so that the app shows them by itself.
 // Folders only; their keys stay in them.
 
+import { unwatchFile, watchFile } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
@@ -19,6 +20,12 @@ export async function knownOffices(dataRoot: string): Promise<readonly string[]>
     // There is none yet; or it was damaged, and the folders can be opened again.
     return [];
   }
+}
+
+/** Tells when the list may have changed; by asking, since the file need not be there yet. @returns What ends that. */
+export function watchOffices(dataRoot: string, onChange: () => void): () => void {
+  watchFile(fileOf(dataRoot), { interval: 500, persistent: false }, onChange);
+  return () => unwatchFile(fileOf(dataRoot), onChange);
 }
 
 async function write(dataRoot: string, folders: readonly string[]): Promise<void> {

@@ -100,10 +100,10 @@ export function findDataset({ datasets }: Pick<Registry, 'datasets'>, name: stri
 
 async function openDataset(request: AccessRequest, data: Registry, nowMs: () => number): Promise<OpenDataset> {
   const { dataset: asked, study, kind, termsHash } = request;
-  const { vault, datasets, records, log } = data;
+  const { vault, datasets, log } = data;
   const card = findDataset(data, asked);
   const { dataset, version } = card;
-  const question = () => ({ dataset, version, study, atMs: nowMs() });
+  const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash });
   const ask = () => requirePermission(question(), data);
   const audit = (action: AuditEvent['action'], outcome: AuditEvent['outcome'], run: string): AuditEvent => ({
     action,
@@ -117,8 +117,8 @@ async function openDataset(request: AccessRequest, data: Registry, nowMs: () => 
   });
   let permission: OpenDataset['permission'];
   try {
+    if (kind === 'join') expectSameTerms(data, { ...question(), termsHash: termsHash ?? '' });
     permission = ask();
-    if (kind === 'join') expectSameTerms(records, study, termsHash);
   } catch (error) {
     if (error instanceof Failure && error.code === 'not-permitted')
       await log.append({
@@ -268,12 +268,13 @@ function expectNotStopped({ datasets }: Registry, run: string, { dataset, kind }
   );
 }
 
-/** A consent for simulations on this computer is none for sending adapters to others. */
-function expectSameTerms(records: Registry['records'], study: string, termsHash: string | undefined): void {
-  const known = records.get(study, 'study').termsHash;
-  if (known === null || known !== termsHash)
-    throw new Failure(
-      'not-permitted',
-      `The study ${study} among the records is not the one of this invitation. Add a study whose termsHash is ${termsHash ?? 'that of the terms'}, with its approval and consent.`,
-    );
+/** What may be used on this computer may not be sent from it for that. */
+function expectSameTerms(data: Registry, question: Parameters<typeof permissionFor>[0]): void {
+  const forTerms = permissionFor(question, data);
+  if (forTerms.kind === 'permitted' || forTerms.reason !== 'consent-missing') return;
+  requirePermission({ ...question, termsHash: undefined }, data);
+  throw new Failure(
+    'not-permitted',
+    `The consent for ${question.dataset} in the study ${question.study} is not for the terms of this invitation. A data steward signs one that is: join with --sign "YOUR NAME".`,
+  );
 }

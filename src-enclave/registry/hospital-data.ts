@@ -8,7 +8,7 @@ import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import type { Consent } from '../protocol/datasets/records.ts';
 import { needsSecondSignatureOf } from './card-facts.ts';
 import { DatasetRegistry } from './datasets.ts';
-import { dayOf } from './days.ts';
+import { dayOf } from '../protocol/datasets/days.ts';
 import type { ImportAuditEvent, ImportRecords, PermissionNow } from './import-surroundings.ts';
 import { Imports } from './imports.ts';
 import { Records } from './records.ts';

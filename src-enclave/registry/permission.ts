@@ -4,9 +4,9 @@
 import { assertNever } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { matchUse } from '../protocol/datasets/duo.ts';
-import type { Consent, Permission, PermissionRefusal } from '../protocol/datasets/records.ts';
+import { isForTerms, type Consent, type Permission, type PermissionRefusal } from '../protocol/datasets/records.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
-import { dayOf } from './days.ts';
+import { dayOf } from '../protocol/datasets/days.ts';
 import type { Records } from './records.ts';
 
 type PermissionQuestion = {
@@ -15,6 +15,8 @@ type PermissionQuestion = {
   readonly version: number | null;
   readonly study: string;
   readonly atMs: number;
+  /** Of a federation: only consents for these terms count. */
+  readonly termsHash?: string | undefined;
 };
 
 type Registry = {
@@ -25,7 +27,7 @@ type Registry = {
 const soonMs = 30 * 24 * 3_600_000;
 
 export function permissionFor(question: PermissionQuestion, { datasets, records }: Registry): Permission {
-  const { atMs } = question;
+  const { atMs, termsHash } = question;
   const version = datasets.find(question.dataset, question.version);
   if (version === null) return refuse('dataset-unknown', question.dataset);
   const unusable = unusableVersion(version);
@@ -35,6 +37,7 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   if (endOf(study.endsOn) <= atMs) return refuse('study-ended', study.id, endOf(study.endsOn));
   const consents = records
     .consentsOf(question.dataset)
+    .filter((consent) => termsHash === undefined || isForTerms(consent, study, termsHash))
     .filter((consent) => consent.study === study.id && consent.version === version.card.version);
   const outcomes = consents.map((consent) => ofConsent(consent, question, { datasets, records }));
   const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
@@ -114,7 +117,7 @@ export function expectRegistered({ isSimulated }: { readonly isSimulated: boolea
   if (isSimulated || dataset !== null) return;
   throw new Failure(
     'not-permitted',
-    'This study learns from registered datasets only. Import the file, add approval and consent, then join with the dataset. Nothing was read or sent.',
+    'This study learns from registered datasets only. Import the file with its approval and consent (cloister import), then join with --dataset and --sign. Nothing was read or sent.',
   );
 }
 

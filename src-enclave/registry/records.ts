@@ -132,10 +132,15 @@ export class Records {
     return this.#replace({ ...consent, signatures: [...consent.signatures, { name, role: 'second-steward', atMs }] });
   }
 
-  /** A second time changes nothing. */
+  /** What was signed on top of it for the terms of a federation goes with it. A second time changes nothing. */
   withdrawConsent(id: string, atMs: number): Consent {
     const consent = this.get(id, 'consent');
-    return consent.withdrawnAtMs === null ? this.#replace({ ...consent, withdrawnAtMs: atMs }) : consent;
+    if (consent.withdrawnAtMs !== null) return consent;
+    if (consent.termsHash === undefined)
+      for (const other of this.consentsOf(consent.dataset))
+        if (other.study === consent.study && other.version >= consent.version && other.termsHash !== undefined)
+          this.withdrawConsent(other.id, atMs);
+    return this.#replace({ ...consent, withdrawnAtMs: atMs });
   }
 
   #replace(consent: Consent): Consent {

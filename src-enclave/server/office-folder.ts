@@ -138,6 +138,21 @@ export async function writeInvitation(
   return file;
 }
 
+/** `forOperator`: null in a Flower study, whose server is given what Flower needs. */
+export type SentFiles = { readonly forOperator: string | null; readonly invitations: readonly string[] };
+
+/** One for each party. */
+export async function writeFilesToSend(
+  folder: OfficeFolder,
+  place: Omit<Parameters<typeof invitationOf>[1], 'hospital'>,
+): Promise<SentFiles> {
+  const { terms } = folder;
+  const forOperator = terms.flower === undefined ? await writeForOperator(folder, place.server, place.policy) : null;
+  const invitations: string[] = [];
+  for (const hospital of terms.hospitals) invitations.push(await writeInvitation(folder, { ...place, hospital }));
+  return { forOperator, invitations };
+}
+
 async function sendFolder(path: string): Promise<string> {
   const folder = join(path, 'send');
   await mkdir(folder, { recursive: true, mode: 0o700 });

@@ -2,13 +2,19 @@
 
 import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
+import type { TransferTransport } from '../channel/transfers.ts';
 import type { Transport } from '../channel/transport.ts';
-import { progressNoteSchema, type ProgressNote } from '../protocol/study/study.ts';
+import { progressNoteSchema, type ProgressNote, type WaitNote } from '../protocol/study/study.ts';
 import { ChannelError } from '../channel/errors.ts';
+import { deadlineOf } from '../federation/steering.ts';
+
+/** Shorter waits are those of any step. */
+const longWaitMs = 3000;
+const namedAtMost = 5;
 
 type Heard = { readonly atMs: number; readonly progress: ProgressNote | null };
 type Connection = {
-  readonly transport: Transport;
+  readonly transport: TransferTransport;
   /** Peers that speak suite 1 of the channel know fewer messages. */
   readonly suite: 1 | 2;
 };
@@ -26,6 +32,8 @@ export class Presence {
   readonly #heard = new Map<string, Heard>();
   /** The process that was let in last, and those whose place it took. */
   readonly #processes = new Map<string, { readonly current: string; readonly replaced: ReadonlySet<string> }>();
+  /** What each was told last of a wait that goes on. */
+  readonly #told = new WeakMap<Connection, string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -74,6 +82,26 @@ export class Presence {
       this.hear(hospital, progressNoteSchema.parse(JSON.parse(Buffer.from(bytes).toString('utf8'))));
     } catch (error) {
       throw new ChannelError('transfer-malformed', { cause: error });
+    }
+  }
+
+  /** Tells those who wait for whom, once; and when that is over. */
+  tellWaiting(state: Parameters<typeof deadlineOf>[0], awaited: readonly string[]): void {
+    const sinceMs = Math.floor(state.waitingSinceMs);
+    const isLong = this.#clock.now() - sinceMs >= longWaitMs && !state.steering.isPaused;
+    const hospitals = awaited.slice(0, namedAtMost);
+    const others = awaited.length - hospitals.length;
+    const textOf = (note: WaitNote): string => JSON.stringify(note);
+    const over = textOf({ hospitals: [], others: 0, sinceMs: 0, deadlineMs: null });
+    const wait =
+      isLong && awaited.length > 0 ? textOf({ hospitals, others, sinceMs, deadlineMs: deadlineOf(state) }) : over;
+    const atWork = new Set(awaited);
+    for (const [hospital, connection] of this.#connected) {
+      const note = atWork.has(hospital) ? over : wait;
+      if (connection.suite === 1 || note === (this.#told.get(connection) ?? over)) continue;
+      this.#told.set(connection, note);
+      // Whoever lost the connection joins again and is told again.
+      connection.transport.note(Buffer.from(note)).catch(() => {});
     }
   }
 

@@ -47,6 +47,14 @@ export type Serving = {
   readonly close: () => Promise<void>;
 };
 
+/** For the address of the invitations: at its port; on this computer alone where it names that and nothing is proved. */
+export function listeningAddress(server: string, isSimulated: boolean): Address {
+  const { hostname, port, protocol } = new URL(server);
+  const isHere = isSimulated && /^(127\.|localhost$|\[::1\]$)/.test(hostname);
+  const usual = protocol === 'wss:' ? 443 : 80;
+  return { host: isHere ? hostname.replaceAll(/[[\]]/g, '') : '0.0.0.0', port: port === '' ? usual : Number(port) };
+}
+
 /** @throws Failure for whatever the operator can put right. */
 export async function serveStudy(options: ServeOptions): Promise<Serving> {
   expectPrimitives();
@@ -103,6 +111,7 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
       log('policy-expired', { version: policy.version, validUntil: policy.validUntil });
     const writeStatus = (): void => {
       void server.lookAtDisk();
+      server.tellWaiting();
       const { isFinished } = server;
       const status = { role: 'server', sentence: server.status(), isFinished, hospitals: hospitalsOf(server) } as const;
       const text = statusFileText(process.pid, new Date(), status);

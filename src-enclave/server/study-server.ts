@@ -154,6 +154,7 @@ export class StudyServer {
     };
   }
 
+  tellWaiting = (): void => this.#presence.tellWaiting(this.#rounds.state, this.#awaited());
   toldRows = (): ReadonlyMap<string, number> => toldRows(this.#rounds.coordinator.state);
 
   hospitals(): readonly (ReturnType<Presence['statusOf']>[number] & { readonly hasLeft: boolean })[] {
@@ -392,9 +393,8 @@ export class StudyServer {
   }
 
   #tellResult(): void {
-    if (this.#serverLayers === null) return;
     if (this.isFinished) this.#endServerLayers();
-    const result = this.#serverLayers.lastResult();
+    const result = this.#serverLayers?.lastResult() ?? null;
     if (result !== null) for (const hospital of this.#presence.names) this.#sendTo(hospital, result);
   }
 }

@@ -363,6 +363,7 @@ export class ProcessFederation {
       case 'status':
       case 'left':
       case 'finished':
+      case 'waiting':
       case 'alone-step':
       case 'compared':
     }

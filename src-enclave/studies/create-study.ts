@@ -110,9 +110,10 @@ export function studyProposal(
 }
 
 /**
- * Makes the folder. @throws Failure run-exists, model-missing, option-invalid, study-invalid, disk-full, no-permission.
+ * Makes the folder; without one, only says what the terms would be.
+ * @throws Failure run-exists, model-missing, option-invalid, study-invalid, disk-full, no-permission.
  */
-export async function createStudy(folder: string, choices: StudyChoices): Promise<StudyTerms> {
+export async function createStudy(folder: string | null, choices: StudyChoices): Promise<StudyTerms> {
   const { model: name, licence, storeRoot, together, recipe: asked, ...others } = choices;
   const checkpoint = await openNamedModel(storeRoot, name);
   try {
@@ -186,6 +187,7 @@ export async function createStudy(folder: string, choices: StudyChoices): Promis
         `The study cannot be made so: ${checked.error.issues.map(({ path, message }) => `${path.join('.')} ${message}`).join('; ')}.`,
         { cause: checked.error },
       );
+    if (folder === null) return terms;
     await makeNewFolder(folder);
     await writeStudy(folder, terms, adapter);
     if (terms.flower !== undefined) await writeFlowerStudy(folder, terms, { definition, checkpoint }, initial);

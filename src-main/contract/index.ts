@@ -12,7 +12,10 @@ export { auditRoles, type AuditRole } from '../../src-enclave/protocol/datasets/
 export * from '../../src-enclave/protocol/contracts/contract.ts';
 export * from '../../src-enclave/protocol/datasets/data-view.ts';
 export * from '../../src-enclave/protocol/datasets/dataset.ts';
+export { dayOf } from '../../src-enclave/protocol/datasets/days.ts';
 export * from '../../src-enclave/protocol/datasets/duo.ts';
+export * from '../../src-enclave/protocol/datasets/joining.ts';
+export * from '../../src-enclave/protocol/datasets/record-ids.ts';
 export * from '../../src-enclave/protocol/datasets/import-facts.ts';
 export type { ImportForms, PermissionForm } from '../../src-enclave/protocol/datasets/import-forms.ts';
 export * from '../../src-enclave/protocol/datasets/import-steps.ts';
@@ -80,13 +83,14 @@ export {
 } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
-export { trainsWords, type Recipe } from '../../src-enclave/protocol/study/study.ts';
+export { trainsWords, type Recipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+export * from '../../src-enclave/protocol/study/study-form.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
 export { adapterSentence, optionClauses } from '../../src-enclave/protocol/options/recorded.ts';
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
-export { noisyStudy, termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
+export { labelMeanings, noisyStudy, termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';

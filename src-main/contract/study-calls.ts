@@ -19,6 +19,7 @@ import {
   studyIdSchema,
   studyViewSchema,
 } from '../../src-enclave/protocol/study/study-record.ts';
+import { studyDraftSchema, studyFormSchema } from '../../src-enclave/protocol/study/study-form.ts';
 import { pageRequestSchema } from '../../src-enclave/protocol/results/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
 import { exportedAs } from '../../src-enclave/protocol/results/export-formats.ts';
@@ -82,6 +83,19 @@ export const officeCalls = {
   /** Opens the system's dialog. Null: cancelled, or a shell without dialogs: the folder has the key of the office, and is never uploaded. */
   choose: invoke(z.void(), chosenFileSchema.nullable()),
   open: invoke(z.object({ ticket }), officeRecordSchema),
+  /** The terms that a form would give; nothing is written. */
+  draft: invoke(studyFormSchema, studyDraftSchema),
+  /** Makes the study and its files, and starts its server where the form says so. */
+  make: invoke(studyFormSchema, officeRecordSchema),
+  /** Whether this computer runs the server of the study: from now on, whenever the app is open. */
+  serve: invoke(office.extend({ isOn: z.boolean() }), z.void()),
+  /** A copy where the person says: of one file to send, of all, or of the adapters that are there. Null: cancelled. */
+  save: invoke(
+    office.extend({ what: z.union([z.enum(['send', 'results']), z.strictObject({ file: z.string().max(200) })]) }),
+    savedSchema.nullable(),
+  ),
+  /** Opens the invitation of a hospital on this computer, which is that hospital too. */
+  takePart: invoke(office.extend({ hospital: z.string().max(128) }), studyViewSchema),
   /** Resolves when the server has done it. */
   order: invoke(office.extend({ wish: officeWishSchema }), z.void()),
   renewPolicy: invoke(office.extend({ ticket }), z.void()),

@@ -214,7 +214,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     reportRefused,
   );
 
-  const hasRunUnderWay = (): boolean => runs.hasRunUnderWay || studies.hasStudyUnderWay;
+  const hasRunUnderWay = (): boolean => runs.hasRunUnderWay || studies.hasStudyUnderWay || offices.isServing;
   const updates =
     shell.updater === null
       ? null

@@ -1,7 +1,6 @@
 // What answers each call of the app's contract. Most runs' calls go on to the enclave; what main adds is the dialog, the
 // activity entry, the count of bytes.
 
-import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { asFailure, Failure } from '../../src-enclave/base/failure.ts';
@@ -16,6 +15,7 @@ import type { EnclaveSupervisor } from './enclave-supervisor.ts';
 import type { ModelJobs } from './model-jobs.ts';
 import type { Predictions } from './predictions.ts';
 import type { SettingsStore } from './settings-store.ts';
+import { freeName } from './free-name.ts';
 import type { Shell } from './shell.ts';
 import type { AppUpdates } from './updates/app-updates.ts';
 import type { OfficeRuns } from './studies/office-runs.ts';
@@ -272,6 +272,12 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         if (isOwned) await refuseStudyCopy(path);
         return await offices.open(path);
       },
+      draft: (form) => offices.draft(form),
+      make: (form) => offices.make(form),
+      serve: ({ id, isOn }) => offices.serve(id, isOn),
+      save: ({ id, what }) => inSaveFolder((folder) => offices.save(id, what, folder)),
+      takePart: async ({ id, hospital }) =>
+        await studies.open(await offices.fileToSend(id, `${hospital}.cloister-study`)),
       order: ({ id, wish }) => offices.order(id, wish),
       renewPolicy: ({ id, ticket }) => readOnce(ticket, (path) => offices.renewPolicy(id, path)),
       invite: ({ id, hospital }) => offices.invite(id, hospital),
@@ -331,14 +337,6 @@ async function refuseCopy(path: string): Promise<never> {
     'pad-unusable',
     'A pad book cannot be uploaded. Put its folder into the pads folder of the data folder.',
   );
-}
-
-/** NAME, or NAME-2, NAME-3 … where that is taken. */
-function freeName(folder: string, name: string, extension: string): string {
-  for (let number = 1; ; number++) {
-    const fileName = `${name}${number === 1 ? '' : `-${number}`}${extension}`;
-    if (!existsSync(join(folder, fileName))) return fileName;
-  }
 }
 
 /** What only the enclave can check. Where there is none, that is what a check-up has to say, instead of failing. */

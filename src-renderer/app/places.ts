@@ -24,6 +24,8 @@ export type Place =
   | { readonly kind: 'study'; readonly id: string; readonly tab: StudyTab | null }
   /** A study whose office this computer is. */
   | { readonly kind: 'office'; readonly id: string }
+  /** `from`: what fills in the form. */
+  | { readonly kind: 'new-study'; readonly from: { readonly dataset: string } | { readonly run: string } | null }
   | { readonly kind: 'runs' }
   | { readonly kind: 'run'; readonly id: string }
   | { readonly kind: 'compare'; readonly ids: readonly string[] }
@@ -73,6 +75,8 @@ export function parsePlace(hash: string): Place {
       return second === '' ? { kind: 'studies' } : { kind: 'study', id: second, tab: oneOf(studyTabs, third) };
     case 'office':
       return second === '' ? { kind: 'studies' } : { kind: 'office', id: second };
+    case 'new-study':
+      return { kind: first, from: third === undefined ? null : second === 'run' ? { run: third } : { dataset: third } };
     case 'runs':
       return second === '' ? { kind: 'runs' } : { kind: 'run', id: second };
     case 'compare':
@@ -109,6 +113,8 @@ export function formatPlace(place: Place): string {
         return ['new-simulation', ...(place.dataset === undefined ? [] : [place.dataset])];
       case 'office':
         return ['office', place.id];
+      case 'new-study':
+        return ['new-study', ...Object.entries(place.from ?? {}).flat()];
       case 'run':
         return ['runs', place.id];
       case 'compare':

@@ -47,7 +47,9 @@ export function gateOf(studies: readonly StudyView[], offices: readonly OfficeRe
   if (refused.length > 0)
     return { state: 'failed', atMs: Math.max(...refused.map(({ progress }) => progress.refusal?.atMs ?? 0)) };
   const open = active.filter(({ progress }) => progress.link.state === 'open');
-  const run = offices.flatMap(({ state, study }) => (state === 'connected' && study !== null ? [study] : []));
+  const run = offices.flatMap(({ state, study, serving }) =>
+    (state === 'connected' || serving?.state === 'listening') && study !== null ? [study] : [],
+  );
   const servers = new Set([...open, ...run].map(({ server }) => server)).size;
   if (open.some(({ progress }) => progress.proof?.class === 'simulated') || run.some(({ isSimulated }) => isSimulated))
     return { state: 'openSimulated', servers };

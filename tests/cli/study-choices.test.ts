@@ -12,3 +12,12 @@ it.each(taskNames)('a study of the task %s has that task’s defaults', async (t
   // Hospitals tell how many rows have each label for these alone.
   expect(together?.restarts !== undefined).toBe(supports(task, 'restarts'));
 });
+
+it('says what labels mean, and refuses a meaning of none', async () => {
+  const choose = async (meanings: string) => await choicesOf({ ...study, labels: 'yes,no', meanings }, fakeContext());
+  expect((await choose('yes=CAM = positive, any day; no=never;')).meanings).toEqual({
+    yes: 'CAM = positive, any day',
+    no: 'never',
+  });
+  await expect(choose('maybe=unsure')).rejects.toThrow('the labels are yes, no');
+});

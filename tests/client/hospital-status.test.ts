@@ -32,7 +32,23 @@ async function sentenceAfter(events: readonly HospitalEvent[], change: Partial<S
   return statusFileSchema.parse(JSON.parse(readFileSync(join(folder, statusFileName), 'utf8'))).sentence;
 }
 
+const waiting = (...hospitals: string[]): HospitalEvent => ({
+  kind: 'waiting',
+  hospitals,
+  others: 0,
+  sinceMs: 0,
+  deadlineMs: 60_000,
+});
+
 it.each<[string, readonly HospitalEvent[]]>([
+  [
+    `Round 1 of 2: ash waits for birch and cedar since ${start}; from 1970-01-01T00:01:00.000Z the study goes on without anyone missing, if enough hospitals are there.`,
+    [connecting, verified, announced, waiting('birch', 'cedar')],
+  ],
+  [
+    `ash has checked the server and waits for it to announce a round, since ${start}.`,
+    [verified, waiting('cedar'), waiting()],
+  ],
   [`ash is connecting to the server and checking it, since ${start}.`, [connecting]],
   [`ash has checked the server and waits for it to announce a round, since ${start}.`, [connecting, verified]],
   [

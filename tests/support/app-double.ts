@@ -325,6 +325,11 @@ export function appDouble(state: AppState): AppDouble & {
       list: () => state.offices,
       choose: () => ({ ticket: 'ticket', fileName: 'pilot', kind: 'folder', sizeBytes: null }),
       open: () => officeOf(state.offices[0]?.id ?? ''),
+      draft: () => ({ problem: { field: 'server', code: 'portTaken', what: '' } }),
+      make: () => officeOf(state.offices[0]?.id ?? ''),
+      serve: () => {},
+      save: () => ({ folderName: 'exports', fileName: 'pilot-send', checkedAccuracy: null }),
+      takePart: () => study(state.studies[0]?.id ?? ''),
       order: () => {},
       renewPolicy: () => {},
       invite: ({ hospital }) => ({

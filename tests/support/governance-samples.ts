@@ -82,7 +82,7 @@ export function certificate(): SignedCertificate {
   };
 }
 
-export const consent: GovernanceRecord = {
+export const consent: Extract<GovernanceRecord, { kind: 'consent' }> = {
   kind: 'consent',
   id: 'discharge-letters-v3',
   dataset: 'discharge-letters-2021-24',

@@ -61,12 +61,15 @@ export function officeRecord(change: Partial<OfficeRecord> = {}): OfficeRecord {
       hospitals: ['ash', 'birch', 'cedar'],
       mayAddHospitals: true,
       server: 'wss://study.example.org:7443',
+      canServe: false,
       officeKey: 'b8abc35a'.repeat(8),
     },
     view,
     state: 'connected',
     sinceMs: pictureNowMs - 60_000,
     failure: null,
+    files: ['ash', 'birch', 'cedar'].map((name) => `${name}.cloister-study`).concat('question-pairs.cloister-server'),
+    serving: null,
     ...change,
   };
 }
@@ -79,6 +82,20 @@ const place = '#/office/0123456789abcdef';
 
 export const officeScenarios: readonly Scenario[] = [
   { name: 'office', place, state: () => withOffice() },
+  { name: 'new-study', place: '#/new-study', state: emptyState },
+  {
+    name: 'office-new',
+    place,
+    state: () => {
+      const { study } = officeRecord();
+      const hospitals = view.hospitals.map((one) => hospital(one.hospital, 'invited', { isAwaited: true }));
+      return withOffice({
+        study: study && { ...study, isSimulated: true, canServe: true, server: 'ws://127.0.0.1:7443' },
+        view: { ...view, state: 'waiting', round: 1, hospitals, completed: [], refusals: [] },
+        serving: { state: 'listening', failure: null },
+      });
+    },
+  },
   { name: 'office-list', place: '#/studies', state: () => withOffice() },
   {
     name: 'office-offline',

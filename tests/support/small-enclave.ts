@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { openParentPort } from '../../src-enclave/client/enclave-port.ts';
+import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
 import { startEnclave } from '../../src-enclave/client/start-enclave.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
 

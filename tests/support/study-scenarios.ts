@@ -3,6 +3,7 @@
 import type { DatasetEntry, Permission, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { findingScenarios } from './finding-scenarios.ts';
+import { consent } from './governance-samples.ts';
 import { datasetEntry, dayMs, triageStudy, withData } from './data-samples.ts';
 import {
   comparedStudy,
@@ -57,7 +58,13 @@ function withDatasets(change: Partial<StudyView>): AppState {
     pairs('questions-2022', 'Questions 2022', null),
     datasetEntry(),
   ];
-  const hospital = { ...ownData.hospital, registered, records: [...ownData.hospital.records, record] };
+  const consents = ['questions-2024', 'questions-2023'].map((dataset) => ({
+    ...consent,
+    id: dataset,
+    dataset,
+    study: record.id,
+  }));
+  const hospital = { ...ownData.hospital, registered, records: [...ownData.hospital.records, record, ...consents] };
   return { ...withStudies({ ...hardwareStudy(), ...change }), hospital };
 }
 
@@ -91,6 +98,19 @@ export const studyScenarios: readonly Scenario[] = [
     place: `#/studies/${id}`,
     state: () =>
       withDatasets({ ...invitedStudy(), terms: { ...terms, isSimulated: false }, policy: hardwareStudy().policy }),
+  },
+  {
+    name: 'study-invited-signed',
+    place: `#/studies/${id}`,
+    state: () => {
+      const entry = datasetEntry();
+      const { task, labels } = terms.recipe;
+      const state = withData({ registered: [{ ...entry, card: { ...entry.card, task, labels } }] });
+      const signed = { ...consent, signatures: consent.signatures.slice(0, 1), needsSecondSignature: false };
+      const meanings = { no: 'Can wait for the next visit', yes: 'A physician should read it today' };
+      const studies = [{ ...invitedStudy(), terms: { ...terms, meanings } }];
+      return { ...state, studies, hospital: { ...state.hospital, records: [...state.hospital.records, signed] } };
+    },
   },
   {
     name: 'study-not-permitted',

@@ -68,7 +68,7 @@ export function studyView(change: Partial<StudyView> = {}): StudyView {
     rounds: 6,
     deadlineSeconds: 900,
     adapterBytes: 1_182_000,
-    model: { name: 'minilm-med', sha256: 'c0'.repeat(32), licence: 'MIT' },
+    model: { name: 'minilm-med', sha256: '8'.repeat(64), licence: 'MIT' },
     purpose: 'To tell urgent discharge notes from others, better than any one hospital can alone.',
   });
   return {

@@ -4,7 +4,7 @@
 import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { openParentPort } from '../../src-enclave/client/enclave-port.ts';
+import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
 import { startEnclave } from '../../src-enclave/client/start-enclave.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { syntheticRun } from './synthetic-run.ts';

@@ -250,10 +250,10 @@ async function entryOf(data: HospitalData, dataset: string, atMs: number): Promi
   const consents = records.consentsOf(dataset).filter(({ version }) => version === view.card.version);
   return {
     ...view,
-    permissions: consents.map(({ id, study }) => {
+    permissions: consents.map(({ id, study, termsHash }) => {
       const record = records.find(study);
-      const permission = permissionFor({ dataset, version: null, study, atMs }, { datasets, records });
-      return { study, title: record?.kind === 'study' ? record.title : study, consent: id, permission };
+      const permission = permissionFor({ dataset, version: null, study, atMs, termsHash }, { datasets, records });
+      return { study, title: record?.kind === 'study' ? record.title : study, consent: id, permission, termsHash };
     }),
     versions: datasets.versionsOf(dataset).map((known) => ({
       version: known.card.version,

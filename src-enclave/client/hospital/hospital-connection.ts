@@ -7,6 +7,7 @@ import { describePolicy } from '../../attestation/policy-file.ts';
 import type { Check, Proved } from '../../attestation/proved.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Failure, isAbort } from '../../base/failure.ts';
+import { parseJsonBytes } from '../../base/json.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { AttestedConnection, handshakeMs, shakeHands } from '../../channel/attested-connection.ts';
 import { makeDeviceEvidence } from '../../channel/device-evidence.ts';
@@ -19,7 +20,7 @@ import { askRenewal, readRenewal } from '../../channel/policy-renewal.ts';
 import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } from '../../channel/transfers.ts';
 import type { Transport } from '../../channel/transport.ts';
 import type { Conversation, ParticipantEvent } from '../../federation/participant.ts';
-import type { InvitationBody, ProgressNote } from '../../protocol/study/study.ts';
+import { waitNoteSchema, type InvitationBody, type ProgressNote, type WaitNote } from '../../protocol/study/study.ts';
 import { isOfNetwork } from './relay-pipe.ts';
 import { serverCheck, ServerRefused, type SeenEvidence } from './server-check.ts';
 
@@ -44,6 +45,7 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly renewal?: { readonly officeKey: string; readonly keep: (text: string) => Promise<void> };
   readonly onChecked?: (seen: SeenEvidence) => Promise<void>;
   readonly onVerifiedAgain?: (proved: Proved) => Promise<void>;
+  readonly onWaiting?: (note: WaitNote) => void;
   /** How often the server must prove itself again. */
   readonly reattestEveryMs: number;
   readonly clock: Clock;
@@ -250,6 +252,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         outgoing: new Slots(1),
         stallMs,
         directBytes: directBytesOf(invitation.terms),
+        onNote: (bytes) => this.#options.onWaiting?.(readWaitNote(bytes)),
       });
       this.#checkNow = () => void connection.checkNow();
       this.#note = (note) => {
@@ -315,6 +318,15 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       ...(this.#suite === 1 ? {} : { process: this.#process }),
     };
     return new Uint8Array(Buffer.from(JSON.stringify(claim)));
+  }
+}
+
+/** @throws ChannelError transfer-malformed. */
+function readWaitNote(bytes: Uint8Array): WaitNote {
+  try {
+    return waitNoteSchema.parse(parseJsonBytes(bytes));
+  } catch (error) {
+    throw new ChannelError('transfer-malformed', { cause: error });
   }
 }
 

@@ -107,6 +107,7 @@ class HospitalRun {
     const connection = new HospitalConnection<LocalEvent, NamedTensors | null>({
       ...link,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
+      onWaiting: (note) => this.#show({ kind: 'waiting', ...note }, Date.now()),
       takePart: (transport, ended, suite) =>
         terms.recipe.split === undefined
           ? this.#inRounds(transport, ended, suite === 2)
@@ -388,6 +389,10 @@ class HospitalRun {
   async #emit(event: HospitalEvent): Promise<void> {
     const atMs = Date.now();
     await this.#folder.append(event, atMs);
+    this.#show(event, atMs);
+  }
+
+  #show(event: HospitalEvent, atMs: number): void {
     this.#surroundings.emit(event, atMs);
     this.#status.apply(event, atMs);
   }

@@ -14,7 +14,7 @@ import {
 import type { FromEnclave, HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { OfficeOrder } from '../../protocol/study/office.ts';
 import { endOnBug, watchForBugs } from '../end-on-bugs.ts';
-import { openParentPort } from '../enclave-port.ts';
+import { openParentPort } from '../../base/enclave-port.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
 import { runOffice } from '../office/office-run.ts';
 import { jobOfStudy } from '../studies/study-folder.ts';

@@ -1,13 +1,13 @@
 // Where a hospital stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
 
-import { allRoundsAreComplete, isoTime } from '../../federation/coordinator-status.ts';
+import { allRoundsAreComplete, describeWait, isoTime } from '../../federation/coordinator-status.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { StudyProgress } from '../../protocol/study/study-record.ts';
 
 export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;
 
 export function describeStanding(
-  { link, phase, phaseSinceMs, round, step, steps, deadlineMs }: StudyProgress,
+  { link, phase, phaseSinceMs, round, step, steps, deadlineMs, waiting }: StudyProgress,
   { hospital, terms }: StudyPlace,
 ): string {
   if (phase === 'finished') return `${allRoundsAreComplete(round)}; ${hospital} waits for nobody.`;
@@ -20,6 +20,8 @@ export function describeStanding(
   if (phase === 'idle' || (link.state === 'checking' && !isWorking))
     return `${hospital} is connecting to the server and checking it, since ${isoTime(link.sinceMs)}.`;
   const place = `Round ${round} of ${terms.rounds}`;
+  if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')
+    return `${round === 0 ? '' : `${place}: `}${hospital} waits ${describeWait(waiting)}`;
   const since = `since ${isoTime(phaseSinceMs)}`;
   const part = steps > 0 ? `, step ${step} of ${steps}` : '';
   const atDeadline =

@@ -85,7 +85,8 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
 
 function studyOf({ terms, officeKey }: OfficeFolder, server: string): OfficeStudy {
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
-  return { study, title, office, isSimulated, hospitals, mayAddHospitals, server, officeKey };
+  const canServe = isSimulated && terms.channel !== 'pad' && server.startsWith('ws:');
+  return { study, title, office, isSimulated, hospitals, mayAddHospitals, server, canServe, officeKey };
 }
 
 async function invite(

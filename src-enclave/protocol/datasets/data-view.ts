@@ -21,7 +21,14 @@ export type VaultState = z.infer<typeof vaultStateSchema>;
 /** A dataset in the app's lists: its newest version, and for which studies it may be used now. */
 export const datasetEntrySchema = datasetViewSchema.extend({
   permissions: z.array(
-    z.object({ study: recordIdSchema, title: z.string(), consent: recordIdSchema, permission: permissionSchema }),
+    z.object({
+      study: recordIdSchema,
+      title: z.string(),
+      consent: recordIdSchema,
+      permission: permissionSchema,
+      /** Of the federation that the consent was signed for. */
+      termsHash: z.string().optional(),
+    }),
   ),
   versions: z.array(
     z.object({ version: z.int().positive(), state: datasetStateSchema, createdAtMs: z.number(), rows: count }),

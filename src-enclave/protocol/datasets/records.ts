@@ -91,6 +91,8 @@ const consentSchema = z.strictObject({
   study: recordIdSchema,
   approval: recordIdSchema,
   agreement: recordIdSchema.nullable(),
+  /** The terms of a federation that it was signed for. Absent: those of its study, if that names any. */
+  termsHash: hash.exactOptional(),
   lawfulBasis: z.enum(lawfulBases),
   validFrom: date,
   validUntil: date,
@@ -103,6 +105,10 @@ const consentSchema = z.strictObject({
   withdrawnAtMs: z.number().nullable(),
 });
 export type Consent = z.infer<typeof consentSchema>;
+
+/** A consent for work on this computer is none for sending to others. */
+export const isForTerms = (consent: Consent, study: StudyEntry, termsHash: string): boolean =>
+  (consent.termsHash ?? study.termsHash) === termsHash;
 
 export const recordSchema = z.discriminatedUnion('kind', [
   studyEntrySchema,

@@ -88,6 +88,7 @@ export const commandOptions = {
     'What is learned:': {
       task: { ...dataOptions.task, default: 'pair' },
       labels: { ...dataOptions.labels, otherwise: 'those of the sample data' },
+      meanings: text('<a=…;b=…>', 'what labels mean, which hospitals read in the terms'),
     },
     'Its server, for one file for each party in the folder send (or later: cloister invite):': {
       server: text('<url>', 'where it will be, such as wss://study.example.org:7443'),

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { officeNewsSchema, officeOrderSchema } from './office.ts';
 import { metricsSchema, metricsWithConfusion, statesSchema, stepNumbers } from '../results/run-events.ts';
 import { learningSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
+import { waitNoteSchema } from './study.ts';
 
 const round = z.int().positive();
 
@@ -91,6 +92,8 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   }),
   /** Where things stand, in one truthful sentence. */
   z.object({ kind: z.literal('status'), message: z.string() }),
+  /** For whom. Told while it lasts, and not kept. */
+  waitNoteSchema.extend({ kind: z.literal('waiting') }),
   z.object({ kind: z.literal('left') }),
   /** `folder` has the adapter; null: the server keeps the model. */
   z.object({ kind: z.literal('finished'), adapterHash: z.string(), rounds: round, folder: z.string().nullable() }),

@@ -19,6 +19,12 @@ export const officeRecordSchema = z.object({
   state: z.enum(['connecting', 'connected', 'offline', 'stopped', 'failed', 'over']),
   sinceMs: z.number(),
   failure: failureSchema.nullable(),
+  /** Names of those in its folder `send`. */
+  files: z.array(z.string()),
+  /** Of its server, where this computer runs that. */
+  serving: z
+    .object({ state: z.enum(['starting', 'listening', 'failed']), failure: failureSchema.nullable() })
+    .nullable(),
 });
 export type OfficeRecord = z.infer<typeof officeRecordSchema>;
 

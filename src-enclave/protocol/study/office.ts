@@ -127,6 +127,8 @@ export const officeStudySchema = z.object({
   hospitals: z.array(z.string()),
   mayAddHospitals: z.boolean(),
   server: z.string(),
+  /** The app can be its server: that proves nothing, and has neither a certificate nor pad books. */
+  canServe: z.boolean(),
   /** What hospitals compare with their invitation, 64 hexadecimal digits. */
   officeKey: z.string(),
 });

@@ -17,6 +17,7 @@ export function noProgress(nowMs: number): StudyProgress {
     steps: 0,
     states: null,
     deadlineMs: null,
+    waiting: null,
     phase: 'idle',
     phaseSinceMs: nowMs,
     lastReportMs: nowMs,
@@ -41,6 +42,7 @@ export function unlinked(progress: StudyProgress, nowMs: number, phase: 'idle' |
     phaseSinceMs: isFinished ? progress.phaseSinceMs : nowMs,
     lastReportMs: nowMs,
     deadlineMs: null,
+    waiting: null,
     step: 0,
     steps: 0,
     states: null,
@@ -116,6 +118,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'server-step':
     case 'alone-step':
     case 'status':
+    case 'waiting':
       return progress;
   }
 }
@@ -142,6 +145,7 @@ function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
         link: link({ state: 'open' }),
         proof: { ...event.proof, atMs },
         refusal: null,
+        waiting: null,
         ...(progress.phase === 'idle' || progress.phase === 'preparing'
           ? { phase: 'waiting-round' as const, phaseSinceMs: atMs }
           : {}),
@@ -155,6 +159,7 @@ function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'offline':
       return {
         ...progress,
+        waiting: null,
         link: {
           state: 'offline',
           sinceMs: event.sinceMs,
@@ -189,6 +194,10 @@ function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     }
     case 'alone-step':
       return { ...progress, aloneStep: { step: event.step, steps: event.steps } };
+    case 'waiting': {
+      const { kind: _kind, ...note } = event;
+      return { ...progress, waiting: note.hospitals.length === 0 ? null : note };
+    }
     case 'contributed':
       return enter('waiting-result');
     case 'published':

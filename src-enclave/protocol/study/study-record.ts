@@ -9,7 +9,7 @@ import { recordIdSchema } from '../datasets/records.ts';
 import { confusionSchema, metricsSchema, statesSchema } from '../results/run-events.ts';
 import { failureSchema } from '../results/run-record.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
-import { termsSchema } from './study.ts';
+import { termsSchema, waitNoteSchema } from './study.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -139,6 +139,8 @@ const studyProgressSchema = z.object({
   /** In a split study, while its hidden states are computed or sent; else null. */
   states: statesSchema.nullable(),
   deadlineMs: timeMs.nullable(),
+  /** For whom the server says that this hospital waits. */
+  waiting: waitNoteSchema.nullable().default(null),
   phase: z.enum([
     'idle',
     'preparing',

@@ -94,6 +94,8 @@ export const termsSchema = z
     title: line,
     office: line,
     purpose: z.string().trim().min(1).max(4000),
+    /** What labels mean, so that all hospitals give them alike. Absent where the office has said it of none. */
+    meanings: z.record(line, line).optional(),
     isSimulated: z.boolean(),
     model: z.strictObject({
       // A name may be a path; Windows would connect to open one that begins so, and say who asks.
@@ -215,6 +217,16 @@ export const progressNoteSchema = z.strictObject({
   steps: z.int().positive(),
 });
 export type ProgressNote = z.infer<typeof progressNoteSchema>;
+
+/** What a server tells the hospitals that wait. No `hospitals`: the wait is over. */
+export const waitNoteSchema = z.object({
+  hospitals: z.array(nameInStudySchema).max(5),
+  /** How many more are waited for. */
+  others: z.int().nonnegative(),
+  sinceMs: z.int().nonnegative().max(8e15),
+  deadlineMs: z.number().nonnegative().max(8e15).nullable(),
+});
+export type WaitNote = z.infer<typeof waitNoteSchema>;
 
 /** Of a server of Cloister, as hospitals reach it. */
 export const isServerAddress = (text: string): boolean => /^wss?:\/\/[^/\s@]+\/?$/.test(text);

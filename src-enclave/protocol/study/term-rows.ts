@@ -29,6 +29,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
     ['hospitals', clauses(hospitals, terms.mayAddHospitals && sentence('terms.mayAdd'))],
     ['model', sentence('terms.model', model)],
     ['labels', recipe.labels.length > 0 && sentence('terms.labels', { labels: recipe.labels })],
+    ...labelMeanings(terms).map((said) => ['meaning', sentence('terms.meaning', said)] as const),
     ['texts', isReadWhole(recipe) ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens })],
     ...training(terms),
     ['leaves', leaves(terms, privacy !== undefined)],
@@ -59,6 +60,15 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
     ],
   ];
   return rows.flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
+}
+
+/** In the order of the labels. */
+export function labelMeanings({ recipe, meanings = {} }: StudyTerms): readonly { label: string; meaning: string }[] {
+  const said = new Map(Object.entries(meanings));
+  return recipe.labels.flatMap((label) => {
+    const meaning = said.get(label);
+    return meaning === undefined ? [] : [{ label, meaning }];
+  });
 }
 
 function training({ recipe, rounds, steps }: StudyTerms): Rows {

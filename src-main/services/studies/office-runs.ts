@@ -2,18 +2,24 @@
 // Main is its relay, as for a hospital, and hands on what it tells.
 
 import { createHash } from 'node:crypto';
-import { readFile, stat } from 'node:fs/promises';
-import { basename, dirname, resolve } from 'node:path';
+import { cp, readdir, readFile, stat } from 'node:fs/promises';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { dataFolders } from '../../../src-enclave/base/data-root.ts';
-import { Failure } from '../../../src-enclave/base/failure.ts';
+import { asFailure, Failure } from '../../../src-enclave/base/failure.ts';
 import { startHospital, type HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
 import type { SealedClass } from '../../../src-enclave/protocol/study/hospital-events.ts';
 import type { OfficeNews, OfficeOrder, OfficeTask } from '../../../src-enclave/protocol/study/office.ts';
 import type { OfficeRecord, OfficeWish } from '../../../src-enclave/protocol/study/office-record.ts';
 import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
-import { forgetOffice, knownOffices, rememberOffice } from '../../../src-enclave/host/known-offices.ts';
+import { forgetOffice, knownOffices, rememberOffice, watchOffices } from '../../../src-enclave/host/known-offices.ts';
+import { startOfficeWork } from '../../../src-enclave/host/office-host.ts';
+import { slugOf } from '../../../src-enclave/protocol/datasets/record-ids.ts';
+import { officeFolders } from '../../../src-enclave/protocol/study/office-work.ts';
+import type { StudyDraft, StudyForm } from '../../../src-enclave/protocol/study/study-form.ts';
 import type { Saved } from '../../contract/index.ts';
+import { freeName } from '../free-name.ts';
 import type { Shell } from '../shell.ts';
+import { OfficeServer } from './office-server.ts';
 
 type OfficeRunsOptions = {
   readonly shell: Pick<Shell, 'fork' | 'hospitalModule' | 'proxyOf'>;
@@ -29,6 +35,7 @@ type OfficeRunsOptions = {
 type Answer = { readonly resolve: () => void; readonly reject: (error: Failure) => void };
 type Office = {
   readonly folder: string;
+  readonly server: OfficeServer;
   record: OfficeRecord;
   process: HospitalProcess | null;
   /** Orders that the server has not answered yet, in their order. */
@@ -41,12 +48,85 @@ const invitedDays = 14;
 export class OfficeRuns {
   readonly #options: OfficeRunsOptions;
   readonly #offices = new Map<string, Office>();
-  readonly #loaded: Promise<void>;
+  readonly #unwatch: () => void;
+  #loaded: Promise<void>;
   #isOver = false;
 
   constructor(options: OfficeRunsOptions) {
     this.#options = options;
     this.#loaded = this.#load();
+    // cloister study writes there too.
+    this.#unwatch = watchOffices(options.dataRoot, () => {
+      this.#loaded = this.#loaded.then(async () => await this.#load());
+    });
+  }
+
+  /** A study that has not ended. */
+  get isServing(): boolean {
+    return [...this.#offices.values()].some(
+      ({ record }) => record.serving?.state === 'listening' && record.state !== 'over',
+    );
+  }
+
+  /** @throws Failure: what `cloister study` would say. */
+  async draft(form: StudyForm, folder: string | null = null): Promise<StudyDraft> {
+    const { shell, dataRoot, onOutput } = this.#options;
+    const work = { kind: 'make', form, folder, storeRoot: dataFolders(dataRoot).models } as const;
+    const making = startOfficeWork(work, shell.fork, onOutput);
+    const done = await making.done.finally(() => void making.stop());
+    if (done.kind !== 'made') throw new TypeError('the office process made nothing');
+    return done.draft;
+  }
+
+  /** @throws Failure as `draft`; option-invalid for a form that has a problem. */
+  async make(form: StudyForm): Promise<OfficeRecord> {
+    const { offices } = dataFolders(this.#options.dataRoot);
+    const folder = resolve(offices, freeName(offices, slugOf(form.title) || 'study', ''));
+    const made = await this.draft(form, folder);
+    if ('problem' in made)
+      throw new Failure(
+        'option-invalid',
+        `The form has a problem (${made.problem.code}). Go back to it, and show the terms again.`,
+      );
+    if (form.serving === 'here') await this.#add(folder).server.setWanted(true);
+    return await this.open(folder);
+  }
+
+  async serve(id: string, isOn: boolean): Promise<void> {
+    const office = await this.#find(id);
+    if (isOn && office.record.study?.canServe !== true)
+      throw new Failure('option-invalid', 'This study needs a server that an operator runs: cloister serve.');
+    await office.server.setWanted(isOn);
+    if (!isOn || office.record.state === 'over') return;
+    // Not only at its next try.
+    await this.#stop(office);
+    this.#start(office);
+  }
+
+  /** @throws Failure option-invalid for what is none of them. */
+  async fileToSend(id: string, file: string): Promise<string> {
+    const { folder } = await this.#find(id);
+    if ((await filesIn(folder)).includes(file)) return join(folder, officeFolders.send, file);
+    throw new Failure('option-invalid', `There is no ${file} in the folder of the study. Make a new invitation.`);
+  }
+
+  /** A copy in `target`, under a name that is free. */
+  async save(id: string, what: 'send' | 'results' | { readonly file: string }, target: string): Promise<Saved> {
+    const { folder, record } = await this.#find(id);
+    const isFolder = typeof what === 'string';
+    const source = isFolder ? join(folder, officeFolders[what]) : await this.fileToSend(id, what.file);
+    const extension = extname(source);
+    const fileName = freeName(
+      target,
+      isFolder ? `${record.folderName}-${what}` : basename(source, extension),
+      extension,
+    );
+    await cp(source, join(target, fileName), { recursive: true, errorOnExist: true, force: false }).catch(
+      (error: unknown) => {
+        throw asFailure(error, 'saving', 'try again');
+      },
+    );
+    return { folderName: basename(target), fileName, checkedAccuracy: null };
   }
 
   async list(): Promise<OfficeRecord[]> {
@@ -58,7 +138,7 @@ export class OfficeRuns {
   async open(path: string): Promise<OfficeRecord> {
     await this.#loaded;
     const office = this.#add(resolve(path));
-    if (office.process === null) this.#start(office);
+    await this.#begin(office);
     await this.#hasBegun(office);
     const { record } = office;
     if (record.study === null) {
@@ -74,15 +154,14 @@ export class OfficeRuns {
   /** Off the list; its folder stays. */
   async remove(id: string): Promise<void> {
     const office = await this.#find(id);
-    await this.#stop(office);
+    await Promise.all([this.#stop(office), office.server.stop()]);
     await forgetOffice(this.#options.dataRoot, office.folder);
     this.#offices.delete(id);
     this.#options.onRemoved(id);
   }
 
   async tryAgain(id: string): Promise<void> {
-    const office = await this.#find(id);
-    if (office.process === null) this.#start(office);
+    await this.#begin(await this.#find(id));
   }
 
   /** Resolves when the server has done it. @throws Failure server-unreachable, and why the server refused it. */
@@ -101,44 +180,63 @@ export class OfficeRuns {
 
   /** Into `send`, in the folder of the study. */
   async invite(id: string, hospital: string): Promise<Saved> {
-    const { folder } = await this.#find(id);
+    const office = await this.#find(id);
+    const { folder } = office;
     let file: string | null = null;
     await this.#run(folder, { kind: 'invite', hospital, days: invitedDays }, (news) => {
       if (news.kind === 'invited') ({ file } = news);
     }).ended;
     const made = file as string | null;
     if (made === null) throw new TypeError('the office process made no invitation');
+    this.#change(office, { files: await filesIn(folder) });
     return { folderName: basename(dirname(made)), fileName: basename(made), checkedAccuracy: null };
   }
 
   async closeGate(): Promise<void> {
-    const open = [...this.#offices.values()].filter(({ process }) => process !== null);
+    const open = [...this.#offices.values()].filter(
+      ({ process, record }) => process !== null || record.serving !== null,
+    );
     for (const { process } of open) process?.cut();
-    await Promise.all(open.map(async (office) => await this.#stop(office)));
+    await Promise.all(open.flatMap((office) => [this.#stop(office), office.server.stop()]));
     for (const office of open) this.#change(office, { state: 'stopped', failure: null });
   }
 
   async dispose(): Promise<void> {
     this.#isOver = true;
+    this.#unwatch();
     await this.#loaded;
-    await Promise.all([...this.#offices.values()].map(async (office) => await this.#stop(office)));
+    await Promise.all([...this.#offices.values()].flatMap((office) => [this.#stop(office), office.server.stop()]));
   }
 
   async #load(): Promise<void> {
     for (const folder of await knownOffices(this.#options.dataRoot)) {
-      const office = this.#add(folder);
-      if (!this.#isOver) this.#start(office);
+      if (!this.#isOver && !this.#offices.has(idOf(folder))) void this.#begin(this.#add(folder));
     }
   }
 
+  /** Its server first, where this computer runs that. */
+  async #begin(office: Office): Promise<void> {
+    this.#change(office, { files: await filesIn(office.folder) });
+    if (!this.#isOver) await office.server.resume();
+    if (!this.#isOver && office.process === null && this.#offices.has(office.record.id)) this.#start(office);
+  }
+
   #add(folder: string): Office {
-    const id = createHash('sha256').update(folder).digest('hex').slice(0, 16);
+    const id = idOf(folder);
     const known = this.#offices.get(id);
     if (known !== undefined) return known;
-    const record = { id, folderName: basename(folder), study: null, view: null, failure: null } as const;
+    const record = { id, folderName: basename(folder), study: null, view: null, failure: null, serving: null } as const;
+    const { shell, dataRoot, onOutput, describe } = this.#options;
+    const work = { kind: 'serve', folder, storeRoot: dataFolders(dataRoot).models } as const;
     const office: Office = {
       folder,
-      record: { ...record, state: 'connecting', sinceMs: Date.now() },
+      server: new OfficeServer({
+        folder,
+        start: () => startOfficeWork(work, shell.fork, onOutput),
+        onChanged: (serving) => this.#change(office, { serving }),
+        describe,
+      }),
+      record: { ...record, files: [], state: 'connecting', sinceMs: Date.now() },
       process: null,
       asked: [],
     };
@@ -165,7 +263,7 @@ export class OfficeRuns {
         },
       )
       .finally(() => {
-        office.process = null;
+        if (office.process === running) office.process = null;
         for (const { reject } of office.asked.splice(0)) reject(unreachable());
       })
       .catch(() => {});
@@ -246,6 +344,13 @@ export class OfficeRuns {
     process?.stop();
     await process?.ended.catch(() => {});
   }
+}
+
+const idOf = (folder: string): string => createHash('sha256').update(folder).digest('hex').slice(0, 16);
+
+async function filesIn(folder: string): Promise<string[]> {
+  const names = await readdir(join(folder, officeFolders.send)).catch(() => []);
+  return names.filter((name) => /\.cloister-(?:study|server)$/.test(name)).toSorted();
 }
 
 const unreachable = (): Failure =>

@@ -132,9 +132,10 @@ function PermissionsCard({ entry }: { readonly entry: DatasetEntry }): ReactElem
         <p>{t('data.card.noConsent')}</p>
       ) : (
         <ul className="permission-list">
-          {entry.permissions.map(({ consent, title, permission }) => (
+          {entry.permissions.map(({ consent, title, permission, termsHash }) => (
             <li key={consent}>
-              <span className="med">{title}</span> <PermissionLine permission={permission} words={words} />
+              <span className="med">{termsHash === undefined ? title : t('studies.sign.withOthers', { title })}</span>{' '}
+              <PermissionLine permission={permission} words={words} />
             </li>
           ))}
         </ul>

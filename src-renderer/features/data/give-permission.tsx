@@ -13,11 +13,9 @@ import { dayOf, recordId } from '../governance/record-facts.ts';
 
 export function GivePermission({
   card,
-  studyId = null,
   onClose,
 }: {
   readonly card: DatasetCard;
-  readonly studyId?: string | null;
   readonly onClose: () => void;
 }): ReactElement {
   const { t } = useTexts();
@@ -25,7 +23,7 @@ export function GivePermission({
   const [form, setForm] = useState<PermissionForm>(() => ({
     when: 'now',
     hospital: records.findLast((record) => record.kind === 'consent')?.hospital ?? '',
-    study: studyId,
+    study: null,
     approval: null,
     lawfulBasis: null,
     validUntil: '',

@@ -6,6 +6,7 @@ import {
   encodings,
   hasHiddenRows,
   taskSchema,
+  slugOf,
   specOf,
   type ImportAnswer,
   type SourceFacts,
@@ -17,7 +18,6 @@ import { Note } from '../../components/note.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { Select } from '../../components/select.tsx';
 import { TextField } from '../../components/text-field.tsx';
-import { slugOf } from '../../app/slug.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FirstRowsCard } from './first-rows.tsx';
 import { ImportFrame } from './import-frame.tsx';

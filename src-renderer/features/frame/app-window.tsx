@@ -57,6 +57,7 @@ function itemOf(place: Place): ItemId | null {
     case 'try':
       return 'models';
     case 'study':
+    case 'new-study':
     case 'office':
     case 'withdraw':
       return 'studies';

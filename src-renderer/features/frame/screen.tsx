@@ -27,6 +27,9 @@ const WithdrawScreen = lazy(async () => ({
 const StudiesScreen = lazy(async () => ({ default: (await import('../studies/studies-screen.tsx')).StudiesScreen }));
 const StudyScreen = lazy(async () => ({ default: (await import('../studies/study-screen.tsx')).StudyScreen }));
 const OfficeScreen = lazy(async () => ({ default: (await import('../office/office-screen.tsx')).OfficeScreen }));
+const NewStudyScreen = lazy(async () => ({
+  default: (await import('../new-study/new-study-screen.tsx')).NewStudyScreen,
+}));
 const ActivityScreen = lazy(async () => ({
   default: (await import('../activity/activity-screen.tsx')).ActivityScreen,
 }));
@@ -80,6 +83,8 @@ function screenOf(place: Place): ReactNode {
       return <StudiesScreen />;
     case 'study':
       return <StudyScreen id={place.id} tab={place.tab} key={place.id} />;
+    case 'new-study':
+      return <NewStudyScreen from={place.from} />;
     case 'office':
       return <OfficeScreen id={place.id} key={place.id} />;
     case 'activity':

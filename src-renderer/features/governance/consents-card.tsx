@@ -52,16 +52,20 @@ export function ConsentsCard(): ReactElement | null {
             id: 'study',
             header: t('common.study'),
             isWrapping: true,
-            cell: ({ study }) => studiesOf(governanceRecords).find(({ id }) => id === study)?.title ?? study,
+            cell: ({ study, termsHash }) => {
+              const title = studiesOf(governanceRecords).find(({ id }) => id === study)?.title ?? study;
+              return termsHash === undefined ? title : t('studies.sign.withOthers', { title });
+            },
           },
           {
             id: 'state',
             header: t('data.list.approval'),
             isWrapping: true,
             cell: (consent) => {
+              if (consent.withdrawnAtMs !== null) return t('governance.consents.withdrawn');
               const permission = permissionOf(consent);
               if (permission !== undefined) return <PermissionLine permission={permission} words={words} />;
-              return t(consent.withdrawnAtMs === null ? 'governance.consents.older' : 'governance.consents.withdrawn');
+              return t('governance.consents.older');
             },
           },
           {

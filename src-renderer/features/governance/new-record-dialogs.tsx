@@ -2,7 +2,7 @@
 // and never changed.
 
 import { useState, type ReactElement } from 'react';
-import type { Approval, StudyEntry, StudyView } from '../../../src-main/contract/index.ts';
+import type { Approval, StudyEntry } from '../../../src-main/contract/index.ts';
 import { researchKinds } from '../../../src-main/contract/index.ts';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Select } from '../../components/select.tsx';
@@ -15,17 +15,12 @@ import { dayOf, isOrdered, recordId } from './record-facts.ts';
 
 type DialogProps<Record_> = { readonly onClose: () => void; readonly onAdded: (record: Record_) => void };
 
-type NewStudyDialogProps = DialogProps<StudyEntry> & {
-  /** A study between hospitals: what its terms say is filled in, and the record is for these terms alone. */
-  readonly invitation?: Pick<StudyView, 'terms' | 'termsHash'>;
-};
-
-export function NewStudyDialog({ invitation, onClose, onAdded }: NewStudyDialogProps): ReactElement {
+export function NewStudyDialog({ onClose, onAdded }: DialogProps<StudyEntry>): ReactElement {
   const { t } = useTexts();
   const records = useApp((state) => state.governanceRecords) ?? [];
-  const [title, setTitle] = useTypedText('study.title', invitation?.terms.title ?? '');
-  const [sponsor, setSponsor] = useTypedText('study.sponsor', invitation?.terms.office ?? '');
-  const [purpose, setPurpose] = useTypedText('study.purpose', invitation?.terms.purpose ?? '');
+  const [title, setTitle] = useTypedText('study.title');
+  const [sponsor, setSponsor] = useTypedText('study.sponsor');
+  const [purpose, setPurpose] = useTypedText('study.purpose');
   const [research, setResearch] = useState<StudyEntry['uses']['research'][number]>('health');
   const [disease, setDisease] = useTypedText('study.disease');
   const [isCommercial, setCommercial] = useState(false);
@@ -52,7 +47,7 @@ export function NewStudyDialog({ invitation, onClose, onAdded }: NewStudyDialogP
     },
     startsOn,
     endsOn,
-    termsHash: invitation?.termsHash ?? null,
+    termsHash: null,
     onWithdrawal,
   });
   return (

@@ -1,34 +1,19 @@
-// What screens derive of records: ids, days, which approval is for which study. Pure.
+// What screens derive of records: days, which approval is for which study. Pure.
 
-import type {
-  Approval,
-  GovernanceRecord,
-  PermissionForm,
-  RecordDates,
-  StudyEntry,
+import {
+  dayOf,
+  type Approval,
+  type GovernanceRecord,
+  type PermissionForm,
+  type RecordDates,
+  type StudyEntry,
 } from '../../../src-main/contract/index.ts';
-import { slugOf } from '../../app/slug.ts';
 
-/** A day of this computer, 2026-12-31. */
-export function dayOf(atMs: number): string {
-  const date = new Date(atMs);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
-}
+export { dayOf, recordId } from '../../../src-main/contract/index.ts';
 
 export const momentOf = (day: string): Date => new Date(`${day}T12:00:00`);
 
 export const isOrdered = (from: string, until: string): boolean => from <= until;
-
-/** `nrec-26-0417` of "NREC 26/0417"; with a number behind it where a record has that already. */
-export function recordId(title: string, records: readonly GovernanceRecord[]): string {
-  const id = slugOf(title) || 'record';
-  const isTaken = (one: string): boolean => records.some((record) => record.id === one);
-  for (let number = 2, free = id; ; number++) {
-    if (!isTaken(free)) return free;
-    free = `${id}-${number}`;
-  }
-}
 
 export function studiesOf(records: readonly GovernanceRecord[]): readonly StudyEntry[] {
   return records.filter((record) => record.kind === 'study');

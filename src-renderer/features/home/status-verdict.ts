@@ -43,6 +43,7 @@ export type StatusValue =
   | { readonly kind: 'count'; readonly count: number }
   | { readonly kind: 'hospital'; readonly id: string }
   | { readonly kind: 'failure'; readonly code: string }
+  | { readonly kind: 'names'; readonly names: readonly string[] }
   | { readonly kind: 'name'; readonly name: string };
 
 /** A sentence below `home.status`, or below that of another status; `plural` chooses its form where it has two. */

@@ -34,6 +34,8 @@ export function useStatusWords(at: 'home.status' | 'studies.status'): (sentence:
         return hospital(value.id);
       case 'failure':
         return t(`errors.${knownCode(value.code)}.title`);
+      case 'names':
+        return format.list(value.names);
       case 'name':
         return value.name;
     }

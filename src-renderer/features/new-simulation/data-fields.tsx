@@ -83,7 +83,9 @@ export function DataFields({ value, onChange }: DataFieldsProps): ReactElement {
               label={t('runs.newSimulation.study')}
               value={value.study}
               onChange={(study) => onChange({ ...value, study })}
-              options={entry.permissions.map(({ study, title }) => ({ id: study, label: title }))}
+              options={[
+                ...new Map(entry.permissions.map(({ study, title }) => [study, { id: study, label: title }])).values(),
+              ]}
             />
           )}
         </div>

@@ -8,8 +8,10 @@ import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
+import { tellSaved } from '../../app/tell-saved.ts';
 import { appStore } from '../../app/use-app.ts';
 import { undoable } from '../frame/undoable.ts';
+import { showOpened } from '../studies/study-commands.ts';
 
 /** By the system's dialog. */
 export async function openOffice(): Promise<void> {
@@ -28,11 +30,22 @@ export async function give(id: string, wish: OfficeWish): Promise<void> {
 }
 
 export async function invite(id: string, hospital: string): Promise<boolean> {
-  const saved = await attempt(api.office.invite({ id, hospital }));
-  if (saved === undefined) return false;
-  const { fileName: file, folderName: folder } = saved;
-  toasts.show({ message: i18next.t('office.done.invited', { file, folder, hospital }) });
-  return true;
+  const made = await attempt(api.office.invite({ id, hospital }));
+  if (made !== undefined) await save(id, { file: made.fileName });
+  return made !== undefined;
+}
+
+export async function save(id: string, what: Parameters<typeof api.office.save>[0]['what']): Promise<void> {
+  tellSaved(await attempt(api.office.save({ id, what })), 'common.savedTo', 10_000);
+}
+
+export async function serve(id: string, isOn: boolean): Promise<void> {
+  await attempt(api.office.serve({ id, isOn }));
+}
+
+export async function takePart(id: string, hospital: string): Promise<void> {
+  const study = await attempt(api.office.takePart({ id, hospital }));
+  if (study !== undefined) showOpened(study);
 }
 
 export async function renewPolicy(id: string, file: File): Promise<void> {

@@ -1,7 +1,7 @@
 // Who takes part, and what the office can do with each: go on without it, invite it anew, free its place.
 
 import { useState, type ReactElement } from 'react';
-import type { OfficeHospital, OfficeRecord } from '../../../src-main/contract/index.ts';
+import { namesInStudy, type OfficeHospital, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Form } from '../../components/form.tsx';
@@ -34,7 +34,7 @@ export function OfficeHospitals({ record }: { readonly record: OfficeRecord }): 
   const last = view?.completed.at(-1)?.contributions ?? [];
   const canSteer = state === 'connected' && view?.state !== 'finished';
   return (
-    <Card title={t('common.hospitals')} help={t('office.hospitals.help')} padding="none">
+    <Card title={t('common.hospitals')} padding="none">
       <SimpleTable
         label={t('common.hospitals')}
         rows={hospitalsOf(record)}
@@ -106,18 +106,19 @@ export function OfficeHospitals({ record }: { readonly record: OfficeRecord }): 
 export function InviteAnother({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
   const [name, setName] = useState('');
+  const [hospital = ''] = namesInStudy(name.replaceAll(/[,;]/g, ' '));
   if (record.study?.mayAddHospitals !== true || record.view?.state === 'finished') return null;
   const make = async (): Promise<void> => {
-    if (name.trim() !== '' && (await invite(record.id, name.trim()))) setName('');
+    if (hospital !== '' && (await invite(record.id, hospital))) setName('');
   };
   return (
     <Card title={t('office.add.title')} help={t('office.add.help')}>
       <Form onSubmit={() => void make()}>
-        <TextField label={t('office.add.name')} help={t('office.add.nameHelp')} value={name} onChange={setName} />
+        <TextField label={t('office.add.name')} value={name} onChange={setName} />
         <div>
           <Button
             type="submit"
-            blockedReason={name.trim() === '' ? t('office.add.nameHelp') : undefined}
+            blockedReason={hospital === '' ? t('office.add.nameHelp') : undefined}
             reasonPlacement="hidden"
           >
             {t('office.add.button')}

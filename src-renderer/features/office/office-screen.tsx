@@ -4,11 +4,9 @@
 import { useRef, useState, type ReactElement } from 'react';
 import type { OfficeRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { Card } from '../../components/card.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
-import { KeyValues } from '../../components/key-values.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -19,7 +17,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
-import { give, removeOffice, renewPolicy, tryAgain } from './office-commands.ts';
+import { give, removeOffice, renewPolicy, save, tryAgain } from './office-commands.ts';
+import { OfficeFiles, OfficeServer } from './office-files.tsx';
 import { InviteAnother, OfficeHospitals } from './office-hospitals.tsx';
 import { OfficeRefusals, OfficeRounds } from './office-rounds.tsx';
 import { officeStatus, type OfficeSentence } from './office-status.ts';
@@ -56,11 +55,12 @@ export function OfficeScreen({ id }: { readonly id: string }): ReactElement {
       ) : (
         <Status record={record} />
       )}
+      <OfficeFiles record={record} />
       <OfficeHospitals record={record} />
-      {view === null ? null : <OfficeRounds rounds={view.completed} />}
+      {view === null || view.state === 'waiting' ? null : <OfficeRounds rounds={view.completed} />}
       <OfficeRefusals refusals={view?.refusals ?? []} />
       <InviteAnother record={record} />
-      <ForHospitals record={record} />
+      <OfficeServer record={record} />
     </div>
   );
 }
@@ -116,12 +116,17 @@ function Steering({ record }: { readonly record: OfficeRecord }): ReactElement {
   };
   return (
     <>
-      {canSteer ? (
+      {canSteer && view.state !== 'waiting' ? (
         <Button
           icon={isPaused ? 'play' : 'pause'}
           onPress={() => void give(id, { kind: isPaused ? 'resume' : 'pause' })}
         >
           {t(isPaused ? 'common.goOn' : 'common.pause')}
+        </Button>
+      ) : null}
+      {hasResult && view?.completed.at(-1)?.hasAdapter === true ? (
+        <Button icon="save" onPress={() => void save(id, 'results')}>
+          {t('office.actions.saveResult')}
         </Button>
       ) : null}
       {state === 'stopped' ? (
@@ -210,28 +215,5 @@ function WaitDialog({ record: { id, view }, onClose }: DialogProps): ReactElemen
         onChange={setMinutes}
       />
     </Dialog>
-  );
-}
-
-function ForHospitals({ record: { study, view } }: { readonly record: OfficeRecord }): ReactElement | null {
-  const { t, format } = useTexts();
-  if (study === null) return null;
-  const policy = view?.policy ?? null;
-  return (
-    <Card title={t('office.facts.title')} help={t('office.facts.keyHelp')}>
-      <KeyValues
-        items={[
-          { term: t('office.facts.key'), value: study.officeKey, isMono: true },
-          { term: t('common.server'), value: study.server, isMono: true },
-          policy !== null && {
-            term: t('office.facts.policy'),
-            value: t('office.facts.policyValue', {
-              version: format.count(policy.version),
-              date: format.dateOf(Date.parse(policy.validUntil)),
-            }),
-          },
-        ]}
-      />
-    </Card>
   );
 }

@@ -63,7 +63,7 @@ export function seenBy(terms: Terms, hasNoise: boolean): Seen {
   };
 }
 
-export function WhoSees({ study }: { readonly study: StudyView }): ReactElement {
+export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'> }): ReactElement {
   const { t, format } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
   const seen = seenBy(terms, epsilon !== null);

@@ -62,10 +62,12 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
         items={[
           { id: 'rename', label: t('runs.detail.rename') },
           { id: 'try', label: t('common.tryIt'), isDisabled: runsToTry([run]).length === 0 },
+          { id: 'study', label: t('newStudy.fromRun'), isDisabled: !isFinished },
           { id: 'delete', label: t('runs.detail.delete'), isDisabled: !canDelete(state) },
         ]}
         onAction={(action) => {
           if (action === 'try') go({ kind: 'try', runId: id });
+          else if (action === 'study') go({ kind: 'new-study', from: { run: id } });
           else if (action === 'rename') askToRename(id);
           else askToDelete(id);
         }}

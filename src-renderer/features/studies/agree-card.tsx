@@ -6,15 +6,15 @@ import { noisyStudy, type StudyView } from '../../../src-main/contract/index.ts'
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
+import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import { Select } from '../../components/select.tsx';
 import { toasts } from '../../components/toast.tsx';
-import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
+import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HidingChoice } from '../privacy/hiding-choice.tsx';
-import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 import { pads, usePads } from '../trust/use-pads.ts';
 import { RowsFields, useRows } from './rows-fields.tsx';
 
@@ -25,27 +25,26 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
   const [padBook, setPadBook] = useState<string | null>(null);
   const [epsilon, setEpsilon] = useState<number | null>(null);
   const [isKeyCompared, setKeyCompared] = useState(false);
+  const isOwnKey = useApp(({ offices }) => offices?.some((one) => one.study?.officeKey === study.officeKey) === true);
   const [mayAgree, setMayAgree] = useState(false);
   const [isPending, setPending] = useState(false);
   const hasExpired = Date.parse(invitedUntil) < Date.now();
-  const blockedReason = hasExpired
-    ? t('studies.agree.blockedExpired', { time: format.dateTime(Date.parse(invitedUntil)) })
-    : rows.data === undefined
-      ? rows.problem
-      : terms.channel === 'pad' && padBook === null
-        ? t('studies.agree.blockedPad')
-        : !isKeyCompared || !mayAgree
-          ? t('studies.agree.blockedChecks')
-          : undefined;
+  const hasModel = useHasModel(terms.model);
+  const blockedReason =
+    rows.problem ??
+    (terms.channel === 'pad' && padBook === null
+      ? t('studies.agree.blockedPad')
+      : !(isKeyCompared || isOwnKey) || !mayAgree
+        ? isOwnKey
+          ? t('importing.signOff.blockedStatements', { count: 1 })
+          : t('studies.agree.blockedChecks')
+        : undefined);
   const agree = async (): Promise<void> => {
-    if (rows.data === undefined) return;
     setPending(true);
     const agreed = await attempt(
-      api.studies.agree({
+      rows.agree({
         id,
         termsHash,
-        data: rows.data,
-        labelMap: rows.labels.map,
         padBook,
         ...(epsilon === null ? {} : { epsilon }),
       }),
@@ -55,31 +54,49 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
     toasts.show({ message: t('studies.agree.done', { rows: format.count(agreed.agreement?.trainRows ?? 0) }) });
     go({ kind: 'study', id, tab: 'progress' });
   };
+  if (hasExpired)
+    return (
+      <Note tone="caution">
+        {t('studies.agree.blockedExpired', { time: format.dateTime(Date.parse(invitedUntil)) })}
+      </Note>
+    );
+  if (!hasModel)
+    return (
+      <Note
+        tone="caution"
+        action={<Button onPress={() => go({ kind: 'add-model' })}>{t('app.places.add-model')}</Button>}
+      >
+        {t('studies.agree.noModel', { model: terms.model.name, hash: format.hash(terms.model.sha256) })}
+      </Note>
+    );
   return (
-    <Card title={t('studies.agree.title')} help={t('studies.agree.help')}>
+    <Card title={t('studies.agree.title')}>
       <div className="stack loose">
         <RowsFields study={study} rows={rows} />
         {terms.channel === 'pad' ? <PadPick value={padBook} onChange={setPadBook} /> : null}
         {terms.steps === undefined && terms.recipe.split === undefined ? (
-          <HidingChoice
-            value={epsilon}
-            onChange={setEpsilon}
-            asked={terms.recipe.privacy?.epsilon ?? null}
-            people={null}
-            trained={noisyStudy(terms)}
-          />
+          <Disclosure title={t('studies.agree.moreNoise')}>
+            <HidingChoice
+              value={epsilon}
+              onChange={setEpsilon}
+              asked={terms.recipe.privacy?.epsilon ?? null}
+              people={null}
+              trained={noisyStudy(terms)}
+            />
+          </Disclosure>
         ) : null}
-        <Checkbox
-          isSelected={isKeyCompared}
-          onChange={setKeyCompared}
-          help={<span className="mono">{study.officeKey}</span>}
-        >
-          {t('studies.agree.keyCompared')}
-        </Checkbox>
+        {isOwnKey ? null : (
+          <Checkbox
+            isSelected={isKeyCompared}
+            onChange={setKeyCompared}
+            help={<span className="mono">{study.officeKey}</span>}
+          >
+            {t('studies.agree.keyCompared')}
+          </Checkbox>
+        )}
         <Checkbox isSelected={mayAgree} onChange={setMayAgree}>
           {t('studies.agree.mayAgree')}
         </Checkbox>
-        {canWorkOutOthers(terms) ? <Note tone="caution">{t('studies.plain.twoHospitals')}</Note> : null}
         <div className="row wrap">
           <Button variant="primary" isPending={isPending} onPress={() => void agree()} blockedReason={blockedReason}>
             {t('studies.agree.button')}
@@ -91,6 +108,12 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
       </div>
     </Card>
   );
+}
+
+/** One that is named by its path is looked for when the study begins. */
+function useHasModel({ name, sha256 }: StudyView['terms']['model']): boolean {
+  const models = useApp((state) => state.models);
+  return models === null || /[\\/]/.test(name) || models.some((one) => one.name === name && one.sha256 === sha256);
 }
 
 function PadPick({

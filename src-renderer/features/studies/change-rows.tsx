@@ -3,8 +3,8 @@
 import { useState, type ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { toasts } from '../../components/toast.tsx';
-import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { RowsFields, useRows } from './rows-fields.tsx';
@@ -26,16 +26,17 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
   const { t, format } = useTexts();
   const rows = useRows(study);
   const [isPending, setPending] = useState(false);
+  const [mayAgree, setMayAgree] = useState(false);
+  const problem =
+    rows.problem ??
+    (rows.signing === null || mayAgree ? undefined : t('importing.signOff.blockedStatements', { count: 1 }));
   const { id, termsHash, agreement } = study;
   const change = async (): Promise<void> => {
-    if (rows.data === undefined) return;
     setPending(true);
     const changed = await attempt(
-      api.studies.agree({
+      rows.agree({
         id,
         termsHash,
-        data: rows.data,
-        labelMap: rows.labels.map,
         padBook: agreement?.padBook ?? null,
         ...(agreement?.epsilon == null ? {} : { epsilon: agreement.epsilon }),
       }),
@@ -48,9 +49,14 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
   return (
     <div className="stack loose">
       <RowsFields study={study} rows={rows} />
+      {rows.signing === null ? null : (
+        <Checkbox isSelected={mayAgree} onChange={setMayAgree}>
+          {t('studies.agree.mayAgree')}
+        </Checkbox>
+      )}
       <p className="t2 sm">{t('studies.change.text')}</p>
       <div className="row wrap">
-        <Button variant="primary" isPending={isPending} onPress={() => void change()} blockedReason={rows.problem}>
+        <Button variant="primary" isPending={isPending} onPress={() => void change()} blockedReason={problem}>
           {t('studies.change.button')}
         </Button>
         <Button onPress={onClose}>{t('common.cancel')}</Button>

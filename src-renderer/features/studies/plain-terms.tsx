@@ -1,59 +1,63 @@
-// What a study means for this hospital, in a few sentences for whoever has to decide. The terms themselves stand below.
+// What a study means for a hospital, in a few sentences for whoever has to decide. The terms themselves are behind a click.
 
 import type { ReactElement } from 'react';
-import { trainsWords, type StudyView } from '../../../src-main/contract/index.ts';
-import { Button } from '../../components/button.tsx';
+import { isSecure, labelMeanings, trainsWords, type StudyView } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
+import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { guessedOf } from '../privacy/hiding-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 
-type PlainTermsProps = {
-  readonly study: StudyView;
-  /** Brings into view where one agrees, if that is still to be done. */
-  readonly onAgreement?: () => void;
-};
+/** More would push the agreement off the screen. */
+const meaningsShown = 8;
 
-export function PlainTerms({ study, onAgreement }: PlainTermsProps): ReactElement {
+export function PlainTerms({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'> }): ReactElement {
   const { t, format } = useTexts();
-  const { terms } = study;
+  const { terms, hidingEpsilon: epsilon } = study;
   const { recipe, steps, hospitals, isSimulated, flower } = terms;
-  const epsilon = study.hidingEpsilon;
+  const meanings = labelMeanings(terms);
   const leaves = ((): string => {
     if (recipe.split !== undefined) return t('studies.plain.leavesSplit');
+    if (isSecure(terms.aggregation)) return t('studies.plain.leavesMasked');
     const size = format.bytes(steps === undefined ? terms.adapterBytes : terms.adapterBytes / 2);
     return steps === undefined
       ? t('studies.plain.leavesRounds', { count: terms.rounds, rounds: format.count(terms.rounds), size })
       : t('studies.plain.leavesSteps', { size, rows: format.count(steps.leastRows) });
   })();
   const sentences = [
-    t('studies.plain.asks', { office: terms.office }),
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
-    ...(epsilon === null
-      ? []
-      : [t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) })]),
+    epsilon === null
+      ? t('studies.plain.noNoise')
+      : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) }),
     ...(trainsWords(recipe) ? [t('studies.plain.words')] : []),
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
-    t(isSimulated ? 'studies.plain.simulated' : flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower'),
+    // The banner says it of a simulated one.
+    ...(isSimulated ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
     t('studies.plain.leave'),
   ];
+  const answers = format.list(recipe.labels.map((label) => t('studies.agree.answer', { label })));
   return (
-    <Card
-      title={t('studies.terms.plain')}
-      end={
-        onAgreement === undefined ? undefined : (
-          <Button size="sm" onPress={onAgreement}>
-            {t('studies.terms.toAgreement')}
-          </Button>
-        )
-      }
-    >
-      <ul className="sentences">
-        {sentences.map((sentence) => (
-          <li key={sentence}>{sentence}</li>
-        ))}
-      </ul>
+    <Card title={t('studies.plain.asks', { office: terms.office })}>
+      <div className="stack loose">
+        <p>
+          {terms.purpose}{' '}
+          {recipe.labels.length > 0 && meanings.length < recipe.labels.length
+            ? t('studies.agree.answers', { answers })
+            : null}
+        </p>
+        {meanings.length === 0 ? null : (
+          <KeyValues
+            items={meanings.slice(0, meaningsShown).map(({ label, meaning }) => ({ term: label, value: meaning }))}
+          />
+        )}
+        {meanings.length > meaningsShown ? <p className="t2 sm">{t('studies.plain.moreMeanings')}</p> : null}
+        <ul className="sentences">
+          {sentences.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+      </div>
     </Card>
   );
 }

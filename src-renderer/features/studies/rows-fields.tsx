@@ -2,30 +2,37 @@
 // simulated study also takes the sample, or a file.
 
 import { useState, type ReactElement } from 'react';
-import type { ColumnChoice, DatasetCard, StudyEntry, StudyView } from '../../../src-main/contract/index.ts';
-import { Button } from '../../components/button.tsx';
+import {
+  studyOfTerms,
+  type ColumnChoice,
+  type DatasetCard,
+  type GovernanceRecord,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Link } from '../../components/link.tsx';
 import { RadioGroup, type RadioOption } from '../../components/radio-group.tsx';
 import { Tag } from '../../components/tag.tsx';
-import type { api } from '../../app/api.ts';
+import { api } from '../../app/api.ts';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { GivePermission } from '../data/give-permission.tsx';
 import { usePermissionWords } from '../data/permission-verdict.tsx';
-import { NewStudyDialog } from '../governance/new-record-dialogs.tsx';
 import { termKey } from '../governance/record-facts.ts';
 import { isComplete, suggestColumns } from './columns.ts';
-import { fitOf, recordOfTerms, type DatasetFit } from './dataset-fit.ts';
+import { fitOf, type DatasetFit } from './dataset-fit.ts';
 import { LabelPick } from './label-pick.tsx';
+import { SigningFields, type SigningProps } from './signing-fields.tsx';
+import { knownSigning, signed, type Signing } from './signing.ts';
 import { ColumnPick, TablePick, type Table } from './table-pick.tsx';
 import { useLabelMap, type LabelChoice } from './use-label-map.ts';
 
 type Offered = { readonly id: string; readonly card: DatasetCard; readonly fit: DatasetFit };
 
+type Agreed = Parameters<typeof api.studies.agree>[0];
+
 export type Rows = {
-  /** What is agreed with; undefined while `problem` says what is missing. */
-  readonly data: Parameters<typeof api.studies.agree>[0]['data'] | undefined;
+  /** Adds the records that are missing, then agrees with these rows. Not while `problem` says what is missing. */
+  readonly agree: (rest: Omit<Agreed, 'data' | 'labelMap'>) => Promise<StudyView>;
   readonly problem: string | undefined;
   readonly labels: LabelChoice;
   /** `sample`, `file`, or a dataset with its version. */
@@ -36,8 +43,11 @@ export type Rows = {
   readonly columns: ColumnChoice;
   readonly setColumns: (columns: ColumnChoice) => void;
   readonly offered: readonly Offered[];
-  readonly record: StudyEntry | null;
+  /** Where the chosen dataset has no consent for these terms yet. */
+  readonly signing: SigningProps | null;
 };
+
+type Answer = { readonly data: Agreed['data']; readonly records?: readonly GovernanceRecord[] } | string;
 
 const noColumns: ColumnChoice = { text: null, pair: null, label: null, answer: null };
 
@@ -45,40 +55,60 @@ export function useRows(study: StudyView): Rows {
   const { t } = useTexts();
   const { terms, termsHash } = study;
   const fitsSample = useFitsSample(study);
-  // Only in a simulation, and only where it answers what the study asks.
-  const [source, setSource] = useState<string | null>(terms.isSimulated && fitsSample ? 'sample' : null);
+  const [picked, setSource] = useState<string | null>(null);
+  const [typed, setTyped] = useState<Partial<Signing>>({});
   const [table, setTable] = useState<Table | null>(null);
   const [columns, setColumns] = useState<ColumnChoice>(noColumns);
   const registered = useApp((state) => state.registered) ?? [];
-  const record = recordOfTerms(useApp((state) => state.governanceRecords) ?? [], termsHash);
+  const known = { terms, termsHash, records: useApp((state) => state.governanceRecords) ?? [], atMs: Date.now() };
+  const record = studyOfTerms(known);
   const offered = registered
     .filter(({ state }) => state === 'ready')
     .map((entry) => ({
       id: `${entry.card.dataset}@${entry.card.version}`,
       card: entry.card,
-      fit: fitOf(entry, study, record, Date.now()),
+      fit: fitOf(entry, study, record, known),
+      isOfStudy: entry.permissions.some((one) => one.study === record?.id),
     }));
-  const chosen = offered.find(({ id }) => id === source);
+  const fitting = offered.filter(({ fit }) => fit.kind === 'fits');
+  // Records of patients are offered to a server that proves nothing only where they were signed for its study.
+  const likely =
+    fitting.some(({ isOfStudy }) => isOfStudy) || terms.isSimulated
+      ? fitting.filter(({ isOfStudy }) => isOfStudy)
+      : fitting;
+  const source =
+    picked ?? (likely.length === 1 ? likely[0]?.id : undefined) ?? (terms.isSimulated && fitsSample ? 'sample' : null);
+  const chosen = fitting.find(({ id }) => id === source);
+  const isPermitted = chosen?.fit.kind === 'fits' && chosen.fit.permission?.kind === 'permitted';
+  const joining = chosen === undefined || isPermitted ? null : { ...known, card: chosen.card };
+  const signing = joining && {
+    joining,
+    form: { ...knownSigning(joining), ...typed },
+    onChange: (changed: Partial<Signing>) => setTyped((before) => ({ ...before, ...changed })),
+  };
   const isTableReady = source === 'file' && table !== null && isComplete(terms.recipe.task, columns);
   const labels = useLabelMap(
     study,
     isTableReady ? { ticket: table.file.ticket, columns } : (chosen?.card.labels ?? null),
   );
-  const answer = ((): Pick<Rows, 'data' | 'problem'> => {
-    if (source === 'sample') return { data: null, problem: undefined };
+  const answer = ((): Answer => {
+    if (source === 'sample') return { data: null };
     if (source === 'file')
-      return isTableReady
-        ? { data: { ticket: table.file.ticket, columns }, problem: undefined }
-        : { data: undefined, problem: t('studies.agree.blockedData') };
-    if (chosen === undefined) return { data: undefined, problem: t('studies.agree.blockedRows') };
-    if (record === null) return { data: undefined, problem: t('studies.agree.blockedRecord') };
-    return chosen.fit.kind === 'fits' && chosen.fit.permission?.kind === 'permitted'
-      ? { data: { dataset: chosen.id, study: record.id }, problem: undefined }
-      : { data: undefined, problem: t('studies.agree.blockedPermission') };
+      return isTableReady ? { data: { ticket: table.file.ticket, columns } } : t('studies.agree.blockedData');
+    if (chosen === undefined) return t('studies.agree.blockedRows');
+    const records = signing === null ? [] : signed(signing.joining, signing.form);
+    if (typeof records === 'string') return t(`studies.sign.needs.${records}`);
+    const under = records.find((one) => one.kind === 'consent')?.study ?? record?.id ?? '';
+    return { data: { dataset: chosen.id, study: under }, records };
   })();
   const labelProblem = useLabelProblem(labels);
   return {
-    ...(answer.data == null || labelProblem === undefined ? answer : { data: undefined, problem: labelProblem }),
+    problem: typeof answer === 'string' ? answer : answer.data === null ? undefined : labelProblem,
+    agree: async (rest) => {
+      if (typeof answer === 'string') throw new TypeError('the rows are not chosen yet');
+      for (const one of answer.records ?? []) await api.records.add({ record: one });
+      return await api.studies.agree({ ...rest, data: answer.data, labelMap: labels.map });
+    },
     labels,
     source,
     setSource,
@@ -90,7 +120,7 @@ export function useRows(study: StudyView): Rows {
     columns,
     setColumns,
     offered,
-    record,
+    signing,
   };
 }
 
@@ -113,11 +143,10 @@ function useFitsSample({ terms: { recipe } }: StudyView): boolean {
 type FieldsProps = { readonly study: StudyView; readonly rows: Rows };
 
 export function RowsFields({ study, rows }: FieldsProps): ReactElement {
-  const { t, format } = useTexts();
+  const { t } = useTexts();
   const { isSimulated } = study.terms;
   const { source, table, columns, offered } = rows;
   const fitsSample = useFitsSample(study);
-  const { labels } = study.terms.recipe;
   const options = useDatasetOptions(offered);
   const trials = (['sample', 'file'] as const).map((id) => ({
     id,
@@ -126,7 +155,6 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
       ? { blockedReason: t('studies.agree.other-answers') }
       : { help: t(`studies.agree.${id}Help`) }),
   }));
-  const chosen = offered.find(({ id }) => id === source);
   return (
     <>
       {isSimulated || options.length > 0 ? (
@@ -138,15 +166,8 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
           options={isSimulated ? [...options, ...trials] : options}
         />
       ) : null}
-      {labels.length === 0 ? null : (
-        <p className="t2 sm">
-          {t('studies.agree.answers', {
-            answers: format.list(labels.map((label) => t('studies.agree.answer', { label }))),
-          })}
-        </p>
-      )}
       <NoDatasets isSimulated={isSimulated} hasSome={options.length > 0} />
-      {chosen === undefined ? null : <Permit study={study} record={rows.record} {...chosen} />}
+      {rows.signing === null ? null : <SigningFields {...rows.signing} />}
       {source === 'file' ? <TablePick table={table} onTable={rows.setTable} /> : null}
       {source === 'file' && table !== null ? (
         <ColumnPick study={study} table={table} columns={columns} onColumns={rows.setColumns} />
@@ -164,7 +185,7 @@ function useDatasetOptions(offered: readonly Offered[]): readonly RadioOption<st
     title: card.title,
     tag: <Tag>{t('data.list.version', { version: format.count(card.version) })}</Tag>,
     ...(fit.kind === 'fits'
-      ? { help: fit.permission === null ? t('governance.noConsent') : words(fit.permission) }
+      ? { help: fit.permission === null ? undefined : words(fit.permission) }
       : {
           blockedReason: t(`studies.agree.${fit.kind}`, {
             use: fit.kind === 'other-use' ? say(termKey(fit.use)) : '',
@@ -185,30 +206,5 @@ function NoDatasets(props: { readonly isSimulated: boolean; readonly hasSome: bo
         {t(isLocked ? 'governance.vault.unlock' : 'data.import')}
       </Link>
     </p>
-  );
-}
-
-type PermitProps = Offered & { readonly study: StudyView; readonly record: StudyEntry | null };
-
-/** What is still missing before the chosen dataset may be used: the study among the records, then a consent. */
-function Permit({ study, record, card, fit }: PermitProps): ReactElement | null {
-  const { t } = useTexts();
-  const [isAsked, setAsked] = useState(false);
-  if (fit.kind !== 'fits' || fit.permission?.kind === 'permitted') return null;
-  const close = (): void => setAsked(false);
-  return (
-    <div className="stack">
-      <p>{t(record === null ? 'studies.agree.noRecord' : 'studies.agree.noPermission')}</p>
-      <div>
-        <Button onPress={() => setAsked(true)}>
-          {t(record === null ? 'studies.agree.addStudy' : 'common.givePermission')}
-        </Button>
-      </div>
-      {!isAsked ? null : record === null ? (
-        <NewStudyDialog invitation={study} onClose={close} onAdded={close} />
-      ) : (
-        <GivePermission card={card} studyId={record.id} onClose={close} />
-      )}
-    </div>
   );
 }

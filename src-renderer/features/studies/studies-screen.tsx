@@ -1,7 +1,7 @@
 // Studies: what this hospital was invited to and agreed to. An invitation is opened by its file, or dropped here.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import type { FailureRecord, StudyView } from '../../../src-main/contract/index.ts';
+import type { StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { DataTable } from '../../components/data-table.tsx';
@@ -12,14 +12,14 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { failureOf } from '../../app/failures.ts';
+import { describeFailure } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { ConsentsCard } from '../governance/consents-card.tsx';
 import { OfficesCard } from '../office/offices-card.tsx';
-import { chooseInvitation, openInvitation } from './study-commands.ts';
+import { chooseInvitation, openInvitation, useInvitationFailure } from './study-commands.ts';
 import { roundsDone } from './study-numbers.ts';
 import { StudyTag } from './study-tag.tsx';
 import { Unread } from '../frame/unread.tsx';
@@ -34,7 +34,14 @@ export function StudiesScreen(): ReactElement {
       <PageHeader
         title={t('studies.title')}
         help={t('studies.help')}
-        actions={<Button onPress={() => go({ kind: 'withdraw', dataset: null })}>{t('withdrawal.open')}</Button>}
+        actions={
+          <>
+            <Button onPress={() => go({ kind: 'withdraw', dataset: null })}>{t('withdrawal.open')}</Button>
+            <Button icon="plus" onPress={() => go({ kind: 'new-study', from: null })}>
+              {t('newStudy.open')}
+            </Button>
+          </>
+        }
       />
       {studies === null ? (
         <Unread failure={failure} shapes={['table']} />
@@ -53,8 +60,8 @@ export function StudiesScreen(): ReactElement {
             </Card>
           )}
           <OfficesCard />
-          <ConsentsCard />
           <InvitationPick />
+          <ConsentsCard />
         </>
       )}
     </div>
@@ -78,17 +85,13 @@ function DamagedNote({ studies }: { readonly studies: readonly StudyView[] }): R
 }
 
 function InvitationPick(): ReactElement {
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const hasDialog = useApp(({ info }) => info?.shell === 'electron');
-  const [failure, setFailure] = useState<FailureRecord | null>(null);
-  const take = async (file: File): Promise<void> => {
-    setFailure(null);
-    try {
-      await openInvitation(await takeFile(file, new AbortController().signal));
-    } catch (error) {
-      setFailure(failureOf(error));
-    }
-  };
+  const { failure } = useInvitationFailure();
+  const words = failure && describeFailure(t, failure);
+  // What the program says of it names the cause, but in English alone.
+  const error =
+    words === null ? undefined : language === 'en' ? words.detail : `${words.title} ${words.todo} (${words.detail})`;
   return (
     <Card label={t('studies.invitation.label')}>
       <FilePick
@@ -96,9 +99,9 @@ function InvitationPick(): ReactElement {
         buttonLabel={t('studies.invitation.choose')}
         accept={['.cloister-study']}
         help={t('studies.invitation.help')}
-        error={failure === null ? undefined : failure.detail}
+        error={error}
         onPick={([file]) => {
-          if (file !== undefined) void take(file);
+          if (file !== undefined) void openInvitation(takeFile(file, new AbortController().signal));
         }}
         onBrowse={hasDialog ? () => void chooseInvitation(true) : undefined}
       />

@@ -1,7 +1,8 @@
 // What can be done with a study, whoever asks: buttons, menus, keys. Each says its success or its failure in a message.
 
 import i18next from 'i18next';
-import type { ChosenFile, StudyView } from '../../../src-main/contract/index.ts';
+import { create } from 'zustand';
+import type { ChosenFile, FailureRecord, StudyView } from '../../../src-main/contract/index.ts';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
 import { withoutEntry } from '../../app/app-state.ts';
@@ -13,19 +14,28 @@ import { appStore } from '../../app/use-app.ts';
 import { languageOf } from '../../i18n/locale.ts';
 import { undoable } from '../frame/undoable.ts';
 
-/** Opens the invitation that a ticket stands for, and goes to read it. */
-export async function openInvitation({ ticket }: Pick<ChosenFile, 'ticket'>): Promise<void> {
-  const study = await attempt(api.studies.open({ ticket }));
-  if (study === undefined) return;
-  toasts.show({ message: i18next.t('studies.invitation.opened', { title: study.terms.title }) });
-  go({ kind: 'study', id: study.id, tab: study.state === 'invited' ? 'terms' : null });
+export const showOpened = ({ id, state }: StudyView): void =>
+  go({ kind: 'study', id, tab: state === 'invited' ? 'terms' : null });
+
+/** Why the invitation that was chosen last was not opened. */
+export const useInvitationFailure = create<{ readonly failure: FailureRecord | null }>(() => ({ failure: null }));
+
+/** Goes to read it; or to the list, which says what is wrong with it. @param choice Null: cancelled. */
+export async function openInvitation(choice: Promise<ChosenFile | null>): Promise<void> {
+  useInvitationFailure.setState({ failure: null });
+  try {
+    const chosen = await choice;
+    if (chosen !== null) showOpened(await api.studies.open({ ticket: chosen.ticket }));
+  } catch (error) {
+    useInvitationFailure.setState({ failure: failureOf(error) });
+    go({ kind: 'studies' });
+  }
 }
 
 /** By the system's dialog; where there is none, the page with the picker is shown. */
 export async function chooseInvitation(hasDialog: boolean): Promise<void> {
   if (!hasDialog) return go({ kind: 'studies' });
-  const chosen = await attempt(api.studies.choose({ what: 'invitation' }));
-  if (chosen !== undefined && chosen !== null) await openInvitation(chosen);
+  await openInvitation(api.studies.choose({ what: 'invitation' }));
 }
 
 export async function pauseStudy(id: string): Promise<void> {

@@ -149,7 +149,7 @@ function NotPermitted(props: {
   const [name = ''] = dataset.split('@');
   const permission = registered
     .find(({ card }) => card.dataset === name)
-    ?.permissions.find((one) => one.study === record)?.permission;
+    ?.permissions.findLast((one) => one.study === record)?.permission;
   return (
     <FailurePanel
       failure={failure}

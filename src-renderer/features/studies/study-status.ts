@@ -118,9 +118,24 @@ function offline({ progress }: StudyView, nowMs: number): StudyStatus {
 
 function connected(study: StudyView, nowMs: number): StudyStatus {
   const { progress, terms } = study;
-  const { phase, phaseSinceMs, round, step, steps, lastReportMs } = progress;
+  const { phase, phaseSinceMs, round, step, steps, lastReportMs, waiting } = progress;
   const since = { since: time(phaseSinceMs), sofar: duration(nowMs - phaseSinceMs) };
   const place = { round: count(round), rounds: count(terms.rounds) };
+  if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states') {
+    const { hospitals: names, others, sinceMs, deadlineMs } = waiting;
+    const minimum = count(terms.minimumHospitals);
+    return {
+      tone: 'serverSilent',
+      first: say(others === 0 ? 'waitsFor' : 'waitsForMany', {
+        names: { kind: 'names', names },
+        others: count(others),
+      }),
+      second: [
+        preparedSince(sinceMs, nowMs),
+        deadlineMs === null ? say('waitsOn') : say('waitsUntil', { deadline: time(deadlineMs), minimum }),
+      ],
+    };
+  }
   if (phase === 'training') {
     if (nowMs - lastReportMs > quietMs)
       return {

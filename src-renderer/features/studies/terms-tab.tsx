@@ -1,22 +1,16 @@
 // The terms of a study: in plain words, and in full as they are hashed.
 
-import { useRef, type ReactElement, type ReactNode } from 'react';
-import {
-  type StudyView,
-  inWords,
-  sentence,
-  termRows,
-  usualDelta,
-  type TermRow,
-} from '../../../src-main/contract/index.ts';
+import type { ReactElement, ReactNode } from 'react';
+import type { StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Disclosure } from '../../components/disclosure.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
 import { Link } from '../../components/link.tsx';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { WhoSees } from '../privacy/who-sees.tsx';
+import { AllTerms } from './all-terms.tsx';
 import { AcceleratorChoice, canHaveAccelerator } from './accelerator-choice.tsx';
 import { copyText } from '../../app/copy-text.ts';
 import { ChangeRows } from './change-rows.tsx';
@@ -30,33 +24,23 @@ export function TermsTab({
   readonly children?: ReactNode;
 }): ReactElement {
   const { t } = useTexts();
-  const agreement = useRef<HTMLDivElement>(null);
-  const toAgreement = (): void => {
-    agreement.current?.focus({ preventScroll: true });
-    agreement.current?.scrollIntoView();
-  };
   return (
     <div className="page">
-      <PlainTerms study={study} {...(study.state === 'invited' ? { onAgreement: toAgreement } : {})} />
-      <WhoSees study={study} />
-      {children === undefined ? null : (
-        <div ref={agreement} tabIndex={-1}>
-          {children}
-        </div>
-      )}
+      <PlainTerms study={study} />
+      {children}
       {study.agreement === null ? null : <AgreementCard study={study} />}
-      <Card title={t('studies.terms.details')} help={t('studies.terms.detailsHelp')}>
-        <KeyValues items={useTermDetails(study)} />
-      </Card>
       {canHaveAccelerator(study) ? <AcceleratorChoice study={study} key={study.id} /> : null}
-      <FullTerms study={study} />
+      <AllTerms study={study} more={useInvitationDetails(study)} />
+      <Disclosure title={t('studies.terms.full')}>
+        <FullTerms study={study} />
+      </Disclosure>
     </div>
   );
 }
 
-function useTermDetails(study: StudyView): KeyValueList {
-  const { t, format, language } = useTexts();
-  const { terms, hospital, server, policy, invitedUntil, hidingEpsilon: epsilon } = study;
+function useInvitationDetails(study: StudyView): KeyValueList {
+  const { t, format } = useTexts();
+  const { terms, hospital, server, policy, invitedUntil } = study;
   const { flower } = terms;
   const policyWords =
     flower !== undefined
@@ -71,18 +55,7 @@ function useTermDetails(study: StudyView): KeyValueList {
             programs: format.count(policy.measurements),
             chips: format.count(policy.chips),
           })}`;
-  const privacy = epsilon === null ? undefined : { epsilon, delta: terms.recipe.privacy?.delta ?? usualDelta };
-  const meanings: Partial<Record<TermRow['topic'], string>> = {
-    trains: t('runs.meaning.adapter'),
-    people: t('runs.meaning.epsilon'),
-    ...(terms.channel === 'pad' && { channel: t('studies.terms.padMeaning') }),
-  };
   return [
-    ...termRows(terms, privacy).map(({ topic, says }) => ({
-      term: inWords(sentence(`terms.topics.${topic}`), language),
-      value: inWords(says, language),
-      ...(meanings[topic] !== undefined && { meaning: meanings[topic] }),
-    })),
     { term: t('studies.terms.you'), value: hospital },
     { term: t('studies.terms.server'), value: server, isMono: true },
     { term: t('studies.terms.policy'), meaning: t('runs.meaning.attestation'), value: policyWords },

@@ -25,6 +25,7 @@ export const app: Texts<typeof english> = {
     help: 'Hilfe',
     study: 'Studie',
     office: 'Studie, die Sie leiten',
+    'new-study': 'Neue Studie',
     run: 'Lauf {{run}}',
     compare: 'Läufe vergleichen',
     'new-simulation': 'Neuer Lauf',

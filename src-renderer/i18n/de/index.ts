@@ -16,6 +16,7 @@ import { models } from './models.ts';
 import { data } from './data.ts';
 import { shielding } from './shielding.ts';
 import { studies } from './studies.ts';
+import { newStudy } from './new-study.ts';
 import { office } from './office.ts';
 import { privacy } from './privacy.ts';
 import { results } from './results.ts';
@@ -45,6 +46,7 @@ export const de = {
   data,
   shielding,
   studies,
+  newStudy,
   office,
   privacy,
   results,

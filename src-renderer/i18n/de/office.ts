@@ -7,7 +7,7 @@ export const office: Texts<typeof english> = {
   list: {
     title: 'Studien, die Sie leiten',
     help: 'Dieser Computer leitet sie: Er verfolgt sie und bewahrt ihre Ergebnisse auf.',
-    none: 'Legen Sie eine mit cloister study an; sie erscheint hier.',
+    none: 'Noch keine.',
     choose: 'Ordner einer Studie öffnen …',
     opened: '{{title}} geöffnet.',
   },
@@ -45,6 +45,7 @@ export const office: Texts<typeof english> = {
     retries: 'Cloister versucht es automatisch erneut.',
   },
   actions: {
+    saveResult: 'Adapter speichern …',
     end: 'Vorzeitig beenden …',
     wait: 'Wartezeit ändern …',
     policy: 'Richtlinie erneuern …',
@@ -58,8 +59,6 @@ export const office: Texts<typeof english> = {
     without: 'Auf {{hospital}} wartet niemand, bis es wieder da ist.',
     free: 'Der Platz von {{hospital}} ist frei. Senden Sie eine neue Einladung.',
     policy: 'Die Krankenhäuser bekommen die neue Richtlinie vom Server.',
-    invited:
-      '{{file}} liegt im Ordner {{folder}} der Studie. Senden Sie die Datei so, dass nur {{hospital}} sie bekommt.',
   },
   end: {
     title: 'Die Studie jetzt beenden?',
@@ -73,7 +72,6 @@ export const office: Texts<typeof english> = {
     help: '0 beendet das Warten, wenn mindestens {{minimum}} Krankenhäuser da sind. Spätere Runden warten wie in den Bedingungen.',
   },
   hospitals: {
-    help: 'Alle haben denselben Bedingungen zugestimmt; was Sie hier ändern, ändert keine davon.',
     states: {
       invited: 'Noch nicht dabei',
       excused: 'Niemand wartet darauf',
@@ -93,8 +91,8 @@ export const office: Texts<typeof english> = {
   add: {
     title: 'Ein weiteres Krankenhaus einladen',
     help: 'Niemand muss neu zustimmen: Die Bedingungen lassen Sie Krankenhäuser hinzunehmen.',
-    name: 'Sein Name in der Studie',
-    nameHelp: 'Kleinbuchstaben, Ziffern und Bindestriche.',
+    name: 'Sein Name',
+    nameHelp: 'Geben Sie seinen Namen in lateinischen Buchstaben an.',
     button: 'Einladung anlegen',
   },
   rounds: {
@@ -108,10 +106,29 @@ export const office: Texts<typeof english> = {
     loss: 'Mittlerer Verlust',
   },
   refusals: { title: 'Abgelehnt', why: 'Warum', somebody: 'Jemand' },
+  files: {
+    title: 'Zu versendende Dateien',
+    help: 'Jede ist so geheim wie ein Passwort: nur an ihren Empfänger senden.',
+    file: 'Datei',
+    for: 'Für',
+    hospital: '{{hospital}}; dort unter „Studien“ zu öffnen',
+    operator: 'Den Betreiber des Servers {{server}}. Sein Befehl: cloister serve {{file}}',
+    operatorAttested:
+      'Den Betreiber des Servers {{server}}, in einer vertraulichen Maschine, die die Richtlinie zulässt. Sein Befehl: cloister serve {{file}} --evidence tsm (nsm bei AWS Nitro)',
+    key: 'Die Krankenhäuser gleichen den Schlüssel der Studienleitung mit Ihnen ab, etwa telefonisch:',
+    save: 'Speichern …',
+    saveAll: 'Alle speichern …',
+    takePart: 'Das sind wir: teilnehmen',
+  },
+  server: {
+    start: 'Auf diesem Computer betreiben',
+    stop: 'Server anhalten',
+    here: 'Er läuft auf diesem Computer, solange Cloister geöffnet ist. Sonst warten die Krankenhäuser; nichts geht verloren.',
+    portTaken: 'Ein anderes Programm belegt seinen Port. Beenden Sie es und starten Sie den Server erneut.',
+    failed: 'Der Server läuft nicht.',
+  },
   facts: {
-    title: 'Für die Krankenhäuser',
     key: 'Schlüssel der Studienleitung',
-    keyHelp: 'Die Krankenhäuser vergleichen ihn mit ihrer Einladung. Teilen Sie ihn getrennt mit, etwa telefonisch.',
     policy: 'Richtlinie',
     policyValue: 'Version {{version}}, gültig bis {{date}}',
   },

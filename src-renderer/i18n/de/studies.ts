@@ -8,7 +8,7 @@ export const studies: Texts<typeof english> = {
   help: 'Woran dieses Krankenhaus teilnimmt, mit wem, und wie es austreten kann.',
   empty: {
     title: 'Noch keine Studien.',
-    text: 'Öffnen Sie die Einladungsdatei (.cloister-study), die Sie bekommen haben.',
+    text: 'Öffnen Sie Ihre Einladung, oder legen Sie selbst eine Studie an.',
   },
   damaged: {
     title: 'Nicht lesbar: {{names}}',
@@ -18,7 +18,6 @@ export const studies: Texts<typeof english> = {
     label: 'Einladungsdatei',
     choose: 'Einladung öffnen …',
     help: 'Der isolierte Prozess öffnet sie. Beim Öffnen wird nichts gesendet und keine Zustimmung erteilt.',
-    opened: 'Einladung zu {{title}} geöffnet.',
   },
   table: 'Studien dieses Krankenhauses',
   columns: {
@@ -42,7 +41,7 @@ export const studies: Texts<typeof english> = {
   },
   simulated: {
     title: 'Simulierte Studie.',
-    text: 'Ihr Server beweist nichts über seine Hardware. Für Versuche, auf diesem Computer oder zwischen Computern, die Ihnen gehören.',
+    text: 'Ihr Server weist nichts nach. Nehmen Sie mit öffentlichen oder erfundenen Zeilen teil.',
   },
   actions: {
     resume: 'Weiter',
@@ -51,7 +50,11 @@ export const studies: Texts<typeof english> = {
     ask: 'Modell fragen',
   },
   plain: {
-    asks: '{{office}} bittet dieses Krankenhaus, beim Trainieren eines Modells zu helfen. Es liest Texte wie Ihre und sagt, worum es geht.',
+    leavesMasked:
+      'Das Gelernte verlässt den Computer als maskierte Zahlen: Der Server kann nur die Summe aller Krankenhäuser lesen.',
+    noNoise: 'Kein Rauschen verbirgt einzelne Personen: Das Modell kann Spuren von ihnen enthalten.',
+    moreMeanings: 'Die übrigen Antworten sind unter „Alle Bedingungen“ erklärt.',
+    asks: '{{office}} bittet Sie, ein Modell mitzutrainieren',
     learns_one:
       'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Keine Zeile geht hinaus.',
     learns_other:
@@ -68,8 +71,6 @@ export const studies: Texts<typeof english> = {
       'Die Worttabelle des Modells wird trainiert: Wer das Ergebnis hat, kann daraus lesen, welche Wörter in den Texten standen.',
     twoHospitals: 'Bei zwei Krankenhäusern kann jedes aus dem Ergebnis den Beitrag des anderen errechnen.',
     proves: 'Bevor etwas gesendet wird, muss der Server beweisen, dass auf ihm das genehmigte Programm läuft.',
-    simulated:
-      'Diese Studie ist simuliert: Ihr Server beweist nichts. Nehmen Sie mit öffentlichen oder erfundenen Zeilen teil.',
     flower: 'Ihr Server beweist nichts über sich, und wer ihn betreibt, sieht, was Ihr Krankenhaus sendet.',
     leave: 'Sie können jederzeit pausieren oder austreten. Was bis dahin gelernt wurde, bleibt gelernt.',
   },
@@ -79,11 +80,8 @@ export const studies: Texts<typeof english> = {
     text: 'Die Studie macht ab ihrem nächsten Start mit diesen Zeilen weiter. Was aus den anderen gelernt wurde, bleibt gelernt.',
   },
   terms: {
-    plain: 'In einfachen Worten',
-    toAgreement: 'Zur Zustimmung',
-    full: 'Vollständig',
-    details: 'Details',
-    detailsHelp: 'für alle, die sie prüfen',
+    full: 'Die Bedingungen im signierten Wortlaut',
+    details: 'Alle Bedingungen',
     fullHelp: 'woraus die Prüfsumme gebildet ist, Zeichen für Zeichen',
     copy: 'Kopieren',
     copied: 'Bedingungen kopiert.',
@@ -104,6 +102,9 @@ export const studies: Texts<typeof english> = {
     key: 'Schlüssel der Studienleitung',
   },
   agree: {
+    moreNoise: 'Personen mit mehr Rauschen verbergen',
+    noModel:
+      'Diese Studie braucht das Modell {{model}} (SHA-256 {{hash}}). Fügen Sie es unter diesem Namen hinzu und kehren Sie dann zurück.',
     title: 'Zustimmen und Daten hinzufügen',
     help: 'Die Zustimmung gilt für die Prüfsumme von allem. Ändert sich etwas davon, werden Sie neu gefragt.',
     data: 'Zeilen, aus denen gelernt wird',
@@ -113,11 +114,6 @@ export const studies: Texts<typeof english> = {
     'other-answers': 'Seine Antworten sind nicht die, die diese Studie vorhersagt.',
     'other-use': 'Er erlaubt den Zweck dieser Studie nicht ({{use}}). Er kann nicht hinzugefügt werden.',
     noDatasets: 'Diese Studie lernt aus Datensätzen dieses Krankenhauses, und es gibt noch keine.',
-    noRecord:
-      'Datensätze werden nach den Unterlagen dieses Krankenhauses verwendet, und diese Studie ist noch nicht darunter. Ihre Bedingungen füllen das meiste aus.',
-    addStudy: 'Diese Studie aufnehmen …',
-    noPermission:
-      'Bevor dieser Datensatz hinzugefügt werden kann, erlaubt eine Datenverantwortliche dieser Studie, ihn zu verwenden.',
     file: 'Eine Datei dieses Krankenhauses',
     fileHelp: 'Nur zum Ausprobieren: CSV, TSV oder JSON Lines mit einer Zeile je Fall.',
     fileLabel: 'Datei mit den Zeilen',
@@ -151,8 +147,6 @@ export const studies: Texts<typeof english> = {
     blockedLabels: 'Wählen Sie für jede Antwort in diesen Zeilen, welche der Studie sie ist.',
     blockedChecks: 'Kreuzen Sie zuerst beide Aussagen an.',
     blockedRows: 'Wählen Sie zuerst die Zeilen.',
-    blockedRecord: 'Nehmen Sie zuerst die Studie in die Unterlagen auf.',
-    blockedPermission: 'Dieser Datensatz braucht zuerst eine Erlaubnis für diese Studie.',
     blockedData: 'Wählen Sie zuerst die Datei und ihre Spalten.',
     blockedPad: 'Wählen Sie zuerst das Schlüsselbuch.',
     blockedExpired: 'Diese Einladung endete {{time}}. Bitten Sie die Studienleitung um eine neue.',
@@ -162,6 +156,24 @@ export const studies: Texts<typeof english> = {
     agreedData: 'Zeilen',
     agreedSample: 'Mitgelieferte Beispieldaten',
     agreedPad: 'Schlüsselbuch',
+  },
+  sign: {
+    under: 'Ethikvotum {{number}}, bis {{until}}.',
+    asBefore: '{{hospital}}; {{basis}}.',
+    approval: 'Ethikvotum, das diese Studie abdeckt',
+    another: 'Ein anderes Votum',
+    withOthers: '{{title}}, mit anderen Krankenhäusern',
+    needs: {
+      approval: 'Wählen Sie das Ethikvotum, das diese Studie abdeckt.',
+      newApproval: 'Geben Sie Kommission, Aktenzeichen und Ende des Ethikvotums an.',
+      ended: 'Dieses Votum ist abgelaufen. Geben Sie ein gültiges an.',
+      hospital: 'Geben Sie den Namen dieses Krankenhauses an.',
+      basis: 'Wählen Sie die Rechtsgrundlage.',
+      disease: 'Nennen Sie die Erkrankung.',
+      use: 'Dieser Datensatz erlaubt solche Forschung nicht. Wählen Sie einen anderen.',
+      name: 'Unterschreiben Sie mit Ihrem Namen.',
+      secondName: 'Eine zweite verantwortliche Person muss mit unterschreiben.',
+    },
   },
   progress: {
     accuracy: '{{measure}} nach jeder Runde',
@@ -210,6 +222,11 @@ export const studies: Texts<typeof english> = {
     leaveButton: 'Zum Verlassen',
   },
   status: {
+    waitsFor: 'Warten auf {{names}}.',
+    waitsForMany: 'Warten auf {{names}} sowie {{others}} weitere.',
+    waitsUntil:
+      'Frist {{deadline}}: Dann geht es ohne die fehlenden weiter, wenn mindestens {{minimum}} Krankenhäuser da sind.',
+    waitsOn: 'Es gibt keine Frist.',
     invited: 'Eingeladen. Sie haben noch nicht zugestimmt; gesendet wurde nichts.',
     invitedNext: 'Die Einladung endet {{until}}.',
     left: 'Dieses Krankenhaus hat die Studie verlassen.',

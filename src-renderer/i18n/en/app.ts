@@ -24,6 +24,7 @@ export const app = defineTexts({
     help: 'Help',
     study: 'Study',
     office: 'Study that you run',
+    'new-study': 'New study',
     run: 'Run {{run}}',
     compare: 'Compare runs',
     'new-simulation': 'New run',

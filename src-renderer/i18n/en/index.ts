@@ -17,6 +17,7 @@ import { models } from './models.ts';
 import { data } from './data.ts';
 import { shielding } from './shielding.ts';
 import { studies } from './studies.ts';
+import { newStudy } from './new-study.ts';
 import { office } from './office.ts';
 import { privacy } from './privacy.ts';
 import { results } from './results.ts';
@@ -46,6 +47,7 @@ export const en = {
   data,
   shielding,
   studies,
+  newStudy,
   office,
   privacy,
   results,

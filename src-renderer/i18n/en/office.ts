@@ -6,7 +6,7 @@ export const office = defineTexts({
   list: {
     title: 'Studies that you run',
     help: 'This computer is their office: it follows them and keeps their results.',
-    none: 'Make one with cloister study; it appears here.',
+    none: 'None yet.',
     choose: 'Open the folder of a study…',
     opened: 'Opened {{title}}.',
   },
@@ -42,6 +42,7 @@ export const office = defineTexts({
     retries: 'Cloister retries automatically.',
   },
   actions: {
+    saveResult: 'Save the adapters…',
     end: 'End early…',
     wait: 'Change the wait…',
     policy: 'Renew the policy…',
@@ -55,7 +56,6 @@ export const office = defineTexts({
     without: 'Nobody waits for {{hospital}} until it is there again.',
     free: 'The place of {{hospital}} is free. Send a new invitation.',
     policy: 'Hospitals get the new policy from the server.',
-    invited: 'Saved {{file}} in the folder {{folder}} of the study. Send it so that only {{hospital}} gets it.',
   },
   end: {
     title: 'End the study now?',
@@ -69,7 +69,6 @@ export const office = defineTexts({
     help: '0 ends the wait, if at least {{minimum}} hospitals are there. Later rounds wait as the terms say.',
   },
   hospitals: {
-    help: 'All have agreed to the same terms; what you change here changes none of them.',
     states: {
       invited: 'Has not joined yet',
       excused: 'Nobody waits for it',
@@ -89,8 +88,8 @@ export const office = defineTexts({
   add: {
     title: 'Invite another hospital',
     help: 'Nobody has to agree again: the terms let you add hospitals.',
-    name: 'Its name in the study',
-    nameHelp: 'Lower-case letters, digits and hyphens.',
+    name: 'Its name',
+    nameHelp: 'Enter its name in Latin letters.',
     button: 'Make its invitation',
   },
   rounds: {
@@ -104,10 +103,29 @@ export const office = defineTexts({
     loss: 'Mean loss',
   },
   refusals: { title: 'Refused', why: 'Why', somebody: 'Somebody' },
+  files: {
+    title: 'Files to send',
+    help: 'Each is as secret as a password: send it to its recipient alone.',
+    file: 'File',
+    for: 'For',
+    hospital: '{{hospital}}, which opens it under Studies',
+    operator: 'Whoever runs the server at {{server}}. Their command: cloister serve {{file}}',
+    operatorAttested:
+      'Whoever runs the server at {{server}}, in a confidential machine that the policy accepts. Their command: cloister serve {{file}} --evidence tsm (nsm on AWS Nitro)',
+    key: 'Hospitals will ask you to confirm the office’s key, for example by phone:',
+    save: 'Save…',
+    saveAll: 'Save all…',
+    takePart: 'That is us: take part',
+  },
+  server: {
+    start: 'Run it on this computer',
+    stop: 'Stop the server',
+    here: 'It runs on this computer while Cloister is open. Hospitals wait while it is closed; nothing is lost.',
+    portTaken: 'Another program has its port. Close that program, then run the server again.',
+    failed: 'The server is not running.',
+  },
   facts: {
-    title: 'For the hospitals',
     key: 'Key of the office',
-    keyHelp: 'Hospitals compare it with their invitation. Give it to them separately, for example by phone.',
     policy: 'Policy',
     policyValue: 'Version {{version}}, valid until {{date}}',
   },

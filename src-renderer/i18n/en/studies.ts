@@ -7,7 +7,7 @@ export const studies = defineTexts({
   help: 'What this hospital agreed to, with whom, and how it leaves.',
   empty: {
     title: 'No studies yet.',
-    text: 'Open the invitation file (.cloister-study) you were sent.',
+    text: 'Open the invitation you were sent, or make a study of your own.',
   },
   damaged: {
     title: 'Cannot be read: {{names}}',
@@ -17,7 +17,6 @@ export const studies = defineTexts({
     label: 'Invitation file',
     choose: 'Open invitation…',
     help: 'Opened by the isolated process. Opening sends nothing and agrees to nothing.',
-    opened: 'Opened the invitation to {{title}}.',
   },
   table: 'Studies of this hospital',
   columns: {
@@ -37,7 +36,7 @@ export const studies = defineTexts({
   missing: { title: 'This study is not on this computer.', text: 'Open its invitation again.', back: 'All studies' },
   simulated: {
     title: 'Simulated study.',
-    text: 'Its server proves nothing about its hardware. For trials, on this computer or between computers that belong to you.',
+    text: 'Its server proves nothing. Take part with public or made-up rows.',
   },
   actions: {
     resume: 'Resume',
@@ -46,7 +45,10 @@ export const studies = defineTexts({
     ask: 'Ask the model',
   },
   plain: {
-    asks: '{{office}} asks this hospital to help to train a model. It reads texts like yours, and says what they are about.',
+    leavesMasked: 'What it learns leaves as numbers under masks: the server can read only the sum of all hospitals.',
+    noNoise: 'No noise hides single people: the model can carry traces of them.',
+    moreMeanings: 'The other answers are explained under “All terms”.',
+    asks: '{{office}} asks you to help train a model',
     learns_one:
       'The model learns from your rows on this computer, together with {{others}} other hospital. No row leaves.',
     learns_other:
@@ -62,7 +64,6 @@ export const studies = defineTexts({
       'The model’s table of words is trained: whoever has the result can read from it which words were in the texts.',
     twoHospitals: 'With two hospitals, each can work out the other’s update from the result.',
     proves: 'Before anything is sent, the server has to prove that it runs the program that was approved.',
-    simulated: 'This study is simulated: its server proves nothing. Take part with public or made-up rows.',
     flower: 'Its server proves nothing about itself, and whoever runs it sees what your hospital sends.',
     leave: 'You can pause or leave at any time. What was learned until then stays learned.',
   },
@@ -72,11 +73,8 @@ export const studies = defineTexts({
     text: 'The study goes on with these rows from its next start. What was learned from the others stays learned.',
   },
   terms: {
-    plain: 'In plain words',
-    toAgreement: 'Go to the agreement',
-    full: 'In full',
-    details: 'Details',
-    detailsHelp: 'for whoever checks them',
+    full: 'The terms as they are signed',
+    details: 'All terms',
     fullHelp: 'what the hash is made of, to the letter',
     copy: 'Copy',
     copied: 'Copied the terms.',
@@ -97,6 +95,8 @@ export const studies = defineTexts({
     key: 'Key of the office',
   },
   agree: {
+    moreNoise: 'Hide people with more noise',
+    noModel: 'This study needs the model {{model}} (SHA-256 {{hash}}). Add it under that name, then come back.',
     title: 'Agree and add data',
     help: 'The approval binds to the hash of all of it. If any of this changes, you are asked again.',
     data: 'Rows to learn from',
@@ -106,10 +106,6 @@ export const studies = defineTexts({
     'other-answers': 'Its answers are not those that this study predicts.',
     'other-use': 'It does not permit the purpose of this study ({{use}}). It cannot be added.',
     noDatasets: 'This study learns from datasets of this hospital, and there are none yet.',
-    noRecord:
-      'Datasets are used under the records of this hospital, and this study is not among them yet. Its terms fill in most of it.',
-    addStudy: 'Add this study…',
-    noPermission: 'Before this dataset can be added, a data steward gives this study permission to use it.',
     file: 'A file of this hospital',
     fileHelp: 'For trials only: CSV, TSV or JSON Lines with one row for each case.',
     fileLabel: 'File with the rows',
@@ -142,8 +138,6 @@ export const studies = defineTexts({
     blockedLabels: 'Choose for each answer in these rows which one of the study it is.',
     blockedChecks: 'Tick both statements first.',
     blockedRows: 'Choose the rows first.',
-    blockedRecord: 'Add the study to the records first.',
-    blockedPermission: 'This dataset needs a permission for this study first.',
     blockedData: 'Choose the file and its columns first.',
     blockedPad: 'Choose the pad book first.',
     blockedExpired: 'This invitation ended {{time}}. Ask the office for a new one.',
@@ -153,6 +147,24 @@ export const studies = defineTexts({
     agreedData: 'Rows',
     agreedSample: 'sample that comes with Cloister',
     agreedPad: 'Pad book',
+  },
+  sign: {
+    under: 'Ethics approval {{number}}, until {{until}}.',
+    asBefore: '{{hospital}}; {{basis}}.',
+    approval: 'Ethics approval that covers this study',
+    another: 'Another approval',
+    withOthers: '{{title}}, with other hospitals',
+    needs: {
+      approval: 'Choose the ethics approval that covers this study.',
+      newApproval: 'Enter the committee, reference and end of the ethics approval.',
+      ended: 'This approval has expired. Enter one that is in force.',
+      hospital: 'Enter the name of this hospital.',
+      basis: 'Choose the legal basis.',
+      disease: 'Name the disease.',
+      use: 'This dataset does not permit research of this kind. Choose another dataset.',
+      name: 'Enter your name to sign.',
+      secondName: 'A second steward has to sign too.',
+    },
   },
   progress: {
     accuracy: '{{measure}} after each round',
@@ -201,6 +213,11 @@ export const studies = defineTexts({
     leaveButton: 'See leaving',
   },
   status: {
+    waitsFor: 'Waiting for {{names}}.',
+    waitsForMany: 'Waiting for {{names}}, and for {{others}} more.',
+    waitsUntil:
+      'From {{deadline}} the study goes on without anyone missing, if at least {{minimum}} hospitals are there.',
+    waitsOn: 'There is no deadline.',
     invited: 'Invited. Nothing is agreed to and nothing was sent.',
     invitedNext: 'The invitation ends {{until}}.',
     left: 'This hospital has left the study.',

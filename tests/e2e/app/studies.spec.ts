@@ -220,7 +220,7 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await app.pick(file, async () => await page.keyboard.press('Enter'));
       await expect(page.getByRole('heading', { level: 1, name: 'Small' })).toBeFocused();
       // The sample is chosen already; both statements, then the button.
-      await tabTo(page, /The key of the office/);
+      await tabTo(page, /I have confirmed the office’s key/);
       await page.keyboard.press('Space');
       await tabTo(page, /I may give this permission/);
       await page.keyboard.press('Space');

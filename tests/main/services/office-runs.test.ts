@@ -1,7 +1,9 @@
 // A study whose office is this computer, as the app follows it: real processes for the server, the hospitals and the office.
 
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readInvitation } from '../../../src-enclave/channel/invitation.ts';
@@ -12,6 +14,7 @@ import { builtProgram } from '../../support/built-programs.ts';
 import { startServer } from '../../support/federation/server-process.ts';
 import { makeStudyOnDisk, simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { openApp } from '../../support/open-app.ts';
+import { studyForm } from '../../support/study-form.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('shows how the study stands, steers it, invites, and keeps its result when the server is gone', async () => {
@@ -21,9 +24,11 @@ it('shows how the study stands, steers it, invites, and keeps its result when th
   const url = `ws://127.0.0.1:${server.port}`;
   await writeForOperator(readOfficeFolder(study.study), url, simulatedPolicy);
   const home = temporaryFolder();
-  await rememberOffice(home, study.study);
   const app = await openApp(home);
   const { office } = app.api;
+  expect(await office.list()).toEqual([]);
+  // As cloister study does it, while the app is open.
+  await rememberOffice(home, study.study);
   const shown = async () => (await office.list())[0];
   await expect.poll(async () => (await shown())?.state).toBe('connected');
   const { id = '', ...record } = (await shown()) ?? {};
@@ -39,15 +44,21 @@ it('shows how the study stands, steers it, invites, and keeps its result when th
   const invitation = await readFile(join(study.study, 'send/ash.cloister-study'), 'utf8');
   expect(readInvitation(Buffer.from(invitation)).invitation).toMatchObject({ hospital: 'ash', server: url });
 
+  const waits = new Map<string, readonly string[]>();
   for (const [hospital, text] of [
     ['ash', invitation],
     ['birch', study.invite('birch', url)],
   ] as const) {
-    const other = startHospital({ job: study.job(hospital, text), modulePath: builtProgram('hospital') });
+    const other = startHospital({
+      job: study.job(hospital, text),
+      modulePath: builtProgram('hospital'),
+      onEvent: (event) => void (event.kind === 'waiting' && waits.set(hospital, event.hospitals)),
+    });
     onTestFinished(() => other.kill());
   }
   const awaited = async () => (await shown())?.view?.hospitals.flatMap((one) => (one.isAwaited ? [one.hospital] : []));
   await expect.poll(awaited, { timeout: 60_000 }).toEqual(['cedar']);
+  await expect.poll(() => [...waits.values()]).toEqual([['cedar'], ['cedar']]);
   await office.order({ id, wish: { kind: 'without', hospital: 'cedar' } });
   await expect.poll(async () => (await shown())?.state, { timeout: 60_000 }).toBe('over');
   expect(await shown()).toMatchObject({ view: { state: 'finished', completed: [{ round: 1, hospitals: 2 }] } });
@@ -59,4 +70,38 @@ it('shows how the study stands, steers it, invites, and keeps its result when th
   await expect.poll(async () => (await shown())?.state).toBe('over');
   await office.remove({ id });
   expect([await office.list(), await knownOffices(home)]).toEqual([[], []]);
+});
+
+it('makes a study of a form, and is its server whenever the app is open', async () => {
+  const other = createServer().listen(0, '127.0.0.1');
+  await once(other, 'listening');
+  const address = other.address();
+  const form = studyForm({ server: `ws://127.0.0.1:${typeof address === 'object' ? address?.port : 0}` });
+  const first = await openApp();
+  expect(await first.api.office.draft(form)).toMatchObject({ problem: { code: 'portTaken' } });
+  await once(other.close(), 'close');
+  const { id, files, serving } = await first.api.office.make(form);
+  expect(serving?.state).toBe('listening');
+  expect(files).toEqual([
+    'koln.cloister-study',
+    'st-anna.cloister-study',
+    'wards.cloister-server',
+    'weissensee.cloister-study',
+  ]);
+  const { fileName = '' } = (await first.api.office.save({ id, what: { file: 'koln.cloister-study' } })) ?? {};
+  expect(readInvitation(await readFile(join(first.exportsFolder, fileName))).invitation.terms).toMatchObject({
+    recipe: { labels: ['chest', 'skin, hair'] },
+    meanings: { chest: 'Heart or lungs; not ribs' },
+    aggregation: { secure: true },
+  });
+  await expect(first.api.office.save({ id, what: { file: '../office-key.pem' } })).rejects.toThrow('There is no');
+  const forOperator = await first.ticket(join(first.home, 'offices/wards/send/wards.cloister-server'));
+  await expect(first.api.studies.open({ ticket: forOperator })).rejects.toThrow('for whoever runs the server');
+  await first.dispose();
+
+  const { api } = await openApp(first.home);
+  const shown = async () => (await api.office.list())[0];
+  await expect.poll(shown).toMatchObject({ state: 'connected', serving: { state: 'listening' } });
+  await api.studies.closeGate();
+  expect(await shown()).toMatchObject({ state: 'stopped', serving: null });
 });

@@ -11,7 +11,7 @@ import {
   problemsOf,
   withUse,
 } from '../../../src-renderer/features/dataset-import/import-forms.ts';
-import { slugOf } from '../../../src-renderer/app/slug.ts';
+import { slugOf } from '../../../src-enclave/protocol/datasets/record-ids.ts';
 import { dataScenarios } from '../../support/data-scenarios.ts';
 
 function viewOf(name: string) {

@@ -1,19 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { fitOf, recordOfTerms } from '../../../src-renderer/features/studies/dataset-fit.ts';
+import { fitOf } from '../../../src-renderer/features/studies/dataset-fit.ts';
 import { datasetEntry, triageStudy } from '../../support/data-samples.ts';
+import { consent } from '../../support/governance-samples.ts';
 import { studyView } from '../../support/study-views.ts';
 
 const study = studyView();
-const record = { ...triageStudy, termsHash: study.termsHash };
+const record: typeof triageStudy = { ...triageStudy, termsHash: study.termsHash };
 const entry = datasetEntry();
 const card = { ...entry.card, task: study.terms.recipe.task, labels: [...study.terms.recipe.labels] };
+const records = [consent];
 const fit = (change: Partial<typeof card>, permissions = entry.permissions, of: typeof record | null = record) =>
-  fitOf({ card: { ...card, ...change }, permissions }, study, of, Date.UTC(2026, 10, 27));
+  fitOf({ card: { ...card, ...change }, permissions }, study, of, { records, atMs: Date.UTC(2026, 10, 27) });
 
 describe('which datasets a study may learn from', () => {
-  it('is the record for exactly these terms that counts', () => {
-    expect(recordOfTerms([triageStudy, record], study.termsHash)).toBe(record);
-    expect(recordOfTerms([triageStudy], study.termsHash)).toBeNull();
+  it('takes no permission for work on this computer for one under these terms', () => {
+    expect(fit({}, entry.permissions, triageStudy)).toEqual({ kind: 'fits', permission: null });
   });
 
   it('fits with its permission, or with none yet', () => {

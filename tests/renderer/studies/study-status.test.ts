@@ -200,3 +200,10 @@ describe('numbers of a study', () => {
     expect(series[0]?.values[1]).toBeNull();
   });
 });
+
+it('names whom the server waits for, however long this hospital has had nothing to do', () => {
+  const waiting = { hospitals: ['cedar'], others: 0, sinceMs: nowMs - 130_000, deadlineMs: nowMs + 470_000 };
+  const study = during({ phase: 'training', lastReportMs: nowMs - 127_000, waiting });
+  expect(statusOf(study)).toEqual(['serverSilent', 'waitsFor', 'preparingSince', 'waitsUntil']);
+  expect(studyStatus(study, nowMs).first.values['names']).toEqual({ kind: 'names', names: ['cedar'] });
+});

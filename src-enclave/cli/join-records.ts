@@ -1,0 +1,57 @@
+// cloister join --dataset: under which study of the records, and --sign, which carries a consent over to the terms of the invitation.
+
+import { Failure } from '../base/failure.ts';
+import {
+  consentsForTerms,
+  earlierConsent,
+  needsTwo,
+  recordsToJoin,
+  studyOfTerms,
+} from '../protocol/datasets/joining.ts';
+import type { Joining } from '../protocol/datasets/joining.ts';
+import { addRecord } from '../registry/add-record.ts';
+import { findDataset } from '../registry/dataset-access.ts';
+import type { HospitalData } from '../registry/hospital-data.ts';
+import { permissionFor, requirePermission } from '../registry/permission.ts';
+import type { Asked } from './asked.ts';
+import { optionalText } from './given-flags.ts';
+
+const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
+
+/** @returns The id of the study among the records. @throws Failure not-permitted, record-missing, record-invalid. */
+export async function studyToJoin(
+  data: HospitalData,
+  dataset: string,
+  invited: Pick<Joining, 'terms' | 'termsHash'>,
+  { given, context, say }: Asked,
+): Promise<string> {
+  const records = kinds.flatMap((kind): Joining['records'] => data.records.list(kind));
+  const [card, atMs] = [findDataset(data, dataset), context.nowMs()];
+  const joining = { ...invited, card, records, atMs };
+  const id = optionalText(given, 'study') ?? studyOfTerms(joining)?.id;
+  if (id === undefined)
+    throw new Failure(
+      'not-permitted',
+      `No study among the records is called “${invited.terms.title}”. Say with --study which one this is (cloister record list), or add it with its approval and consent (cloister record add).`,
+    );
+  const names = [optionalText(given, 'sign'), optionalText(given, 'secondSign')].filter((name) => name !== null);
+  const question = { dataset: card.dataset, version: card.version, study: id, atMs };
+  if (names.length === 0 || permissionFor({ ...question, termsHash: invited.termsHash }, data).kind === 'permitted')
+    return id;
+  const approval = data.records.get(requirePermission(question, data).approval, 'approval');
+  const study = data.records.get(id, 'study');
+  // The same command is given again after a stop: that must not undo a withdrawal.
+  if (consentsForTerms(joining, study).some(({ withdrawnAtMs }) => withdrawnAtMs !== null))
+    throw new Failure(
+      'not-permitted',
+      `The consent for these terms was withdrawn, and --sign does not renew it. A data steward can add a new one: cloister record add, with the termsHash ${invited.termsHash}.`,
+    );
+  if (needsTwo(joining, study) && names.length < 2)
+    throw new Failure('not-permitted', `${card.dataset} needs two signatures. Give --sign and --second-sign.`);
+  const earlier = earlierConsent(joining, study);
+  if (earlier === null) throw new TypeError('a dataset that is permitted has a consent');
+  for (const record of recordsToJoin(joining, { ...earlier, study, uses: study.uses, approval, names }))
+    await addRecord(data, record, atMs);
+  say(`Signed for these terms, under ${approval.number} in the study ${study.title}.`);
+  return id;
+}

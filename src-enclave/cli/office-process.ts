@@ -1,0 +1,111 @@
+// Where a process starts that does for the app what `cloister study` or `cloister serve` does, with their code. It is no enclave of a
+// hospital: it opens neither records nor the vault, and as a server it listens. It ends with whoever started it.
+
+import { rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { Failure } from '../base/failure.ts';
+import { openParentPort } from '../base/enclave-port.ts';
+import { usualThreads } from '../protocol/options/run-options.ts';
+import { officeFolders, officeWorkSchema, type OfficeDone, type OfficeWork } from '../protocol/study/office-work.ts';
+import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../protocol/study/study-form.ts';
+import { openServerLayers } from '../runs/split/server-layers-training.ts';
+import { defaultTsmFolder } from '../server/evidence/provider.ts';
+import { expectUsable, readOfficeFolder, trialPolicy, writeFilesToSend } from '../server/office-folder.ts';
+import { listeningAddress, serveStudy, type Serving } from '../server/serve-study.ts';
+import { logLevels } from '../server/server-log.ts';
+import { readStudyFiles } from '../server/study-files.ts';
+import { createStudy } from '../studies/create-study.ts';
+import { choicesOf } from './study-choices.ts';
+
+type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
+
+const invitedDays = 14;
+const cores = availableParallelism();
+
+async function canListen(server: string): Promise<boolean> {
+  const { host, port } = listeningAddress(server, true);
+  return await new Promise((resolve) => {
+    const probe = createServer().once('error', () => resolve(false));
+    probe.listen(port, host, () => probe.close(() => resolve(true)));
+  });
+}
+
+async function make({ form, folder, storeRoot }: Work<'make'>): Promise<StudyDraft> {
+  const [problem] = problemsOfForm(form);
+  if (problem !== undefined) return { problem };
+  const server = form.server.trim();
+  // Invitations carry the address: later it is too late.
+  if (form.serving === 'here' && !(await canListen(server)))
+    return { problem: { field: 'server', code: 'portTaken', what: '' } };
+  const choices = await choicesOf(flagsOfForm(form), { cores, storeRoot });
+  const policy = choices.isSimulated ? trialPolicy(new Date()) : (form.policy ?? '');
+  expectUsable(choices, server, policy);
+  const labels = labelsOfForm(form);
+  const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
+  const terms = await createStudy(folder, {
+    ...choices,
+    ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
+    recipe: { ...choices.recipe, labels: labels.map(({ name }) => name) },
+  });
+  if (folder !== null)
+    await writeFilesToSend(readOfficeFolder(folder), { server, policy, days: invitedDays }).catch(
+      async (error: unknown) => {
+        await rm(folder, { recursive: true, force: true });
+        throw error;
+      },
+    );
+  return { terms };
+}
+
+async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
+  const { server, policy } = readOfficeFolder(folder);
+  if (server === null || policy === null) throw new Failure('study-invalid', 'This study has no server yet.');
+  const address = listeningAddress(server, true);
+  if (!(await canListen(server)))
+    throw new Failure('server-unreachable', `Port ${address.port} is taken. Close the program that has it.`);
+  return await serveStudy({
+    files: readStudyFiles(folder),
+    policyBytes: Buffer.from(policy),
+    state: join(folder, officeFolders.server),
+    evidence: 'simulated',
+    provider: { tsmFolder: defaultTsmFolder, collateralFiles: [], nsmHelper: null },
+    address,
+    metricsAddress: null,
+    tls: null,
+    pads: null,
+    log: (event) => {
+      if (logLevels[event] === 'error') process.stderr.write(`${event}\n`);
+    },
+    openServerLayers: async (terms, state) =>
+      await openServerLayers(terms, { storeRoot, threads: usualThreads(cores), folder: state }),
+  });
+}
+
+const port = openParentPort();
+if (port === null) process.exit(2);
+const tell = (done: OfficeDone): void => port.send(done);
+let serving: Promise<Serving> | null = null;
+
+async function stop(): Promise<void> {
+  await serving?.then(async ({ close }) => await close()).catch(() => {});
+  process.exit(0);
+}
+
+async function work(asked: OfficeWork): Promise<void> {
+  if (asked.kind === 'stop') return await stop();
+  if (asked.kind === 'make') return tell({ kind: 'made', draft: await make(asked) });
+  await (serving = serve(asked));
+  tell({ kind: 'listening' });
+}
+
+// Ctrl-C in a terminal reaches the whole group: the parent says when to stop.
+process.on('SIGINT', () => {});
+port.onClose(() => void stop());
+port.onMessage((message) => {
+  work(officeWorkSchema.parse(message)).catch((error: unknown) => {
+    if (!(error instanceof Failure)) throw error;
+    tell({ kind: 'failed', failure: { code: error.code, detail: error.message } });
+  });
+});

@@ -1,0 +1,48 @@
+// Starts the process that makes a study for the app, or is its server (cli/office-process.ts).
+
+import { fileURLToPath } from 'node:url';
+import { Failure, failureCodes } from '../base/failure.ts';
+import { ownModule } from '../base/source-program.ts';
+import { officeDoneSchema, type OfficeDone, type OfficeWork } from '../protocol/study/office-work.ts';
+import type { Fork } from './enclave-process.ts';
+import { scrubbedEnvironment } from './scrubbed-environment.ts';
+
+const endMs = 10_000;
+const ownProgram = fileURLToPath(ownModule(import.meta.url, '../cli/office-process.ts', 'office'));
+
+export type OfficeProcess = {
+  /** What it has made, or that it listens. @throws Failure. */
+  readonly done: Promise<Exclude<OfficeDone, { kind: 'failed' }>>;
+  readonly ended: Promise<void>;
+  /** In order; killed where that takes too long. */
+  readonly stop: () => Promise<void>;
+};
+
+export function startOfficeWork(work: OfficeWork, fork: Fork, onOutput: (line: string) => void): OfficeProcess {
+  const child = fork({
+    modulePath: ownProgram,
+    args: [],
+    environment: scrubbedEnvironment(process.env),
+    name: work.kind === 'serve' ? 'Cloister server' : 'Cloister office',
+    onOutput,
+  });
+  const ended = new Promise<void>((resolve) => child.onExit(() => resolve()));
+  const done: OfficeProcess['done'] = new Promise((resolve, reject) => {
+    child.onMessage((message) => {
+      const { data } = officeDoneSchema.safeParse(message);
+      if (data === undefined) return;
+      if (data.kind !== 'failed') return resolve(data);
+      const { code, detail } = data.failure;
+      reject(new Failure(failureCodes.find((known) => known === code) ?? 'engine-failed', detail));
+    });
+    child.onExit(() => reject(new Failure('engine-failed', 'The process of the study office ended. Try again.')));
+  });
+  child.send(work);
+  const stop = async (): Promise<void> => {
+    child.send({ kind: 'stop' } satisfies OfficeWork);
+    const kill = setTimeout(() => child.kill(), endMs);
+    await ended;
+    clearTimeout(kill);
+  };
+  return { done, ended, stop };
+}

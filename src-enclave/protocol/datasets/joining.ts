@@ -1,0 +1,119 @@
+// What a hospital's records need before a dataset may learn in a federation: a study, an approval, and a consent that is signed for
+// exactly its terms. The invitation and the records that are there fill them in. Pure: for the app and the command line alike.
+
+import type { DatasetCard } from './dataset.ts';
+import { dayOf } from './days.ts';
+import { recordId } from './record-ids.ts';
+import { isForTerms, type Approval, type Consent, type GovernanceRecord, type StudyEntry } from './records.ts';
+
+export type Joining = {
+  readonly terms: { readonly title: string; readonly office: string; readonly purpose: string };
+  readonly termsHash: string;
+  readonly card: Pick<DatasetCard, 'dataset' | 'version' | 'permittedUse' | 'identifiers'>;
+  readonly records: readonly GovernanceRecord[];
+  readonly atMs: number;
+};
+
+export type ApprovalFacts = Pick<Approval, 'number' | 'committee' | 'validUntil'>;
+
+export type JoiningAnswers = Pick<Consent, 'hospital' | 'lawfulBasis'> & {
+  /** Among the records; null: it is added. */
+  readonly study: StudyEntry | null;
+  /** Of a study that is added. */
+  readonly uses: StudyEntry['uses'];
+  /** One among the records, also of another study; or what a person has typed of a new one. */
+  readonly approval: Approval | ApprovalFacts;
+  /** Of who signs; a second where `needsTwo` says so. */
+  readonly names: readonly string[];
+};
+
+const spelt = (title: string): string =>
+  title
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim();
+
+const consentsIn = (records: Joining['records']): readonly Consent[] =>
+  records.filter((record) => record.kind === 'consent');
+
+/** The study among the records that an invitation is about: the one with its terms, else the one with its title. */
+export function studyOfTerms({ terms, termsHash, records, atMs }: Omit<Joining, 'card'>): StudyEntry | null {
+  const open = records.filter((record) => record.kind === 'study').filter(({ endsOn }) => endsOn >= dayOf(atMs));
+  const signed = new Set(consentsIn(records).flatMap((one) => (one.termsHash === termsHash ? [one.study] : [])));
+  return (
+    open.findLast((study) => study.termsHash === termsHash || signed.has(study.id)) ??
+    open.findLast(({ title }) => spelt(title) === spelt(terms.title)) ??
+    null
+  );
+}
+
+/** Those of this dataset for these terms. Whether they are in force is for registry/permission.ts to say. */
+export function consentsForTerms({ card, termsHash, records }: Joining, study: StudyEntry): readonly Consent[] {
+  return consentsIn(records).filter(
+    (one) => one.dataset === card.dataset && one.study === study.id && isForTerms(one, study, termsHash),
+  );
+}
+
+/** What was signed last for this dataset and still stands: in this study, else in any. */
+export function earlierConsent({ card, records }: Joining, study: StudyEntry | null): Consent | null {
+  const own = consentsIn(records).filter((one) => one.dataset === card.dataset && one.withdrawnAtMs === null);
+  return own.findLast((one) => one.study === study?.id) ?? own.at(-1) ?? null;
+}
+
+export const needsTwo = (joining: Joining, study: StudyEntry | null): boolean =>
+  joining.card.identifiers.verdict.kind === 'override' || earlierConsent(joining, study)?.needsSecondSignature === true;
+
+/** Those that are missing, in the order in which they can be added; the consent is the last. */
+export function recordsToJoin(joining: Joining, answers: JoiningAnswers): readonly GovernanceRecord[] {
+  const { terms, termsHash, card, records, atMs } = joining;
+  const today = dayOf(atMs);
+  const study: StudyEntry = answers.study ?? {
+    kind: 'study',
+    id: recordId(terms.title, records),
+    title: terms.title.slice(0, 300),
+    sponsor: terms.office.slice(0, 300),
+    purpose: terms.purpose,
+    uses: answers.uses,
+    startsOn: today,
+    endsOn: answers.approval.validUntil,
+    termsHash,
+    onWithdrawal: 'continue',
+  };
+  const given = answers.approval;
+  const approval: Approval =
+    'studies' in given && given.studies.includes(study.id)
+      ? given
+      : {
+          kind: 'approval',
+          validFrom: today,
+          document: null,
+          ...given,
+          id: recordId(given.number, [...records, study]),
+          studies: [study.id],
+        };
+  const earlier = earlierConsent(joining, answers.study);
+  const sameStudy = earlier?.study === study.id ? earlier : null;
+  const agreed = sameStudy?.approval === approval.id && sameStudy.validUntil >= today ? [sameStudy.validUntil] : [];
+  const permittedUse = earlier?.permittedUse ?? card.permittedUse;
+  const consent: Consent = {
+    kind: 'consent',
+    id: recordId(`${card.dataset}-v${card.version}-${study.id}`, [...records, study, approval]),
+    hospital: answers.hospital,
+    dataset: card.dataset,
+    version: card.version,
+    study: study.id,
+    approval: approval.id,
+    agreement: sameStudy?.agreement ?? null,
+    termsHash,
+    lawfulBasis: answers.lawfulBasis,
+    validFrom: today,
+    validUntil: [study.endsOn, ...agreed].reduce((first, day) => (day < first ? day : first), approval.validUntil),
+    permittedUse: permittedUse.length > 0 ? permittedUse : [{ code: 'DUO:0000006', value: null }],
+    statements: { noOtherIdentifiers: true, mayWithdraw: true },
+    signatures: answers.names.map((name, place) => ({ name, role: place === 0 ? 'steward' : 'second-steward', atMs })),
+    needsSecondSignature: needsTwo(joining, answers.study),
+    withdrawnAtMs: null,
+  };
+  return [...[study, approval].filter(({ id }) => !records.some((known) => known.id === id)), consent];
+}

@@ -1,0 +1,138 @@
+// A new study as the app's form has it: what is wrong with it, field by field, and the flags of `cloister study` that it stands for.
+
+import { z } from 'zod';
+import { LabelSpelling } from '../datasets/label-spelling.ts';
+import { slugOf } from '../datasets/record-ids.ts';
+import { hidingEpsilonSchema } from '../dp/dp-plan.ts';
+import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
+import { specOf, writes } from '../tasks/index.ts';
+import { fewestInSum } from '../wire/aggregation-rule.ts';
+import { isServerAddress, termsSchema } from './study.ts';
+
+const line = z.string().max(400);
+
+export const studyFormSchema = z.strictObject({
+  title: line,
+  office: line,
+  purpose: z.string().max(4000),
+  task: taskSchema,
+  /** Rows that are empty do not count. */
+  labels: z.array(z.strictObject({ name: line, meaning: line })).max(1000),
+  model: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/),
+  /** Null: of a model that comes with Cloister. */
+  licence: line.nullable(),
+  adapter: adapterKindSchema,
+  /** Null: texts are read whole. */
+  maxTokens: z.int().min(8).nullable(),
+  /** As they were typed, with commas or in lines. */
+  hospitals: z.string().max(100_000),
+  together: z.enum(['steps', 'rounds']),
+  hasMasks: z.boolean(),
+  epsilon: hidingEpsilonSchema.nullable(),
+  /** Who runs the server: this computer, somebody's that proves nothing, or one that proves itself. */
+  serving: z.enum(['here', 'simulated', 'attested']),
+  server: z.string().max(300),
+  /** The text of the policy that a server is judged by which proves itself. */
+  policy: z.string().max(1_000_000).nullable(),
+});
+export type StudyForm = z.infer<typeof studyFormSchema>;
+
+const problemCodes = [
+  'missing',
+  'fewLabels',
+  'noLabel',
+  'labelTwice',
+  'meaningAlone',
+  'headWrites',
+  'badName',
+  'nameTwice',
+  'fewHospitals',
+  'fewForMasks',
+  'noiseNeedsMasks',
+  'badAddress',
+  'plainAddress',
+  'portTaken',
+  'noPolicy',
+] as const;
+
+/** `what`: the label or name at fault. */
+const formProblemSchema = z.object({
+  field: studyFormSchema.keyof(),
+  code: z.enum(problemCodes),
+  what: z.string().default(''),
+});
+export type FormProblem = z.infer<typeof formProblemSchema>;
+
+/** What would be made of a form; or what only this computer can find wrong with it. */
+export const studyDraftSchema = z.union([z.object({ terms: termsSchema }), z.object({ problem: formProblemSchema })]);
+export type StudyDraft = z.infer<typeof studyDraftSchema>;
+
+const typedNames = (typed: string): readonly string[] =>
+  typed
+    .split(/[,;\n]/)
+    .map((name) => name.trim())
+    .filter((name) => name !== '');
+
+/** As they are called in the study: “St. Anna” is st-anna. */
+export const namesInStudy = (typed: string): readonly string[] =>
+  typedNames(typed).map((name) => slugOf(name.replaceAll('ß', 'ss')));
+
+export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =>
+  (writes(task) ? [] : labels)
+    .map(({ name, meaning }) => ({ name: name.trim(), meaning: meaning.trim() }))
+    .filter(({ name, meaning }) => name !== '' || meaning !== '');
+
+type Found = readonly [FormProblem['field'], FormProblem['code'], found: boolean | string | undefined];
+
+/** The first of each field, in the order of the form. */
+export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
+  const { task, hasMasks, serving } = form;
+  const labels = labelsOfForm(form);
+  const names = labels.map(({ name }) => name);
+  const spelling = new LabelSpelling();
+  const hospitals = namesInStudy(form.hospitals);
+  const server = form.server.trim();
+  const all: readonly Found[] = [
+    ['title', 'missing', form.title.trim() === ''],
+    ['office', 'missing', form.office.trim() === ''],
+    ['purpose', 'missing', form.purpose.trim() === ''],
+    ['labels', 'meaningAlone', labels.find(({ name }) => name === '')?.meaning],
+    ['labels', 'fewLabels', specOf(task).target.kind === 'class' && names.length < 2],
+    ['labels', 'noLabel', !writes(task) && names.length === 0],
+    ['labels', 'labelTwice', names.find((name, at) => names.indexOf(spelling.of(name)) < at)],
+    ['licence', 'missing', form.licence?.trim() === ''],
+    ['adapter', 'headWrites', form.adapter === 'head' && writes(task)],
+    ['hospitals', 'badName', typedNames(form.hospitals)[hospitals.indexOf('')]],
+    ['hospitals', 'nameTwice', hospitals.find((name, at) => hospitals.indexOf(name) < at)],
+    ['hospitals', 'fewHospitals', hospitals.length < 2],
+    ['hospitals', 'fewForMasks', hasMasks && hospitals.length < fewestInSum],
+    ['epsilon', 'noiseNeedsMasks', form.epsilon !== null && form.together === 'steps' && !hasMasks],
+    ['server', 'badAddress', !isServerAddress(server) || !URL.canParse(server)],
+    ['server', 'plainAddress', serving === 'here' && server.startsWith('wss:')],
+    ['policy', 'noPolicy', serving === 'attested' && form.policy === null],
+  ];
+  const found = all.flatMap(([field, code, what]) =>
+    what === false || what === undefined ? [] : [{ field, code, what: what === true ? '' : what }],
+  );
+  return found.filter(({ field }, at) => found.findIndex((other) => other.field === field) === at);
+}
+
+/** Without labels and their meanings, which may have the commas and semicolons that flags are divided by. */
+export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | true>> {
+  const { task, model, licence, adapter, maxTokens, together, epsilon } = form;
+  return {
+    title: form.title.trim(),
+    office: form.office.trim(),
+    purpose: form.purpose.trim(),
+    hospitals: namesInStudy(form.hospitals).join(','),
+    task,
+    model,
+    adapter,
+    together,
+    ...(licence !== null && { licence: licence.trim() }),
+    ...(maxTokens !== null && { maxTokens: String(maxTokens) }),
+    ...(form.hasMasks && { secureAggregation: true }),
+    ...(epsilon !== null && { epsilon: String(epsilon) }),
+    ...(form.serving !== 'attested' && { simulated: true }),
+  };
+}

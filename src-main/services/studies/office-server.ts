@@ -1,0 +1,64 @@
+// The server of a study on its office's own computer: a process of its own, which runs whenever the app does until a person stops it.
+
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../../src-enclave/base/atomic-file.ts';
+import { Failure } from '../../../src-enclave/base/failure.ts';
+import type { OfficeProcess } from '../../../src-enclave/host/office-host.ts';
+import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
+import type { OfficeRecord } from '../../../src-enclave/protocol/study/office-record.ts';
+
+type OfficeServerOptions = {
+  /** Of the study. */
+  readonly folder: string;
+  readonly start: () => OfficeProcess;
+  readonly onChanged: (serving: OfficeRecord['serving']) => void;
+  readonly describe: (error: unknown) => FailureRecord;
+};
+
+export class OfficeServer {
+  readonly #options: OfficeServerOptions;
+  /** An empty file: while it is there, the app serves the study. */
+  readonly #mark: string;
+  #process: OfficeProcess | null = null;
+
+  constructor(options: OfficeServerOptions) {
+    this.#options = options;
+    this.#mark = join(options.folder, 'served-by-the-app');
+  }
+
+  async setWanted(isWanted: boolean): Promise<void> {
+    await (isWanted ? writeFileAtomically(this.#mark, '') : rm(this.#mark, { force: true }));
+    await (isWanted ? this.resume() : this.stop());
+  }
+
+  /** Starts it where it is wanted; resolves when it listens or has failed. */
+  async resume(): Promise<void> {
+    if (this.#process !== null || !existsSync(this.#mark)) return;
+    const { start, onChanged, describe } = this.#options;
+    const running = (this.#process = start());
+    const fail = (error: unknown): void => {
+      if (this.#process !== running) return;
+      this.#process = null;
+      onChanged({ state: 'failed', failure: describe(error) });
+    };
+    onChanged({ state: 'starting', failure: null });
+    try {
+      await running.done;
+    } catch (error) {
+      fail(error);
+      return await running.stop();
+    }
+    if (this.#process === running) onChanged({ state: 'listening', failure: null });
+    void running.ended.then(() => fail(new Failure('engine-failed', 'The server ended by itself. Nothing is lost.')));
+  }
+
+  /** Until it is resumed, or the app is started again. */
+  async stop(): Promise<void> {
+    const running = this.#process;
+    this.#process = null;
+    await running?.stop();
+    this.#options.onChanged(null);
+  }
+}

@@ -1,0 +1,58 @@
+// What the form of a new study begins with: what a trial or a dataset says, and what was typed for earlier studies. Pure.
+
+import {
+  isReadWhole,
+  type DatasetCard,
+  type GovernanceRecord,
+  type ModelRecord,
+  type OfficeRecord,
+  type RunRecord,
+  type StudyForm,
+} from '../../../src-main/contract/index.ts';
+
+export type Known = {
+  readonly plan: RunRecord['plan'];
+  readonly card: DatasetCard | null;
+  readonly records: readonly GovernanceRecord[];
+  readonly offices: readonly OfficeRecord[];
+  readonly models: readonly ModelRecord[];
+};
+
+const usualModel = 'minilm-med';
+const usualPort = 7443;
+
+/** On this computer, at a port that no other study of it has. */
+export function addressHere(offices: Known['offices']): string {
+  const taken = new Set(offices.map(({ study }) => (study === null ? '' : new URL(study.server).port)));
+  let port = usualPort;
+  while (taken.has(String(port))) port++;
+  return `ws://127.0.0.1:${port}`;
+}
+
+export const licenceOf = (model: string): string | null => (model === usualModel ? null : '');
+
+export function firstForm({ plan, card, records, offices, models }: Known): StudyForm {
+  const consents = records.filter((record) => record.kind === 'consent');
+  const consent = consents.findLast(({ dataset }) => dataset === card?.dataset);
+  const study = records.filter((record) => record.kind === 'study').find(({ id }) => id === consent?.study);
+  const model = models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? usualModel;
+  const labels = plan?.data.labels ?? card?.labels ?? [];
+  return {
+    title: study?.title ?? '',
+    office: study?.sponsor ?? offices.at(-1)?.study?.office ?? '',
+    purpose: study?.purpose ?? '',
+    task: plan?.data.task ?? card?.task ?? 'classification',
+    labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({ name, meaning: '' })),
+    model,
+    licence: licenceOf(model),
+    adapter: plan?.adapter.kind ?? 'lora',
+    maxTokens: plan === null || isReadWhole(plan.data) ? null : plan.data.maxTokens,
+    hospitals: consent === undefined ? '' : `${consent.hospital.replaceAll(/[,;]/g, '')}\n`,
+    together: 'steps',
+    hasMasks: true,
+    epsilon: null,
+    serving: 'here',
+    server: addressHere(offices),
+    policy: null,
+  };
+}

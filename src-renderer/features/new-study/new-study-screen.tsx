@@ -1,0 +1,132 @@
+// A new study: the form, then its terms as a hospital will read them. Nothing is written before they were shown.
+
+import { useState, type ReactElement } from 'react';
+import {
+  problemsOfForm,
+  type FailureRecord,
+  type FormProblem,
+  type StudyForm,
+  type StudyTerms,
+} from '../../../src-main/contract/index.ts';
+import { BroughtIntoView } from '../../components/brought-into-view.tsx';
+import { Button } from '../../components/button.tsx';
+import { Form } from '../../components/form.tsx';
+import { Note } from '../../components/note.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { api } from '../../app/api.ts';
+import { describeFailure, failureOf } from '../../app/failures.ts';
+import { formatPlace, go, type Place } from '../../app/places.ts';
+import { useApp, useRunRecord } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { Loading } from '../frame/loading.tsx';
+import { AllTerms } from '../studies/all-terms.tsx';
+import { PlainTerms } from '../studies/plain-terms.tsx';
+import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
+import { firstForm } from './first-form.ts';
+import { AboutCard, HospitalsCard, LearnedCard, ProtectionCard, ServerCard } from './study-cards.tsx';
+import './new-study.css';
+
+export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study' }>, 'from'>): ReactElement {
+  const run = from !== null && 'run' in from ? from.run : null;
+  const { record, failure } = useRunRecord(run);
+  const registered = useApp((state) => state.registered) ?? [];
+  const records = useApp((state) => state.governanceRecords) ?? [];
+  const offices = useApp((state) => state.offices) ?? [];
+  const models = useApp((state) => state.models) ?? [];
+  if (run !== null && record === null && failure === null) return <Loading shapes={['lines']} />;
+  const plan = record?.plan ?? null;
+  const [name] = (from !== null && 'dataset' in from ? from.dataset : (plan?.data.name ?? '')).split('@');
+  const card = registered.find((entry) => entry.card.dataset === name)?.card ?? null;
+  return <NewStudy first={firstForm({ plan, card, records, offices, models })} />;
+}
+
+function NewStudy({ first }: { readonly first: StudyForm }): ReactElement {
+  const { t } = useTexts();
+  const [changed, setChanged] = useState<Partial<StudyForm>>({});
+  const [terms, setTerms] = useState<StudyTerms | null>(null);
+  /** Null until the terms were asked for; then what the process has found besides. */
+  const [found, setFound] = useState<readonly FormProblem[] | null>(null);
+  const [failure, setFailure] = useState<FailureRecord | null>(null);
+  const [isPending, setPending] = useState(false);
+  const form = { ...first, ...changed };
+  const problems = found === null ? [] : [...problemsOfForm(form), ...found];
+  const words = ({ code, what }: FormProblem): string => t(`newStudy.problems.${code}`, { what });
+  const act = async (work: () => Promise<void>): Promise<void> => {
+    setPending(true);
+    setFailure(null);
+    await work().catch((error: unknown) => setFailure(failureOf(error)));
+    setPending(false);
+  };
+  const showTerms = async (): Promise<void> => {
+    setFound([]);
+    if (problemsOfForm(form).length > 0) return;
+    const draft = await api.office.draft(form);
+    if ('terms' in draft) setTerms(draft.terms);
+    else setFound([draft.problem]);
+  };
+  const make = async (): Promise<void> => go({ kind: 'office', id: (await api.office.make(form)).id });
+  const breadcrumb = [{ label: t('studies.title'), href: formatPlace({ kind: 'studies' }) }];
+  const failed = failure && (
+    <BroughtIntoView>
+      <Note tone="danger" title={describeFailure(t, failure).title} isAlert>
+        {failure.detail}
+      </Note>
+    </BroughtIntoView>
+  );
+  if (terms !== null) {
+    const study = { terms, hidingEpsilon: terms.recipe.privacy?.epsilon ?? null };
+    return (
+      <div className="page">
+        {terms.isSimulated ? <SimulatedStudyBanner /> : null}
+        <BroughtIntoView>
+          <PageHeader title={terms.title} help={t('newStudy.termsHelp')} breadcrumb={breadcrumb} />
+        </BroughtIntoView>
+        <PlainTerms study={study} />
+        <AllTerms study={study} />
+        {failed}
+        <div className="row wrap">
+          <Button variant="primary" isPending={isPending} onPress={() => void act(make)} autoFocus>
+            {t('newStudy.make')}
+          </Button>
+          <Button onPress={() => setTerms(null)}>{t('newStudy.back')}</Button>
+        </div>
+      </div>
+    );
+  }
+  const fields = {
+    form,
+    onChange: (change: Partial<StudyForm>): void => {
+      setChanged((before) => ({ ...before, ...change }));
+      setFound((before) => before && []);
+    },
+    errorOf: (field: FormProblem['field']): string | undefined =>
+      problems.filter((one) => one.field === field).map(words)[0],
+  };
+  return (
+    <Form className="page" onSubmit={() => void act(showTerms)}>
+      <PageHeader title={t('app.places.new-study')} help={t('newStudy.help')} breadcrumb={breadcrumb} />
+      <AboutCard {...fields} />
+      <LearnedCard {...fields} />
+      <HospitalsCard {...fields} />
+      <ProtectionCard {...fields} />
+      <ServerCard {...fields} />
+      {problems.length === 0 ? null : (
+        <Note tone="danger" title={t('newStudy.toChange')} isAlert>
+          <ul>
+            {problems.map((problem) => (
+              <li key={problem.field}>
+                <span className="med">{t(`newStudy.fields.${problem.field}`)}</span> <span>{words(problem)}</span>
+              </li>
+            ))}
+          </ul>
+        </Note>
+      )}
+      {failed}
+      <div>
+        <Button variant="primary" type="submit" isPending={isPending}>
+          {t('newStudy.showTerms')}
+        </Button>
+      </div>
+    </Form>
+  );
+}

@@ -1,0 +1,272 @@
+// The fields of a new study, card by card. What is wrong with them is said by protocol/study/study-form.ts.
+
+import { useState, type ReactElement } from 'react';
+import {
+  labelsOfForm,
+  namesInStudy,
+  specOf,
+  taskSchema,
+  writes,
+  type FormProblem,
+  type StudyForm,
+} from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
+import { Disclosure } from '../../components/disclosure.tsx';
+import { FilePick } from '../../components/file-pick.tsx';
+import { IconButton } from '../../components/icon-button.tsx';
+import { NumberField } from '../../components/number-field.tsx';
+import { RadioGroup } from '../../components/radio-group.tsx';
+import { Select } from '../../components/select.tsx';
+import { TextArea } from '../../components/text-area.tsx';
+import { TextField, type TextFieldProps } from '../../components/text-field.tsx';
+import { Verdict } from '../../components/verdict.tsx';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { HidingChoice } from '../privacy/hiding-choice.tsx';
+import { addressHere, licenceOf } from './first-form.ts';
+
+type FieldsProps = {
+  readonly form: StudyForm;
+  readonly onChange: (change: Partial<StudyForm>) => void;
+  readonly errorOf: (field: FormProblem['field']) => string | undefined;
+};
+
+type TextName = 'title' | 'office' | 'purpose' | 'licence' | 'hospitals' | 'server';
+
+function useField({ form, onChange, errorOf }: FieldsProps): (name: TextName, maxLength?: number) => TextFieldProps {
+  const { t } = useTexts();
+  return (name, maxLength = 300) => ({
+    label: t(`newStudy.fields.${name}`),
+    value: form[name] ?? '',
+    onChange: (value) => onChange({ [name]: value }),
+    error: errorOf(name),
+    maxLength,
+  });
+}
+
+export function AboutCard(props: FieldsProps): ReactElement {
+  const { t } = useTexts();
+  const field = useField(props);
+  return (
+    <Card label={t('common.study')}>
+      <div className="stack loose">
+        <div className="study-fields">
+          <TextField {...field('title')} />
+          <TextField {...field('office')} />
+        </div>
+        <TextArea {...field('purpose', 4000)} rows={2} />
+      </div>
+    </Card>
+  );
+}
+
+export function LearnedCard(props: FieldsProps): ReactElement {
+  const { form, onChange, errorOf } = props;
+  const { t, language } = useTexts();
+  const field = useField(props);
+  const models = useApp((state) => state.models) ?? [];
+  return (
+    <Card title={t('newStudy.learned')}>
+      <div className="stack loose">
+        <Select
+          label={t('newStudy.fields.task')}
+          value={form.task}
+          onChange={(task) => onChange({ task })}
+          options={taskSchema.options.map((id) => ({ id, label: specOf(id).words[language].choice }))}
+        />
+        {writes(form.task) ? null : <Labels {...props} />}
+        <div className="study-fields">
+          <Select
+            label={t('newStudy.fields.model')}
+            value={form.model}
+            onChange={(model) => onChange({ model, licence: licenceOf(model) })}
+            options={models.map(({ name }) => ({ id: name, label: name }))}
+            help={form.licence === null ? undefined : t('newStudy.modelHelp')}
+            error={errorOf('model')}
+          />
+          {form.licence === null ? null : <TextField {...field('licence')} />}
+          <Select
+            label={t('newStudy.fields.adapter')}
+            value={form.adapter}
+            onChange={(adapter) => onChange({ adapter })}
+            error={errorOf('adapter')}
+            options={[
+              { id: 'lora', label: t('runs.adapter.loraPlain') },
+              { id: 'prefix', label: t('runs.adapter.prefixPlain') },
+              { id: 'head', label: t('runs.adapter.head') },
+            ]}
+          />
+        </div>
+        <Disclosure title={t('newStudy.more')}>
+          <RadioGroup
+            label={t('newStudy.fields.together')}
+            layout="list"
+            value={form.together}
+            onChange={(together) => onChange({ together })}
+            options={(['steps', 'rounds'] as const).map((id) => ({
+              id,
+              title: t(`newStudy.${id}`),
+              help: t(`newStudy.${id}Help`),
+            }))}
+          />
+          <NumberField
+            label={t('newStudy.fields.maxTokens')}
+            help={t('newStudy.maxTokensHelp')}
+            min={8}
+            max={100_000}
+            format={{ maximumFractionDigits: 0 }}
+            value={form.maxTokens}
+            onChange={(maxTokens) => onChange({ maxTokens })}
+          />
+        </Disclosure>
+      </div>
+    </Card>
+  );
+}
+
+function Labels({ form: { labels }, onChange, errorOf }: FieldsProps): ReactElement {
+  const { t, format } = useTexts();
+  const error = errorOf('labels');
+  return (
+    <div className="stack">
+      {labels.map((label, at) => {
+        const number = format.count(at + 1);
+        const set = (change: Partial<typeof label>): void =>
+          onChange({ labels: labels.with(at, { ...label, ...change }) });
+        return (
+          <div className="study-label" key={at}>
+            <TextField
+              label={t('newStudy.label', { number })}
+              value={label.name}
+              onChange={(name) => set({ name })}
+              maxLength={300}
+            />
+            <TextField
+              label={t('newStudy.meaning', { number })}
+              value={label.meaning}
+              onChange={(meaning) => set({ meaning })}
+              maxLength={400}
+            />
+            <IconButton
+              icon="x"
+              label={t('newStudy.removeLabel', { number })}
+              onPress={() => onChange({ labels: labels.toSpliced(at, 1) })}
+            />
+          </div>
+        );
+      })}
+      {error === undefined ? null : <Verdict kind="failed">{error}</Verdict>}
+      <div>
+        <Button size="sm" icon="plus" onPress={() => onChange({ labels: [...labels, { name: '', meaning: '' }] })}>
+          {t('newStudy.addLabel')}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+export function HospitalsCard(props: FieldsProps): ReactElement {
+  const { t, format } = useTexts();
+  const field = useField(props);
+  const helpOf = (typed: string): string => {
+    const names = namesInStudy(typed).filter((name) => name !== '');
+    return names.length === 0 ? t('newStudy.namesHelp') : t('newStudy.names', { names: format.list(names) });
+  };
+  return (
+    <Card title={t('common.hospitals')}>
+      <div className="stack loose">
+        <TextArea {...field('hospitals', 100_000)} rows={3} help={helpOf(props.form.hospitals)} />
+      </div>
+    </Card>
+  );
+}
+
+export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactElement {
+  const { t } = useTexts();
+  const { task, adapter, together } = form;
+  const error = errorOf('epsilon');
+  const hospitals = Math.max(2, namesInStudy(form.hospitals).length);
+  return (
+    <Card title={t('newStudy.protection')}>
+      <div className="stack loose">
+        <RadioGroup
+          label={t('newStudy.fields.hasMasks')}
+          layout="cards"
+          value={form.hasMasks ? 'masks' : 'sealed'}
+          onChange={(id) => onChange({ hasMasks: id === 'masks' })}
+          options={(['masks', 'sealed'] as const).map((id) => ({
+            id,
+            title: t(`newStudy.${id}`),
+            help: t(`newStudy.${id}Help`),
+          }))}
+        />
+        <HidingChoice
+          value={form.epsilon}
+          onChange={(epsilon) => onChange({ epsilon })}
+          people={null}
+          trained={{
+            task,
+            labels: labelsOfForm(form).length,
+            adapter,
+            noise: together === 'steps' ? 'shares' : 'each',
+            hospitals,
+          }}
+        />
+        {error === undefined ? null : <Verdict kind="failed">{error}</Verdict>}
+      </div>
+    </Card>
+  );
+}
+
+const largestPolicyBytes = 1_000_000;
+
+export function ServerCard(props: FieldsProps): ReactElement {
+  const { form, onChange, errorOf } = props;
+  const { t } = useTexts();
+  const field = useField(props);
+  const usual = addressHere(useApp((state) => state.offices) ?? []);
+  const [policyName, setPolicyName] = useState<string>();
+  const takePolicy = async (file: File): Promise<void> => {
+    setPolicyName(file.name);
+    onChange({ policy: await file.slice(0, largestPolicyBytes).text() });
+  };
+  const choose = (serving: StudyForm['serving']): void => {
+    const isTyped = form.server !== usual && form.server !== '';
+    onChange({ serving, ...(isTyped ? {} : { server: serving === 'here' ? usual : '' }) });
+  };
+  return (
+    <Card title={t('common.server')}>
+      <div className="stack loose">
+        <RadioGroup
+          label={t('newStudy.fields.serving')}
+          layout="cards"
+          value={form.serving}
+          onChange={choose}
+          options={(['here', 'simulated', 'attested'] as const).map((id) => ({
+            id,
+            title: t(`newStudy.${id}`),
+            help: t(`newStudy.${id}Help`),
+          }))}
+        />
+        <TextField
+          {...field('server')}
+          isMono
+          help={t(form.serving === 'here' ? 'newStudy.addressHere' : 'newStudy.address')}
+        />
+        {form.serving === 'attested' ? (
+          <FilePick
+            label={t('newStudy.fields.policy')}
+            help={t('newStudy.policyHelp')}
+            accept={['.json']}
+            chosen={policyName}
+            error={errorOf('policy')}
+            onPick={([file]) => {
+              if (file !== undefined) void takePolicy(file);
+            }}
+          />
+        ) : null}
+      </div>
+    </Card>
+  );
+}

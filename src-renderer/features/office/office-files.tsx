@@ -1,0 +1,137 @@
+// The files of a study and who gets which; and its server, where this computer can be that.
+
+import type { ReactElement } from 'react';
+import type { OfficeRecord } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
+import { KeyValues } from '../../components/key-values.tsx';
+import { SimpleTable } from '../../components/simple-table.tsx';
+import { Verdict } from '../../components/verdict.tsx';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { save, serve, takePart } from './office-commands.ts';
+
+const invitationSuffix = '.cloister-study';
+/** Null: it is the operator's. */
+const hospitalOf = (file: string): string | null =>
+  file.endsWith(invitationSuffix) ? file.slice(0, -invitationSuffix.length) : null;
+const keyOf = (file: string): string => file;
+
+/** Those that have not been used yet. */
+export function OfficeFiles({ record }: { readonly record: OfficeRecord }): ReactElement | null {
+  const { t } = useTexts();
+  const { id, study, view, serving } = record;
+  const own = useApp(({ studies }) => studies?.find(({ officeKey }) => officeKey === study?.officeKey)?.hospital);
+  const joined = new Set(view?.hospitals.flatMap(({ hospital, state }) => (state === 'invited' ? [] : [hospital])));
+  const files = record.files.filter((file) => {
+    const hospital = hospitalOf(file);
+    return hospital === null ? serving === null && view === null : !joined.has(hospital);
+  });
+  if (study === null || files.length === 0) return null;
+  return (
+    <Card
+      title={t('office.files.title')}
+      help={t('office.files.help')}
+      padding="none"
+      end={
+        <Button size="sm" icon="save" onPress={() => void save(id, 'send')}>
+          {t('office.files.saveAll')}
+        </Button>
+      }
+      foot={
+        <p>
+          {t('office.files.key')} <span className="mono">{study.officeKey}</span>
+        </p>
+      }
+    >
+      <SimpleTable
+        label={t('office.files.title')}
+        rows={files}
+        rowKey={keyOf}
+        columns={[
+          { id: 'file', header: t('office.files.file'), isRowHeader: true, isWrapping: true, cell: keyOf },
+          {
+            id: 'for',
+            header: t('office.files.for'),
+            isWrapping: true,
+            cell: (file) => {
+              const hospital = hospitalOf(file);
+              if (hospital !== null) return t('office.files.hospital', { hospital });
+              return t(study.isSimulated ? 'office.files.operator' : 'office.files.operatorAttested', {
+                file,
+                server: study.server,
+              });
+            },
+          },
+          {
+            id: 'act',
+            header: t('common.actions'),
+            isHeaderHidden: true,
+            align: 'end',
+            cell: (file) => {
+              const hospital = hospitalOf(file);
+              return (
+                <>
+                  {hospital === null || (own ?? hospital) !== hospital ? null : (
+                    <Button size="sm" variant="quiet" onPress={() => void takePart(id, hospital)}>
+                      {t('office.files.takePart')}
+                    </Button>
+                  )}{' '}
+                  <Button size="sm" onPress={() => void save(id, { file })}>
+                    {t('office.files.save')}
+                  </Button>
+                </>
+              );
+            },
+          },
+        ]}
+      />
+    </Card>
+  );
+}
+
+export function OfficeServer({ record }: { readonly record: OfficeRecord }): ReactElement | null {
+  const { t, format } = useTexts();
+  const { id, study, view, serving, state } = record;
+  if (study === null) return null;
+  const policy = view?.policy ?? null;
+  const isOn = serving !== null && serving.state !== 'failed';
+  // A second server would split the study in two.
+  const mayStart = study.canServe && (state !== 'connected' || serving !== null);
+  return (
+    <Card
+      title={t('common.server')}
+      end={
+        isOn || mayStart ? (
+          <Button size="sm" isPending={serving?.state === 'starting'} onPress={() => void serve(id, !isOn)}>
+            {t(isOn ? 'office.server.stop' : 'office.server.start')}
+          </Button>
+        ) : undefined
+      }
+    >
+      <div className="stack">
+        {isOn ? <p>{t('office.server.here')}</p> : null}
+        {serving?.failure == null ? null : (
+          <Verdict kind="failed">
+            {serving.failure.code === 'server-unreachable'
+              ? t('office.server.portTaken')
+              : `${t('office.server.failed')} ${serving.failure.detail}`}
+          </Verdict>
+        )}
+        <KeyValues
+          items={[
+            { term: t('newStudy.fields.server'), value: study.server, isMono: true },
+            { term: t('office.facts.key'), value: study.officeKey, isMono: true },
+            policy !== null && {
+              term: t('office.facts.policy'),
+              value: t('office.facts.policyValue', {
+                version: format.count(policy.version),
+                date: format.dateOf(Date.parse(policy.validUntil)),
+              }),
+            },
+          ]}
+        />
+      </div>
+    </Card>
+  );
+}

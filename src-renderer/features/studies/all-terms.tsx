@@ -1,0 +1,47 @@
+// Who can learn what, and the terms row by row as the terminal has them: each behind a click.
+
+import type { ReactElement } from 'react';
+import {
+  inWords,
+  sentence,
+  termRows,
+  usualDelta,
+  type StudyView,
+  type TermRow,
+} from '../../../src-main/contract/index.ts';
+import { Card } from '../../components/card.tsx';
+import { Disclosure } from '../../components/disclosure.tsx';
+import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { WhoSees } from '../privacy/who-sees.tsx';
+
+type AllTermsProps = { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'>; readonly more?: KeyValueList };
+
+export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
+  const { t, language } = useTexts();
+  const { terms, hidingEpsilon: epsilon } = study;
+  const privacy = epsilon === null ? undefined : { epsilon, delta: terms.recipe.privacy?.delta ?? usualDelta };
+  const meanings: Partial<Record<TermRow['topic'], string>> = {
+    trains: t('runs.meaning.adapter'),
+    people: t('runs.meaning.epsilon'),
+    ...(terms.channel === 'pad' && { channel: t('studies.terms.padMeaning') }),
+  };
+  const rows = termRows(terms, privacy).map(({ topic, says }) => ({
+    term: inWords(sentence(`terms.topics.${topic}`), language),
+    value: inWords(says, language),
+    ...(meanings[topic] !== undefined && { meaning: meanings[topic] }),
+  }));
+  return (
+    <>
+      <Disclosure title={t('privacy.sees.title')}>
+        <WhoSees study={study} />
+      </Disclosure>
+      <Disclosure title={t('studies.terms.details')}>
+        <Card label={t('studies.terms.details')}>
+          <p className="t2 sm">{t('studies.agree.help')}</p>
+          <KeyValues items={[...rows, ...more]} />
+        </Card>
+      </Disclosure>
+    </>
+  );
+}

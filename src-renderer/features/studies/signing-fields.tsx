@@ -1,0 +1,141 @@
+// What a steward says before a dataset learns in a study between hospitals. What the records know is shown in one line, not asked.
+
+import { useState, type ReactElement } from 'react';
+import { lawfulBases, needsTwo, researchKinds, studyOfTerms, type Joining } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
+import { RadioGroup } from '../../components/radio-group.tsx';
+import { Select } from '../../components/select.tsx';
+import { TextField } from '../../components/text-field.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { momentOf, studiesOf } from '../governance/record-facts.ts';
+import { approvalsToChoose, knownSigning, type Signing } from './signing.ts';
+
+export type SigningProps = {
+  readonly joining: Joining;
+  readonly form: Signing;
+  readonly onChange: (changed: Partial<Signing>) => void;
+};
+
+export function SigningFields(props: SigningProps): ReactElement {
+  const { joining, form, onChange } = props;
+  const { t, format } = useTexts();
+  const [isOpen, setOpen] = useState(false);
+  const known = knownSigning(joining);
+  const study = studyOfTerms(joining);
+  const approval = approvalsToChoose(joining).find(({ id }) => id === known.approval);
+  const isKnown = known.lawfulBasis !== null && !isOpen;
+  const text = (name: 'hospital' | 'name' | 'secondName', label: string): ReactElement => (
+    <TextField label={label} value={form[name]} onChange={(value) => onChange({ [name]: value })} maxLength={300} />
+  );
+  return (
+    <>
+      {isKnown && approval !== undefined ? null : <ApprovalChoice {...props} />}
+      {study === null ? <KindOfStudy {...props} /> : null}
+      {isKnown ? (
+        <div className="row wrap">
+          <p className="t2 sm">
+            {approval === undefined
+              ? null
+              : t('studies.sign.under', {
+                  number: approval.number,
+                  until: format.dateOf(momentOf(approval.validUntil)),
+                })}{' '}
+            {t('studies.sign.asBefore', {
+              hospital: known.hospital,
+              basis: t(`governance.bases.${known.lawfulBasis}`),
+            })}
+          </p>
+          <Button size="sm" variant="quiet" onPress={() => setOpen(true)}>
+            {t('common.change')}
+          </Button>
+        </div>
+      ) : (
+        <div className="column-choices">
+          {text('hospital', t('importing.permission.hospital'))}
+          <Select
+            label={t('importing.permission.basisTitle')}
+            value={form.lawfulBasis}
+            onChange={(lawfulBasis) => onChange({ lawfulBasis })}
+            options={lawfulBases.map((id) => ({ id, label: t(`governance.bases.${id}`) }))}
+          />
+        </div>
+      )}
+      <div className="column-choices">
+        {text('name', t('common.yourNameToSign'))}
+        {needsTwo(joining, study) ? text('secondName', t('common.secondStewardToSign')) : null}
+      </div>
+    </>
+  );
+}
+
+function ApprovalChoice({ joining, form, onChange }: SigningProps): ReactElement {
+  const { t, format } = useTexts();
+  const studies = studiesOf(joining.records);
+  const options = approvalsToChoose(joining).map(({ id, number, validUntil, studies: covered }) => ({
+    id,
+    title: t('importing.permission.approvalOption', { number, until: format.dateOf(momentOf(validUntil)) }),
+    help: format.list(studies.flatMap((study) => (covered.includes(study.id) ? [study.title] : []))),
+  }));
+  const field = (name: 'committee' | 'number'): ReactElement => (
+    <TextField
+      label={t(`governance.approval.${name}`)}
+      value={form[name]}
+      onChange={(value) => onChange({ [name]: value })}
+      maxLength={300}
+    />
+  );
+  return (
+    <>
+      {options.length === 0 ? (
+        <p className="med">{t('studies.sign.approval')}</p>
+      ) : (
+        <RadioGroup
+          label={t('studies.sign.approval')}
+          layout="list"
+          value={form.approval}
+          onChange={(approval) => onChange({ approval })}
+          options={[...options, { id: 'new', title: t('studies.sign.another') }]}
+        />
+      )}
+      {form.approval === 'new' ? (
+        <div className="column-choices">
+          {field('committee')}
+          {field('number')}
+          <TextField
+            label={t('governance.approval.until')}
+            type="date"
+            value={form.validUntil}
+            onChange={(validUntil) => onChange({ validUntil })}
+          />
+        </div>
+      ) : null}
+    </>
+  );
+}
+
+/** What the record of a study needs and no invitation says. */
+function KindOfStudy({ form, onChange }: SigningProps): ReactElement {
+  const { t } = useTexts();
+  return (
+    <div className="column-choices at-foot">
+      <Select
+        label={t('governance.study.research')}
+        value={form.research}
+        onChange={(research) => onChange({ research })}
+        options={researchKinds.map((id) => ({ id, label: t(`governance.research.${id}`) }))}
+      />
+      {form.research === 'disease' ? (
+        <TextField
+          label={t('governance.study.disease')}
+          value={form.disease}
+          onChange={(disease) => onChange({ disease })}
+          maxLength={300}
+        />
+      ) : null}
+      <Checkbox isSelected={form.isCommercial} onChange={(isCommercial) => onChange({ isCommercial })}>
+        {t('governance.study.isCommercial')}
+      </Checkbox>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+// Signing a dataset for the terms of a study: what the records already say, and what a steward still has to. Pure.
+
+import {
+  dayOf,
+  earlierConsent,
+  isSamePerson,
+  matchUse,
+  needsTwo,
+  recordsToJoin,
+  studyOfTerms,
+  type Approval,
+  type ApprovalFacts,
+  type Consent,
+  type GovernanceRecord,
+  type Joining,
+  type StudyEntry,
+} from '../../../src-main/contract/index.ts';
+
+export type Signing = ApprovalFacts & {
+  /** An id among the records, or `new`. */
+  readonly approval: string | null;
+  readonly hospital: string;
+  readonly lawfulBasis: Consent['lawfulBasis'] | null;
+  readonly research: StudyEntry['uses']['research'][number];
+  readonly disease: string;
+  readonly isCommercial: boolean;
+  readonly name: string;
+  readonly secondName: string;
+};
+
+/** Those that have not ended, each once; first those of the invitation's study. */
+export function approvalsToChoose(joining: Joining): readonly Approval[] {
+  const study = studyOfTerms(joining)?.id ?? '';
+  const isOwn = ({ studies }: Approval): number => Number(studies.includes(study));
+  const all = joining.records
+    .filter((record) => record.kind === 'approval')
+    .filter(({ validUntil }) => validUntil >= dayOf(joining.atMs))
+    .toReversed()
+    .toSorted((a, b) => isOwn(b) - isOwn(a));
+  return all.filter((one, at) => all.findIndex(({ number }) => number === one.number) === at);
+}
+
+/** An approval of another study is never chosen beforehand: only a person knows whether it covers this one. */
+export function knownSigning(joining: Joining): Signing {
+  const study = studyOfTerms(joining);
+  const earlier = earlierConsent(joining, study);
+  const last = earlier ?? joining.records.findLast((record) => record.kind === 'consent');
+  const approvals = approvalsToChoose(joining);
+  const own = approvals.find(({ studies }) => study !== null && studies.includes(study.id));
+  return {
+    approval: own?.id ?? (approvals.length === 0 ? 'new' : null),
+    number: '',
+    committee: joining.records.findLast((record) => record.kind === 'approval')?.committee ?? '',
+    validUntil: '',
+    hospital: last?.hospital ?? '',
+    lawfulBasis: earlier?.lawfulBasis ?? null,
+    research: 'health',
+    disease: '',
+    isCommercial: false,
+    name: last?.signatures[0]?.name ?? '',
+    secondName: '',
+  };
+}
+
+export type SigningProblem =
+  'approval' | 'newApproval' | 'ended' | 'hospital' | 'basis' | 'disease' | 'use' | 'name' | 'secondName';
+
+/** The records to add, or the first thing that is missing. */
+export function signed(joining: Joining, form: Signing): readonly GovernanceRecord[] | SigningProblem {
+  const study = studyOfTerms(joining);
+  const today = dayOf(joining.atMs);
+  const { lawfulBasis, research, isCommercial, validUntil } = form;
+  const [hospital, name, secondName] = [form.hospital.trim(), form.name.trim(), form.secondName.trim()];
+  const typed = { number: form.number.trim(), committee: form.committee.trim(), validUntil };
+  const approval = form.approval === 'new' ? typed : approvalsToChoose(joining).find(({ id }) => id === form.approval);
+  const disease = research === 'disease' ? form.disease.trim() : null;
+  const hasTwo = needsTwo(joining, study);
+  if (approval === undefined) return 'approval';
+  if (Object.values(approval).includes('')) return 'newApproval';
+  if (approval.validUntil < today) return 'ended';
+  if (study === null && disease === '') return 'disease';
+  if (hospital === '') return 'hospital';
+  if (lawfulBasis === null) return 'basis';
+  if (name === '') return 'name';
+  if (hasTwo && (secondName === '' || isSamePerson(name, secondName))) return 'secondName';
+  const own = { research: [research], disease, isCommercial, isForProfit: isCommercial };
+  const uses = study?.uses ?? { ...own, country: null, institution: null };
+  const names = hasTwo ? [name, secondName] : [name];
+  const records = recordsToJoin(joining, { study, uses, approval, hospital, lawfulBasis, names });
+  const permitted = records.flatMap((record) => (record.kind === 'consent' ? record.permittedUse : []));
+  const findings = matchUse(uses, [...permitted, ...joining.card.permittedUse], today);
+  return findings.some(({ verdict }) => verdict === 'conflicts') ? 'use' : records;
+}

@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { choicesOf } from '../../src-enclave/cli/study-choices.ts';
+import { flagsOfForm, problemsOfForm, type StudyForm } from '../../src-enclave/protocol/study/study-form.ts';
+import { fakeContext } from '../cli/support/fake-context.ts';
+import { studyForm } from '../support/study-form.ts';
+
+const named = (...names: string[]) => names.map((name) => ({ name, meaning: '' }));
+
+it.each<[Partial<StudyForm>, string]>([
+  [{ title: ' ' }, 'title missing '],
+  [{ labels: named('yes', '') }, 'labels fewLabels '],
+  [{ labels: named('yes', 'no', 'Yes') }, 'labels labelTwice Yes'],
+  [{ labels: [...named('yes', 'no'), { name: '', meaning: 'unsure' }] }, 'labels meaningAlone unsure'],
+  [{ task: 'spans', labels: [] }, 'labels noLabel '],
+  [{ task: 'generation' }, 'adapter headWrites '],
+  [{ licence: '' }, 'licence missing '],
+  [{ hospitals: 'ash, birch, 協和' }, 'hospitals badName 協和'],
+  [{ hospitals: 'St Anna\nSt. Anna\nash' }, 'hospitals nameTwice st-anna'],
+  [{ hospitals: 'ash' }, 'hospitals fewHospitals '],
+  [{ hospitals: 'ash, birch' }, 'hospitals fewForMasks '],
+  [{ hasMasks: false, epsilon: 8 }, 'epsilon noiseNeedsMasks '],
+  [{ server: 'study.example.org' }, 'server badAddress '],
+  [{ server: 'ws://here:99999' }, 'server badAddress '],
+  [{ server: 'wss://here:7443' }, 'server plainAddress '],
+  [{ serving: 'attested' }, 'policy noPolicy '],
+])('a form with %j is told what to change', (change, said) => {
+  expect(problemsOfForm(studyForm(change)).map((problem) => Object.values(problem).join(' '))).toEqual([said]);
+});
+
+it('stands for the command', async () => {
+  const form = studyForm();
+  const flags = {
+    title: 'Wards',
+    office: 'Office',
+    purpose: 'To sort letters.',
+    task: 'classification',
+    adapter: 'head',
+  };
+  const more = { hospitals: 'st-anna,weissensee,koln', together: 'steps', secureAggregation: true, simulated: true };
+  expect(problemsOfForm(form)).toEqual([]);
+  expect(await choicesOf(flagsOfForm(form), fakeContext())).toEqual(
+    await choicesOf({ ...flags, ...more }, fakeContext()),
+  );
+});

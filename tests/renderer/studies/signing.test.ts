@@ -1,0 +1,61 @@
+// Joining with a dataset: what is asked, and that the records which come of it are kept and permit exactly these terms.
+
+import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import type { Joining } from '../../../src-enclave/protocol/datasets/joining.ts';
+import { datasetAccess } from '../../../src-enclave/registry/dataset-access.ts';
+import { knownSigning, signed, type Signing } from '../../../src-renderer/features/studies/signing.ts';
+import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+it('asks nothing twice, makes no second study of a title, and permits the terms that were signed for', async () => {
+  const folder = temporaryFolder();
+  const data = await openStewardData(folder);
+  onTestFinished(() => data.close());
+  for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
+  const rows = Array.from({ length: 40 }, (_, at) => `p${at},why is it ${at},what is ${at},${at % 2 === 0}`);
+  writeFileSync(join(folder, 'rows.csv'), ['pid,chq,faq,entails', ...rows].join('\n'));
+  const card = await importFile(data, join(folder, 'rows.csv'), questionAnswers());
+  const joining = (title: string, digit: string): Joining => ({
+    terms: { title, office: 'Office', purpose: 'To match.' },
+    termsHash: digit.repeat(64),
+    card,
+    records: (['study', 'approval', 'consent'] as const).flatMap((kind): Joining['records'] => data.records.list(kind)),
+    atMs: Date.now(),
+  });
+  const sign = (invited: Joining, typed: Partial<Signing> = {}) => {
+    const records = signed(invited, { ...knownSigning(invited), ...typed });
+    return typeof records === 'string' ? records : records.map((one) => data.records.add(one, Date.now()).record);
+  };
+  const open = async (study: string, digit: string) =>
+    await datasetAccess(data, Date.now)({ dataset: 'questions', study, kind: 'join', termsHash: digit.repeat(64) });
+
+  await expect(open('pilot', 'a')).rejects.toThrow(/not for the terms of this invitation.*--sign/);
+  expect(sign(joining(`${pilotStudy.title.toUpperCase()}.`, 'a'))).toMatchObject([
+    {
+      kind: 'consent',
+      study: 'pilot',
+      approval: pilotApproval.id,
+      hospital: 'Northern General',
+      validUntil: '2088-12-31',
+    },
+  ]);
+  await expect(open('pilot', 'a')).resolves.toBeDefined();
+  await expect(open('pilot', 'b')).rejects.toMatchObject({ code: 'not-permitted' });
+
+  const other = joining('Another study', 'b');
+  expect(sign(other)).toBe('approval');
+  expect(sign(other, { approval: 'new', number: 'X 1', validUntil: '2020-01-01' })).toBe('ended');
+  expect(sign(other, { approval: pilotApproval.id, name: ' ' })).toBe('name');
+  expect(sign(other, { approval: pilotApproval.id })).toMatchObject([
+    { kind: 'study', id: 'another-study', sponsor: 'Office', purpose: 'To match.', endsOn: pilotApproval.validUntil },
+    { kind: 'approval', number: pilotApproval.number, studies: ['another-study'] },
+    { kind: 'consent', study: 'another-study', lawfulBasis: 'public-data', signatures: [{ name: 'A. Steward' }] },
+  ]);
+
+  const first = data.records.consentsOf('questions').find(({ termsHash }) => termsHash === undefined);
+  data.records.withdrawConsent(first?.id ?? '', Date.now());
+  await expect(open('pilot', 'a')).rejects.toThrow(/was withdrawn/);
+  await expect(open('another-study', 'b')).resolves.toBeDefined();
+});

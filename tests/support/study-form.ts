@@ -1,0 +1,27 @@
+// The form of a new study, filled in.
+
+import type { StudyForm } from '../../src-enclave/protocol/study/study-form.ts';
+
+export const studyForm = (change: Partial<StudyForm> = {}): StudyForm => ({
+  title: 'Wards',
+  office: 'Office',
+  purpose: 'To sort letters.',
+  task: 'classification',
+  labels: [
+    { name: 'chest', meaning: 'Heart or lungs; not ribs' },
+    { name: 'skin, hair', meaning: '' },
+    { name: '', meaning: '' },
+  ],
+  model: 'minilm-med',
+  licence: null,
+  adapter: 'head',
+  maxTokens: null,
+  hospitals: 'St. Anna\nWeißensee, Köln',
+  together: 'steps',
+  hasMasks: true,
+  epsilon: null,
+  serving: 'here',
+  server: 'ws://127.0.0.1:7443',
+  policy: null,
+  ...change,
+});
