@@ -72,8 +72,11 @@ linux:
   syncDesktopName: true
 
 win:
-  target: nsis
+  target: { target: nsis, arch: x64 }
+  # The enclave's own program reads no archive. Main, the preload and the window's files stay in it.
+  asarUnpack: [dist/*.js, node_modules/**]
 nsis:
+  include: build/installer.nsh
   oneClick: false
   perMachine: false
   allowElevation: false

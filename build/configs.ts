@@ -45,7 +45,7 @@ function nodeConfig(entries: Readonly<Record<string, string>>, format: 'es' | 'c
         output: {
           format,
           entryFileNames: format === 'cjs' ? '[name].cjs' : '[name].js',
-          chunkFileNames: 'chunk-[name]-[hash].js',
+          chunkFileNames: `chunk-[name]-[hash].${format === 'cjs' ? 'cjs' : 'js'}`,
         },
       },
     },

@@ -1,12 +1,13 @@
 // `npm run package`: builds where the sources are newer, then packs with electron-builder. Its arguments are passed on, as in
 // `npm run package -- --linux dir`. Where CLOISTER_ELECTRON_DIST (or ELECTRON_OVERRIDE_DIST_PATH) names the folder of an
 // Electron runtime, that one is packed and nothing is downloaded. Where CLOISTER_RELEASE_KEY names an Ed25519 private key
-// (PEM), its public half goes into the package, and what describes the release is signed: see docs/deploying.md.
+// (PEM), its public half goes into the package, and what describes the release is signed. Where CLOISTER_VC_REDIST names
+// Microsoft's vc_redist.x64.exe, the Windows installer brings it. See docs/deploying.md.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { isBuildFresh } from '../src-main/start/freshness.ts';
 import { distFolder, rootFolder } from './configs.ts';
 import { publicKeyOf, readSigningKey, signReleases } from './sign-releases.ts';
@@ -29,6 +30,9 @@ function runtimeArguments(): readonly string[] {
   return [`-c.electronDist=${runtimeFolder}`, `-c.electronVersion=${version}`];
 }
 
+const redistributable = process.env['CLOISTER_VC_REDIST'];
+if (redistributable !== undefined && !(isAbsolute(redistributable) && existsSync(redistributable)))
+  throw new Error('CLOISTER_VC_REDIST must be the whole path of a file.');
 const key = keyPath === '' ? null : readSigningKey(keyPath);
 if (!isBuildFresh(rootFolder)) runNode(join(import.meta.dirname, 'build.ts'), []);
 const packedKey = join(distFolder, 'release-key.pem');

@@ -1,6 +1,8 @@
 // The one door of the enclave process: messages from and to the process that started it, over Electron's parent port or a
 // Node child's channel. It carries JSON values and knows nothing of calls.
 
+import { packedMark, packMessage, unpackMessage } from './packed-messages.ts';
+
 export type EnclavePort = {
   send(message: unknown): void;
   onMessage(listener: (message: unknown) => void): void;
@@ -28,12 +30,14 @@ export function openParentPort(): EnclavePort | null {
   const parentPort: unknown = Reflect.get(process, 'parentPort');
   if (isParentPort(parentPort)) return utilityPort(parentPort);
   if (process.send === undefined || !process.connected) return null;
+  const isPacked = packedMark in process.env;
   return {
     send: (message) => {
       // A parent that is going away is told of by `disconnect`.
-      if (process.connected) process.send?.(message, undefined, undefined, () => undefined);
+      if (process.connected)
+        process.send?.(isPacked ? packMessage(message) : message, undefined, undefined, () => undefined);
     },
-    onMessage: (listener) => process.on('message', listener),
+    onMessage: (listener) => process.on('message', (message) => listener(isPacked ? unpackMessage(message) : message)),
     onClose: (listener) => process.on('disconnect', listener),
   };
 }

@@ -12,6 +12,7 @@ import { electronFork } from '../../src-enclave/host/electron-fork.ts';
 import { readServer } from '../../src-enclave/host/checkup/server-checks.ts';
 import { updateSourceSchema } from '../contract/settings.ts';
 import { reportOnInstallation } from '../services/installation-report.ts';
+import { appFork } from './app-fork.ts';
 import { platformUpdater } from './platform-updater.ts';
 import { proxyOf, systemFetch } from './system-network.ts';
 
@@ -74,7 +75,7 @@ export async function runCheck(args: readonly string[], root: string): Promise<v
     await app.whenReady();
     const report = await reportOnInstallation({
       shell: {
-        fork: electronFork(utilityProcess),
+        fork: appFork(electronFork(utilityProcess)),
         enclaveModule: join(import.meta.dirname, 'enclave.js'),
         proxyOf,
         fetch: systemFetch(),

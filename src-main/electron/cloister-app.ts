@@ -9,6 +9,7 @@ import { electronFork } from '../../src-enclave/host/electron-fork.ts';
 import type { MenuAction } from '../contract/menu.ts';
 import { settingsSchema, type Settings } from '../contract/settings.ts';
 import { openAppServices, type AppServices } from '../services/app-services.ts';
+import { appFork } from './app-fork.ts';
 import { decideAnswer, decideClose, type CloseAction, type CloseReason } from './closing.ts';
 import { electronShell } from './electron-shell.ts';
 import { platformUpdater } from './platform-updater.ts';
@@ -84,7 +85,7 @@ export class CloisterApp {
 
   #shell() {
     return electronShell({
-      fork: electronFork(utilityProcess, watchMemoryDeaths(app)),
+      fork: appFork(electronFork(utilityProcess, watchMemoryDeaths(app))),
       enclaveModule: join(import.meta.dirname, 'enclave.js'),
       hospitalModule: join(import.meta.dirname, 'hospital.js'),
       acceleratorModule: join(import.meta.dirname, 'accelerator.js'),

@@ -1,6 +1,7 @@
 // The updater of this installation: which of electron-updater's it is, and whether it can work here.
 
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { app } from 'electron';
 import { AppImageUpdater, MacUpdater, NsisUpdater, type AppUpdater } from 'electron-updater';
 import type { Updater } from '../services/updates/updater.ts';
@@ -21,7 +22,8 @@ function updaterOf(platform: string): AppUpdater {
 function isForAllUsers(platform: string): boolean {
   switch (platform) {
     case 'win32':
-      return process.execPath.startsWith(process.env['ProgramFiles'] ?? 'C:\\Program Files');
+      // The installer's mark (build/installer.nsh): it may be told any folder.
+      return existsSync(join(dirname(process.execPath), 'for-all-users'));
     case 'linux':
       // An AppImage is a file of the person's, and says where it is; a deb or an rpm is the system's.
       return process.env['APPIMAGE'] === undefined;

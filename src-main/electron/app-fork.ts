@@ -1,0 +1,22 @@
+// How the app starts its processes: as utility processes, but those that hold records in the enclave's own program, where the
+// package has one (docs/decisions/0021-the-enclave-is-a-program-of-its-own-on-windows.md).
+
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { enclaveProgram } from '../../src-enclave/base/enclave-program.ts';
+import type { Fork } from '../../src-enclave/host/enclave-process.ts';
+import { programFork } from '../../src-enclave/host/node-fork.ts';
+
+const holdingRecords: ReadonlySet<string> = new Set(['enclave.js', 'hospital.js']);
+
+export function appFork(utilityFork: Fork, appProgram = process.execPath): Fork {
+  const program = join(dirname(appProgram), enclaveProgram);
+  if (!existsSync(program)) return utilityFork;
+  const ownFork = programFork(program);
+  return (options) => {
+    if (!holdingRecords.has(basename(options.modulePath))) return utilityFork(options);
+    // Node reads no archive.
+    const modulePath = options.modulePath.replace(/app\.asar(?=[\\/]dist[\\/][^\\/]+$)/, 'app.asar.unpacked');
+    return ownFork({ ...options, modulePath });
+  };
+}

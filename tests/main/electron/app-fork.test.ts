@@ -1,0 +1,54 @@
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { enclaveProgram } from '../../../src-enclave/base/enclave-program.ts';
+import type { Fork } from '../../../src-enclave/host/enclave-process.ts';
+import { appFork } from '../../../src-main/electron/app-fork.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const utilityFork: Fork = () => {
+  throw new RangeError('a utility process');
+};
+const options = { args: [], environment: {}, name: 'Cloister', onOutput: () => {} };
+const portModule = new URL('../../../src-enclave/base/enclave-port.ts', import.meta.url).href;
+
+function installation(): { readonly fork: Fork; readonly packed: (name: string) => string } {
+  const folder = temporaryFolder();
+  symlinkSync(process.execPath, join(folder, enclaveProgram));
+  mkdirSync(join(folder, 'app.asar.unpacked/dist'), { recursive: true });
+  const echo = `import('${portModule}').then(({ openParentPort }) => {
+    const port = openParentPort();
+    port.onMessage((message) => port.send({ message, program: process.argv0 }));
+  });`;
+  writeFileSync(join(folder, 'app.asar.unpacked/dist/hospital.js'), echo);
+  return {
+    fork: appFork(utilityFork, join(folder, 'cloister.exe')),
+    packed: (name) => join(folder, 'app.asar/dist', name),
+  };
+}
+
+it('what holds records runs in the enclave’s own program, and its messages arrive as they were', async () => {
+  const { fork, packed } = installation();
+  const message = {
+    zebra: [Number.NaN, -Infinity, 0.1, 2 ** 60],
+    a: new Uint8Array([0, 255]),
+    none: undefined,
+    ü: '血',
+  };
+  const child = fork({ ...options, modulePath: packed('hospital.js') });
+  const answer = new Promise((resolve) => child.onMessage(resolve));
+  child.send(message);
+  const arrived = await answer.finally(() => child.kill());
+  expect(arrived).toStrictEqual({ message, program: expect.stringContaining(enclaveProgram) });
+  expect(JSON.stringify(arrived)).toContain(JSON.stringify(message));
+});
+
+it('all others are utility processes, and all where there is no such program', () => {
+  const { fork, packed } = installation();
+  expect(() => fork({ ...options, modulePath: packed('accelerator.js') })).toThrow('a utility process');
+  expect(appFork(utilityFork, join(temporaryFolder(), 'cloister'))).toBe(utilityFork);
+});
+
+it('the installer’s rule names that program', () => {
+  expect(readFileSync('build/installer.nsh', 'utf8')).toContain(`program="$INSTDIR\\${enclaveProgram}"`);
+});
