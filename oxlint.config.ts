@@ -16,7 +16,7 @@ const floors: readonly (readonly string[])[] = [
   ['server', 'flower'],
   ['host', 'report'],
   ['runs'],
-  ['studies', 'bench', 'export'],
+  ['studies', 'bench', 'export', 'image'],
   ['simulation'],
   ['cli', 'client'],
 ];

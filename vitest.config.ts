@@ -57,7 +57,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/**/*.test.ts'],
-          exclude: ['tests/golden/**', 'tests/e2e/**', ...wholeStudies],
+          exclude: ['tests/golden/**', 'tests/e2e/**', 'tests/image/emulated-study.test.ts', ...wholeStudies],
           ...patient,
           ...shared,
         },
@@ -74,6 +74,7 @@ export default defineConfig({
             'tests/data/readers/documents/any-markup.test.ts',
             'tests/engine/wasm/kernels.test.ts',
             'tests/federation/frames.test.ts',
+            'tests/image/emulated-study.test.ts',
             'tests/ledger/crash.test.ts',
             'tests/ledger/killed-writer.test.ts',
             'tests/ledger/tampering.test.ts',

@@ -8,7 +8,7 @@ import type { Binding } from './context.ts';
 import type { FileKind } from './evidence-file.ts';
 
 /** 32 bytes for kinds that hold no more. */
-function shortReportData(reportData: Uint8Array): Uint8Array {
+export function shortReportData(reportData: Uint8Array): Uint8Array {
   return new Uint8Array(createHash('sha256').update(reportData).digest());
 }
 

@@ -1,7 +1,7 @@
 // What a hospital accepts, as a file: JSON with signatures over its canonical form (sorted keys, no white space) by k of n
 // trusted keys (Ed25519), with a version that never goes back and dates between which it holds.
 
-import { createPublicKey, verify as verifySignature, type KeyObject } from 'node:crypto';
+import { createPublicKey, sign, verify as verifySignature, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
 import { canonicalJson, sha256Hex } from '../base/digest.ts';
 import type { Release } from '../base/release.ts';
@@ -17,7 +17,7 @@ const registers = (index: RegExp) =>
   z.record(z.string().regex(index), hexList).refine((lists) => Object.keys(lists).length > 0, 'must name a register');
 const svn = z.int().min(0).max(255);
 
-const acceptSchema = z.strictObject({
+export const acceptSchema = z.strictObject({
   allowSimulated: z.boolean().optional(),
   allowDebug: z.boolean().optional(),
   allowTcbStatus: z.array(z.string().max(64)).max(16).optional(),
@@ -137,6 +137,15 @@ export function policyBytes(policy: PolicyBody): Uint8Array {
   return new Uint8Array(Buffer.from(canonicalJson(policy), 'utf8'));
 }
 
+/** The text of its file. @param signers Ed25519 private keys. @throws ZodError for what no policy file holds. */
+export function signedPolicy(policy: PolicyBody, signers: readonly KeyObject[]): string {
+  const signatures = signers.map((key) => ({
+    key: keyIdOf(createPublicKey(key)),
+    value: sign(null, policyBytes(policy), key).toString('base64'),
+  }));
+  return `${JSON.stringify(fileSchema.parse({ schema: 1, policy, signatures }), null, 2)}\n`;
+}
+
 function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
   try {
     if (bytes.length > largestFileBytes) throw new RangeError('a policy is far smaller');
@@ -150,6 +159,12 @@ function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
 export function describePolicy(bytes: Uint8Array): Omit<AcceptedPolicy, 'signers'> {
   const { name, version, accept, validUntil } = readPolicyFile(bytes).policy;
   return { name, version, policy: withoutUndefined(accept), validUntilMs: Date.parse(validUntil) };
+}
+
+/** What a server accepts of hospitals; null where the policy does not say. @throws PolicyFileError. */
+export function hospitalRules(bytes: Uint8Array): Policy | null {
+  const { hospitals } = readPolicyFile(bytes).policy;
+  return hospitals === undefined ? null : withoutUndefined(hospitals);
 }
 
 export type AcceptedSoftware = {

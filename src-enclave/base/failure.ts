@@ -34,6 +34,7 @@ export const failureCodes = [
   'identifiers-refused',
   'import-missing',
   'invitation-expired',
+  'machine-refused',
   'invitation-invalid',
   'label-unknown',
   'library-missing',

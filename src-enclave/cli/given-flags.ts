@@ -22,6 +22,9 @@ export function neededText(given: GivenFlags, name: string): string {
   throw new Failure('option-invalid', `${flagOf(name)} is needed.`);
 }
 
+/** Of a flag that takes several values. */
+export const textList = (given: GivenFlags, name: string): readonly string[] => [given[name] ?? []].flat().map(String);
+
 /** Null when it was not given. @throws Failure option-invalid. */
 export function wholeNumber(given: GivenFlags, name: string, most = Number.MAX_SAFE_INTEGER): number | null {
   const text = optionalText(given, name);

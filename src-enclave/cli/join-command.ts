@@ -24,6 +24,7 @@ import { compareAlone, describeCompared } from './compare-alone.ts';
 import { describeMetrics } from './describe-event.ts';
 import { describeLeft } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
+import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './take-part.ts';
 import { optionalText, readOr } from './given-flags.ts';
 import { parseTrainOptions } from './parse-options.ts';
@@ -214,6 +215,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const { termsHash } = checked;
   const { hospital } = checked.invitation;
   const approved = await approve(checked, asked);
+  const evidence = given['alone'] === true ? {} : await hospitalEvidence(terms, given);
   const { task, labels, split } = terms.recipe;
   const ownFlags = Object.fromEntries(
     [...fileChoiceNames, ...placeFlags].flatMap((name) => (given[name] === undefined ? [] : [[name, given[name]]])),
@@ -296,6 +298,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       permit,
       study: terms.id,
       ...(masks === null ? {} : { shielding: { masks, threads, named: options.accelerator } }),
+      ...evidence,
       onEvent: show,
       onBytes: (sent, received) => {
         up += sent;

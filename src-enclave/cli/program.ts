@@ -47,6 +47,7 @@ import type { PadRequest } from './pad-commands.ts';
 import { dataCommands } from './data-program.ts';
 import type { Asked } from './asked.ts';
 import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';
+import { imageCommands } from './image-flags.ts';
 import { reportError } from './report-error.ts';
 import { studyCommands } from './study-program.ts';
 import { thresholdExamples, thresholdFlags } from './threshold-flags.ts';
@@ -273,6 +274,7 @@ const commands: readonly CommandText[] = [
     examples: verifyExamples,
     run: async (asked, file = '') => await (await import('./verify-command.ts')).verifyEvidence(file, asked),
   },
+  ...imageCommands,
   {
     name: 'pad',
     summary: 'make, split, describe and burn pad books',

@@ -4,12 +4,12 @@ import { pino } from 'pino';
 import { Failure } from '../base/failure.ts';
 import { formatHostPort, type HostPort } from '../base/host-port.ts';
 import { usualThreads } from '../protocol/options/run-options.ts';
-import { defaultTsmFolder } from '../server/evidence/provider.ts';
 import { listeningAddress, serveStudy } from '../server/serve-study.ts';
 import { logLevels } from '../server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../server/study-files.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import type { Asked, GivenFlags } from './asked.ts';
+import { providerOptionsOf } from './evidence-flags.ts';
 import { neededAddress, neededText, optionalText } from './given-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
@@ -34,7 +34,6 @@ export async function serve(file: string | null, { given, context, tell, print }
   if ((cert === null) !== (key === null))
     throw new Failure('option-invalid', '--tls-cert and --tls-key belong together. Give both or neither.');
   const logger = pino({ base: { product: 'cloister' }, timestamp: pino.stdTimeFunctions.isoTime }, context.stderr);
-  const collateral = given['collateral'];
   await keepAwake();
   const serving = await serveStudy({
     files,
@@ -42,11 +41,7 @@ export async function serve(file: string | null, { given, context, tell, print }
     state: optionalText(given, 'state') ?? (file === null ? neededText(given, 'state') : `${files.terms.id}-server`),
     evidence:
       optionalText(given, 'evidence') ?? (files.terms.isSimulated ? 'simulated' : neededText(given, 'evidence')),
-    provider: {
-      tsmFolder: defaultTsmFolder,
-      collateralFiles: Array.isArray(collateral) ? collateral.map(String) : [],
-      nsmHelper: optionalText(given, 'nsmHelper'),
-    },
+    provider: providerOptionsOf(given),
     address: addressOf(given, files),
     metricsAddress: optionalText(given, 'metrics') === null ? null : neededAddress(given, 'metrics'),
     tls: cert === null || key === null ? null : { cert, key },

@@ -92,6 +92,7 @@ export async function choicesOf(flags: GivenFlags, context: Machine): Promise<St
     isSimulated: chosen.simulated,
     hospitals,
     ...(chosen.closed || cut !== null ? {} : { mayAddHospitals: true as const }),
+    ...(chosen.attestedHospitals && { attestsHospitals: true }),
     minimumHospitals: minimumOf(chosen, aggregation, hospitals.length),
     rounds,
     ...(together === 'steps' && {

@@ -34,8 +34,9 @@ type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonl
 /** Null: invitations come later. */
 function placeFlags(
   given: GivenFlags,
-  { isSimulated, flower }: Pick<StudyTerms, 'isSimulated' | 'flower'>,
+  terms: Pick<StudyTerms, 'isSimulated' | 'flower' | 'attestsHospitals'>,
 ): Place | null {
+  const { isSimulated, flower } = terms;
   const server = optionalText(given, 'server');
   if (server === null) return null;
   const days = wholeNumber(given, 'days') ?? 14;
@@ -44,7 +45,7 @@ function placeFlags(
   if (named === null && !isSimulated)
     throw new Failure('option-invalid', '--policy is needed with --server: what evidence of the server is accepted.');
   const policy = named === null ? trialPolicy(new Date()) : readPolicy(named);
-  expectUsable({ isSimulated }, server, policy);
+  expectUsable(terms, server, policy);
   return { server, policy, days };
 }
 

@@ -11,6 +11,7 @@ import {
   flagsOf,
   passphraseFlag,
 } from './flags.ts';
+import { tpmFlag } from './image-flags.ts';
 import { dataHeading, registeredHeading } from '../protocol/options/commands.ts';
 import {
   computeOptions,
@@ -23,6 +24,8 @@ import {
 
 const studyFlag: Flag = ['--study <dir>', 'the folder of the study, or its study.json'];
 const policyFlag: Flag = ['--policy <file>', 'attestation policy that hospitals go by'];
+
+const collateralFlag: Flag = ['--collateral <file...>', 'what the maker says of this machine, sent with its evidence'];
 
 export const inviteFlags: readonly FlagGroup[] = [
   [
@@ -45,8 +48,9 @@ export const serveFlags: readonly FlagGroup[] = [
     policyFlag,
     ['--listen <host:port>', 'where hospitals connect'],
     ['--state <dir>', 'what must survive a restart; made if it is not there'],
-    ['--evidence <provider>', 'tsm (SEV-SNP, TDX), nsm (AWS Nitro) or simulated'],
-    ['--collateral <file...>', 'what the maker says of this machine, sent with its evidence'],
+    ['--evidence <provider>', 'tsm (SEV-SNP, TDX), tpm, nsm (AWS Nitro) or simulated'],
+    collateralFlag,
+    tpmFlag,
     ['--nsm-helper <file>', 'the program that speaks to /dev/nsm'],
     ['--pads <dir>', 'folder with one side of a pad book for each hospital, by its name'],
     ['--tls-cert <file>', 'TLS certificate', 'no TLS: a proxy in front may have it'],
@@ -83,6 +87,12 @@ export const joinFlags: readonly FlagGroup[] = [
     ['--reattest <minutes>', 'how often the server must prove itself again', '30'],
     threadsFlag,
     ...flagsOf({ weights: computeOptions.weights, engine: computeOptions.engine, ...shieldingOptions }),
+  ],
+  [
+    'Where the terms ask hospitals for evidence:',
+    ['--evidence <provider>', 'tpm, or tsm (SEV-SNP, TDX)'],
+    collateralFlag,
+    tpmFlag,
   ],
   [
     'Once the study is over:',

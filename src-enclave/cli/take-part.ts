@@ -18,7 +18,7 @@ import { keepAwake } from './keep-awake.ts';
 
 type Shielding = Omit<AcceleratorChoice, 'of'>;
 
-export type TakePartOptions = Pick<HospitalProcessOptions, 'job' | 'onBytes' | 'onAnswer'> & {
+export type TakePartOptions = Pick<HospitalProcessOptions, 'job' | 'onBytes' | 'onAnswer' | 'makeEvidence'> & {
   /** `atMs`: of an earlier start where it is before this one. */
   readonly onEvent: (event: HospitalEvent, atMs: number) => void;
   /** Null: the rows are of a file. */

@@ -64,6 +64,8 @@ export type HospitalProcessOptions = {
   readonly data?: DataKeeper;
   /** Computes for the process what it asks for; engine/remote/engine-lender.ts does. */
   readonly compute?: (request: unknown) => Promise<unknown>;
+  /** Evidence of this machine, where the terms ask for it. */
+  readonly makeEvidence?: (reportData: Uint8Array) => Promise<Uint8Array>;
   readonly onConnect?: () => void;
   /** Bytes of sealed messages, to and from the server; `use` is the enclave's word for those that leave. */
   readonly onBytes?: (up: number, down: number, use: SealedClass | null) => void;
@@ -193,6 +195,15 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       case 'close':
         relays.get(message.link)?.close();
         return;
+      case 'evidence-wanted': {
+        const { link, reportData } = message;
+        const bytes = await options
+          .makeEvidence?.(reportData)
+          .catch((error: unknown) => onOutput(asError(error).message));
+        if (bytes !== undefined) return post({ kind: 'evidence', link, bytes });
+        post({ kind: 'closed', link, code: 'no-evidence', message: '' });
+        return relays.get(link)?.close();
+      }
       case 'turn-wanted':
         endTurn = (await options.turns?.take()) ?? (() => {});
         if (isGone) return endTurn();

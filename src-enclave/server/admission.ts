@@ -9,6 +9,7 @@ import { ChannelError } from '../channel/errors.ts';
 import { enrolmentSecretOf, officeSecretOf } from '../channel/invitation.ts';
 import { officeClaimSchema } from '../protocol/study/office.ts';
 import { claimSchema, type StudyTerms } from '../protocol/study/study.ts';
+import { expectAttestedHospital } from './hospital-evidence.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { parseJsonBytes } from '../base/json.ts';
 
@@ -43,8 +44,8 @@ export class Admission {
     this.#closed = options.database.closedPlaces();
   }
 
-  /** @throws ChannelError message-malformed, evidence-forged; Failure enrolment-refused, invitation-expired. */
-  check(evidence: Uint8Array, reportData: Uint8Array): Admitted {
+  /** @throws ChannelError message-malformed, evidence-forged; Failure enrolment-refused, invitation-expired, machine-refused. */
+  check(evidence: Uint8Array, reportData: Uint8Array, policyBytes: Uint8Array): Admitted {
     const { terms, studySecret, clock, officeKey } = this.#options;
     const claim = readClaim(evidence);
     const deviceKey = verifyDeviceEvidence(new Uint8Array(Buffer.from(claim.device, 'base64')), reportData);
@@ -72,6 +73,7 @@ export class Admission {
         'invitation-expired',
         'The invitation expired before it was used. Ask the study office for a new one.',
       );
+    if (terms.attestsHospitals) expectAttestedHospital(claim.machine, reportData, policyBytes, clock.now());
     const enrolmentSecret = enrolmentSecretOf(studySecret, claim);
     return { hospital: claim.hospital, deviceKey, enrolmentSecret, process: claim.process ?? null };
   }

@@ -4,6 +4,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { WebSocketServer, type WebSocket } from 'ws';
+import { AttestationError } from '../attestation/errors.ts';
 import { Failure } from '../base/failure.ts';
 import { ChannelError } from '../channel/errors.ts';
 import { createMetrics, type ServerMetrics } from './metrics.ts';
@@ -104,7 +105,8 @@ export async function listen(options: ListenOptions): Promise<Listening> {
       metrics.onEnd(code);
       const isOrdinary = code === 'transport-closed' || code === 'session-closed';
       // That it cannot save is said once, and not for each hospital that waits.
-      if (!isOrdinary && code !== server.trouble?.code) log('connection-refused', { code, hospital });
+      const why = error instanceof Failure && error.cause instanceof AttestationError && { reason: error.cause.code };
+      if (!isOrdinary && code !== server.trouble?.code) log('connection-refused', { code, hospital, ...why });
       if (socket.readyState === socket.OPEN) socket.close(refusedCode, code);
     }
   };

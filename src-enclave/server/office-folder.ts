@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { approvesSoftware } from '../attestation/context.ts';
+import { hospitalRules } from '../attestation/policy-file.ts';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure, orFail } from '../base/failure.ts';
 import { devicePublicBytes } from '../channel/device-evidence.ts';
@@ -76,7 +77,11 @@ export function trialPolicy(now: Date): string {
 }
 
 /** @throws Failure option-invalid for an address, policy-refused for a policy, that every hospital would refuse. */
-export function expectUsable({ isSimulated }: Pick<StudyTerms, 'isSimulated'>, server: string, policy: string): void {
+export function expectUsable(
+  { isSimulated, attestsHospitals }: Pick<StudyTerms, 'isSimulated' | 'attestsHospitals'>,
+  server: string,
+  policy: string,
+): void {
   if (!isServerAddress(server))
     throw new Failure(
       'option-invalid',
@@ -87,6 +92,11 @@ export function expectUsable({ isSimulated }: Pick<StudyTerms, 'isSimulated'>, s
     throw new Failure(
       'policy-refused',
       'This policy has expired, so every hospital would refuse it. Give a newer one.',
+    );
+  if (attestsHospitals && !approvesSoftware(hospitalRules(Buffer.from(policy)) ?? {}))
+    throw new Failure(
+      'policy-refused',
+      'This policy lists no software that hospitals may run, so the server would admit none. Make it with cloister policy --hospital-tpm-key.',
     );
   if (isSimulated || approvesSoftware(accepted)) return;
   throw new Failure(

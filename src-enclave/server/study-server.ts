@@ -195,7 +195,7 @@ export class StudyServer {
         otherPolicyIds: [officePolicyId],
         makeEvidence,
         verifyPeer: async (evidence, reportData) => {
-          const peer = this.#admission.check(evidence, reportData);
+          const peer = this.#admission.check(evidence, reportData, this.#policy.bytes);
           if (peer.hospital === null) return peer;
           onNamed(peer.hospital);
           await this.#saving.expectAble();

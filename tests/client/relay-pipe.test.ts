@@ -25,3 +25,17 @@ it('leaves a server that sends without end while nobody reads', async () => {
   tell({ kind: 'arrived', link: 0, bytes });
   expect(posted.map(({ kind }) => kind)).toEqual(['connect', 'close']);
 });
+
+it('has the relay make evidence of the machine, and says so where it has none', async () => {
+  let tell: (message: unknown) => void = () => undefined;
+  const port = new RelayPort({ post: () => undefined, onMessage: (listener) => (tell = listener) });
+  const connecting = port.connect('ws://memory:1', new AbortController().signal);
+  tell({ kind: 'opened', link: 0, clockSkewMs: null });
+  const { prove } = await connecting;
+  const proving = prove?.(new Uint8Array(64));
+  tell({ kind: 'evidence', link: 0, bytes: Uint8Array.of(7) });
+  expect(await proving).toEqual(Uint8Array.of(7));
+  const failing = prove?.(new Uint8Array(64));
+  tell({ kind: 'closed', link: 0, code: 'no-evidence', message: '' });
+  await expect(failing).rejects.toMatchObject({ code: 'machine-refused' });
+});

@@ -21,16 +21,13 @@ import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } fr
 import type { Transport } from '../../channel/transport.ts';
 import type { Conversation, ParticipantEvent } from '../../federation/participant.ts';
 import { waitNoteSchema, type InvitationBody, type ProgressNote, type WaitNote } from '../../protocol/study/study.ts';
-import { isOfNetwork } from './relay-pipe.ts';
+import { isOfNetwork, type Connected } from './relay-pipe.ts';
 import { serverCheck, ServerRefused, type SeenEvidence } from './server-check.ts';
 
 const firstRetryMs = 500;
 const longestRetryMs = 30_000;
 
-export type Connect = (
-  server: string,
-  signal: AbortSignal,
-) => Promise<{ readonly pipe: Transport; readonly clockSkewMs: number | null }>;
+export type Connect = (server: string, signal: AbortSignal) => Promise<Connected>;
 
 export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly invitation: InvitationBody;
@@ -94,6 +91,7 @@ const unproved = new Set<string>([
   'folder-copied',
   'invitation-expired',
   'key-exchange-invalid',
+  'machine-refused',
   'message-malformed',
   'message-too-large',
   'message-unexpected',
@@ -199,13 +197,14 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     const policy = this.#policy;
     const check = serverCheck({ ...invitation, policy }, lastPolicyVersion, clock, onChecked);
     const enrolmentSecret = new Uint8Array(Buffer.from(invitation.enrolmentSecret, 'base64'));
-    const { pipe, clockSkewMs } = await connect(invitation.server, signal);
+    const { pipe, clockSkewMs, prove } = await connect(invitation.server, signal);
     let pad: PadBook | null = null;
     try {
       const handshake = new ClientHandshake<Proved>(
         {
           policyId: policyIdOf(Buffer.from(policy, 'utf8')),
-          makeEvidence: async (reportData) => this.#claim(reportData),
+          makeEvidence: async (reportData) =>
+            this.#claim(reportData, invitation.terms.attestsHospitals && (await prove?.(reportData))),
           verifyPeer: async (evidence, reportData) => await check(evidence, reportData, clockSkewMs),
           enrolmentSecret,
         },
@@ -303,7 +302,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     }
   }
 
-  #claim(reportData: Uint8Array): Uint8Array {
+  #claim(reportData: Uint8Array, machine: Uint8Array | undefined): Uint8Array {
     const { invitation, device } = this.#options;
     const evidence = makeDeviceEvidence(device.privateKey, device.publicKey, reportData);
     const claim = {
@@ -316,6 +315,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       device: Buffer.from(evidence).toString('base64'),
       // A server of an earlier version takes nothing that it does not know.
       ...(this.#suite === 1 ? {} : { process: this.#process }),
+      ...(machine && { machine: Buffer.from(machine).toString('utf8') }),
     };
     return new Uint8Array(Buffer.from(JSON.stringify(claim)));
   }

@@ -69,6 +69,7 @@ relay.onOther((message) => {
     case 'opened':
     case 'arrived':
     case 'sent':
+    case 'evidence':
     case 'closed':
   }
 });

@@ -37,6 +37,14 @@ const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
     'enrolment-refused',
     'The server says that this place is taken by another computer, or is none of this study. Ask the study office.',
   ],
+  'machine-refused': [
+    'machine-refused',
+    'The server says that this machine has not proved to run accepted software. It must run the image that the policy names, and the office must have enrolled it.',
+  ],
+  'no-evidence': [
+    'machine-refused',
+    'This study admits only hospitals whose machine proves what it runs, and this one gave no evidence. Use the measured image, or ask the study office to free this place.',
+  ],
   'finished-invalid': [
     'enrolment-refused',
     'The server says that the secret of this invitation is not the one it expects: it runs another study, perhaps one of the same title. Ask the study office for a new invitation.',
@@ -71,11 +79,19 @@ export const isOfNetwork = ({ code }: Failure): boolean => ofNetwork.includes(co
 /** More than the largest message, which a busy process takes late. Whoever sends beyond it only wants to fill the memory. */
 const mostWaitingBytes = 1 << 30;
 
+export type Connected = {
+  readonly pipe: Transport;
+  readonly clockSkewMs: number | null;
+  /** Evidence of this machine, which the relay makes. @throws Failure machine-refused. */
+  readonly prove?: (reportData: Uint8Array) => Promise<Uint8Array>;
+};
+
 type Link = {
   readonly arrivals: Arrivals<Uint8Array>;
   waitingBytes: number;
   /** Those that the relay has not taken yet. */
   readonly sends: Map<number, () => void>;
+  readonly evidence: Arrivals<Uint8Array>;
   readonly onOpen: (clockSkewMs: number | null) => void;
   readonly onEnd: (fault: Failure) => void;
   fault: Failure | null;
@@ -107,14 +123,12 @@ export class RelayPort {
   }
 
   /** @throws Failure server-unreachable, proxy-login and what the server said; the signal's reason. */
-  async connect(
-    server: string,
-    signal: AbortSignal,
-  ): Promise<{ readonly pipe: Transport; readonly clockSkewMs: number | null }> {
+  async connect(server: string, signal: AbortSignal): Promise<Connected> {
     signal.throwIfAborted();
     const id = this.#next++;
     const opened = new Promise<number | null>((onOpen, onEnd) => {
-      this.#links.set(id, { arrivals: new Arrivals(), waitingBytes: 0, sends: new Map(), onOpen, onEnd, fault: null });
+      const [arrivals, evidence] = [new Arrivals<Uint8Array>(), new Arrivals<Uint8Array>()];
+      this.#links.set(id, { arrivals, evidence, waitingBytes: 0, sends: new Map(), onOpen, onEnd, fault: null });
     });
     const link = expectDefined(this.#links.get(id), 'link');
     const stop = (): void => this.#close(id);
@@ -143,7 +157,11 @@ export class RelayPort {
         this.#close(id);
       },
     };
-    return { pipe, clockSkewMs };
+    const prove = async (reportData: Uint8Array): Promise<Uint8Array> => {
+      this.#end.post({ kind: 'evidence-wanted', link: id, reportData });
+      return await link.evidence.next(signal);
+    };
+    return { pipe, clockSkewMs, prove };
   }
 
   #expectOpen({ fault }: Link): void {
@@ -163,6 +181,7 @@ export class RelayPort {
     link.fault = fault;
     for (const resolve of link.sends.values()) resolve();
     link.arrivals.end(fault);
+    link.evidence.end(fault);
     link.onEnd(fault);
   }
 
@@ -181,6 +200,9 @@ export class RelayPort {
         link.waitingBytes += message.bytes.length;
         if (link.waitingBytes > mostWaitingBytes) return this.#close(message.link);
         link.arrivals.push(message.bytes);
+        return;
+      case 'evidence':
+        link.evidence.push(message.bytes);
         return;
       case 'sent':
         link.sends.get(message.sequence)?.();

@@ -116,6 +116,8 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       });
       const checked = readInvitation(bytes);
       const { terms, hospital } = checked.invitation;
+      if (terms.attestsHospitals)
+        throw new Failure('machine-refused', 'This study admits only hospitals that run the measured image.');
       const id = `${terms.id}-${hospital}-${checked.termsHash.slice(0, 8)}`;
       const folder = new StudyFolder(dataRoot, id);
       try {

@@ -67,6 +67,12 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
         (choices.dora || choices.projection || (choices.spf ?? null) !== null) &&
         'does not go with --dora, --projection and --spf: its app saves what is trained as it is, and PEFT could not load that',
     ],
+    [
+      'attestedHospitals',
+      choices.attestedHospitals === true &&
+        (isSplit || choices.simulated === true || (choices.flower ?? null) !== null) &&
+        'does not go with --simulated, --cut and --flower',
+    ],
     ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
     [
       'batch',

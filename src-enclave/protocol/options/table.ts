@@ -253,6 +253,7 @@ export const studyOptions = {
     otherwise: 'a day for a round, 10 minutes for a step, 3 days for the first',
   }),
   closed: toggle('the office cannot add hospitals later'),
+  attestedHospitals: toggle('admit only hospitals that run the measured image (docs/server.md)'),
   channel: choice('<mode>', ['keystream', 'pad'], 'keystream, or pad for one-time pads', { default: 'keystream' }),
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 of the built-in one' }),
   simulated: toggle('the server proves nothing: for trying out'),

@@ -136,6 +136,7 @@ export const toEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('arrived'), link: z.int(), bytes: bytesSchema }),
   z.object({ kind: z.literal('sent'), link: z.int(), sequence: z.int() }),
   z.object({ kind: z.literal('closed'), link: z.int(), code: z.string(), message: z.string() }),
+  z.object({ kind: z.literal('evidence'), link: z.int(), bytes: bytesSchema }),
   /** What to do, once, at the start. */
   z.object({ kind: z.literal('begin'), job: z.unknown() }),
   z.object({ kind: z.literal('check-server') }),
@@ -178,6 +179,8 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
     use: z.enum(sealedClasses),
   }),
   z.object({ kind: z.literal('close'), link: z.int() }),
+  /** Of this machine, for the handshake on that link: a confined process reaches no TPM. */
+  z.object({ kind: z.literal('evidence-wanted'), link: z.int(), reportData: bytesSchema }),
   z.object({ kind: z.literal('turn-wanted') }),
   z.object({ kind: z.literal('turn-over') }),
   /** Of a registered dataset: asked once at the start, and before each round. One question at a time. */

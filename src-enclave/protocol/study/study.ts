@@ -108,6 +108,8 @@ export const termsSchema = z
     hospitals: z.array(nameInStudySchema).min(1).max(10_000),
     /** The study office can invite others as well. Absent in studies that are closed to them. */
     mayAddHospitals: z.literal(true).optional(),
+    /** The server admits only hospitals whose machine proves what it runs, by the policy's `hospitals`. */
+    attestsHospitals: z.literal(true).optional(),
     /** Hospitals train together step by step. Absent: each by itself, and they meet at the end of a round. */
     steps: stepsSchema.optional(),
     /** A round that ends at its deadline needs at least so many contributions. */
@@ -143,6 +145,11 @@ export const termsSchema = z
     ({ steps, recipe, aggregation }) =>
       steps === undefined || recipe.privacy === undefined || (recipe.dpSgd !== undefined && isSecure(aggregation)),
     'in steps, noise is shared under masks, by a schedule that is the same for all',
+  )
+  .refine(
+    ({ attestsHospitals, isSimulated, flower, recipe }) =>
+      !attestsHospitals || !(isSimulated || flower || recipe.split),
+    'hospitals are attested neither in a simulated or split study nor on Flower',
   )
   .refine(({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0, 'every round must have as many steps')
   .refine(
@@ -207,6 +214,8 @@ export const claimSchema = z.strictObject({
   device: base64Of(96),
   /** Drawn at the start of its process: two that live at once are two computers. Left out by earlier versions. */
   process: base64Of(16).optional(),
+  /** Of its machine, where the terms ask for it: a message of evidence, as a server's. */
+  machine: z.string().optional(),
 });
 export type HospitalClaim = z.infer<typeof claimSchema>;
 

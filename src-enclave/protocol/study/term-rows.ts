@@ -26,7 +26,14 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
   const rows: Rows = [
     ['office', terms.office],
     ['purpose', terms.purpose],
-    ['hospitals', clauses(hospitals, terms.mayAddHospitals && sentence('terms.mayAdd'))],
+    [
+      'hospitals',
+      clauses(
+        hospitals,
+        terms.mayAddHospitals && sentence('terms.mayAdd'),
+        terms.attestsHospitals && sentence('terms.attested'),
+      ),
+    ],
     ['model', sentence('terms.model', model)],
     ['labels', recipe.labels.length > 0 && sentence('terms.labels', { labels: recipe.labels })],
     ...labelMeanings(terms).map((said) => ['meaning', sentence('terms.meaning', said)] as const),

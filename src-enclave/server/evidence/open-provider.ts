@@ -4,8 +4,9 @@
 import { Failure } from '../../base/failure.ts';
 import { nsmProvider } from './nsm.ts';
 import { simulatedProvider } from './simulated.ts';
+import { tpmProvider } from './tpm.ts';
 import { tsmProvider } from './tsm.ts';
-import { providerNames, type EvidenceProvider, type ProviderOptions } from './provider.ts';
+import { defaultTpm, providerNames, type EvidenceProvider, type ProviderOptions } from './provider.ts';
 
 /**
  * Whoever connects has the server make evidence, before anything is known of him. Beyond these he is told to come again, as
@@ -39,6 +40,8 @@ async function providerOf(name: string, options: ProviderOptions): Promise<Evide
   switch (name) {
     case 'tsm':
       return await tsmProvider(options);
+    case 'tpm':
+      return await tpmProvider(options.tpm ?? defaultTpm);
     case 'nsm':
       return await nsmProvider(options);
     case 'simulated':

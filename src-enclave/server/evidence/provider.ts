@@ -13,11 +13,13 @@ export type EvidenceProvider = {
   readonly make: (reportData: Uint8Array, peerNonce?: Uint8Array) => Promise<EvidenceMessage>;
 };
 
-export const providerNames = ['tsm', 'nsm', 'simulated'] as const;
+export const providerNames = ['tsm', 'tpm', 'nsm', 'simulated'] as const;
 type ProviderName = (typeof providerNames)[number];
 
 export type ProviderOptions = {
   readonly tsmFolder: string;
+  /** Device or socket of the TPM; `defaultTpm` where it is absent. */
+  readonly tpm?: string;
   /** Files with what the maker says of this machine, read again for each evidence, so that they can be renewed. */
   readonly collateralFiles: readonly string[];
   /** The program that speaks to /dev/nsm; see docs/evidence-providers.md. */
@@ -26,4 +28,6 @@ export type ProviderOptions = {
   readonly simulatedMeasurement?: Uint8Array;
 };
 
+/** The kernel's resource manager: several programs can use the TPM through it. */
+export const defaultTpm = '/dev/tpmrm0';
 export const defaultTsmFolder = '/sys/kernel/config/tsm/report';

@@ -340,6 +340,10 @@ export const errors: Texts<typeof english> = {
     title: 'Diese Einladung ist abgelaufen, bevor sie verwendet wurde.',
     todo: 'Bitten Sie die Studienleitung um eine neue.',
   },
+  'machine-refused': {
+    title: 'Die App kann an dieser Studie nicht teilnehmen.',
+    todo: 'Zugelassen sind nur Krankenhäuser, die das nachprüfbare System-Image von Cloister ausführen. Geben Sie die Einladung an Ihre IT-Abteilung weiter.',
+  },
   'enrolment-refused': {
     title: 'Der Platz dieses Krankenhauses ist nicht frei.',
     todo: 'Verwenden Sie den Computer, der ihn belegt, oder bitten Sie die Studienleitung, ihn freizugeben.',

@@ -340,6 +340,10 @@ export const errors = defineTexts({
     title: 'This invitation expired before it was used.',
     todo: 'Ask the study office for a new one.',
   },
+  'machine-refused': {
+    title: 'The app cannot join this study.',
+    todo: 'It admits only hospitals that run Cloister’s measured image. Give the invitation to your IT department.',
+  },
   'enrolment-refused': {
     title: 'The place of this hospital is not free.',
     todo: 'Use the computer that took it, or ask the study office to free it.',

@@ -20,7 +20,7 @@ describe('a provider', () => {
     'called %j is refused, and the known ones named',
     async (name) => {
       await expect(openProvider(name, options)).rejects.toEqual(
-        refusal('option-invalid', /one of tsm, nsm, simulated/),
+        refusal('option-invalid', /one of tsm, tpm, nsm, simulated/),
       );
     },
   );

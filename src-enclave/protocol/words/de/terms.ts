@@ -26,6 +26,7 @@ export const terms = {
     people: 'Personen',
     privacy: 'Schutz',
   },
+  attested: 'jedes weist nach, dass es das nachprüfbare System-Image ausführt',
   mayAdd: 'die Studienleitung kann weitere einladen',
   model: '{{name}}, Lizenz {{licence}}, SHA-256 {{sha256}}',
   labels: '{{labels}}. Ihre Zeilen brauchen diese; einige davon genügen',

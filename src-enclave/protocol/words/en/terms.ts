@@ -28,6 +28,7 @@ export const terms = {
     people: 'People',
     privacy: 'Privacy',
   },
+  attested: 'each proves that it runs the measured image',
   mayAdd: 'the office can invite others',
   model: '{{name}}, licence {{licence}}, SHA-256 {{sha256}}',
   labels: '{{labels}}. Your rows need these; some of them are enough',

@@ -1,0 +1,36 @@
+// How `serve` and `join` are told where evidence of their machine comes from.
+
+import { Failure } from '../base/failure.ts';
+import { encodeEvidence } from '../channel/evidence-message.ts';
+import type { HospitalProcessOptions } from '../host/hospital-host.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { defaultTpm, defaultTsmFolder, type ProviderOptions } from '../server/evidence/provider.ts';
+import type { GivenFlags } from './asked.ts';
+import { optionalText, textList } from './given-flags.ts';
+
+export const providerOptionsOf = (given: GivenFlags): ProviderOptions => ({
+  tsmFolder: defaultTsmFolder,
+  tpm: optionalText(given, 'tpm') ?? defaultTpm,
+  collateralFiles: textList(given, 'collateral'),
+  nsmHelper: optionalText(given, 'nsmHelper'),
+});
+
+/** What the relay of a hospital answers for its machine with. @throws Failure machine-refused, option-invalid. */
+export async function hospitalEvidence(
+  { attestsHospitals }: StudyTerms,
+  given: GivenFlags,
+): Promise<Pick<HospitalProcessOptions, 'makeEvidence'>> {
+  const name = optionalText(given, 'evidence');
+  if (attestsHospitals === undefined) {
+    if (name === null) return {};
+    throw new Failure('option-invalid', 'This study asks for no evidence of hospitals. Leave --evidence out.');
+  }
+  if (name !== 'tpm' && name !== 'tsm')
+    throw new Failure(
+      'machine-refused',
+      'This study admits only hospitals whose machine proves what it runs (--evidence tpm or tsm). Join from Cloister’s measured image, as docs/server.md says. Nothing was read or sent.',
+    );
+  const { openProvider } = await import('../server/evidence/open-provider.ts');
+  const provider = await openProvider(name, providerOptionsOf(given));
+  return { makeEvidence: async (reportData) => encodeEvidence(await provider.make(reportData)) };
+}

@@ -1,0 +1,117 @@
+// cloister policy and tpm-key: from an image, and the machines that may run it, to the policy that hospitals go by.
+
+import { createPrivateKey, type KeyObject } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { acceptSchema, signedPolicy, type PolicyBody } from '../attestation/policy-file.ts';
+import { writeFileAtomically } from '../base/atomic-file.ts';
+import { Failure, orFail } from '../base/failure.ts';
+import { parseJsonBytes } from '../base/json.ts';
+import { acceptImages, type Measured } from '../image/image-policy.ts';
+import { snpLaunchDigest, type SnpMachine } from '../image/snp-digest.ts';
+import { imagePcrs, readImage, type Image } from '../image/unified-image.ts';
+import { flagOf } from '../protocol/options/option.ts';
+import { defaultTpm } from '../server/evidence/provider.ts';
+import { tpmKeyOf } from '../server/evidence/tpm.ts';
+import type { Asked, GivenFlags } from './asked.ts';
+import { neededText, optionalText, readGiven, textList, wholeNumber } from './given-flags.ts';
+
+const dayMs = 86_400_000;
+
+/** Null where none is asked for. @throws Failure option-invalid. */
+export async function snpMachineOf(given: GivenFlags): Promise<SnpMachine | null> {
+  if (['snpFirmware', 'vcpus', 'vcpuType'].every((name) => given[name] === undefined)) return null;
+  const firmware = await readGiven(neededText(given, 'snpFirmware'), 'firmware');
+  const vcpus = wholeNumber(given, 'vcpus', 4096) ?? Number(neededText(given, 'vcpus'));
+  return { firmware, vcpus, vcpuType: neededText(given, 'vcpuType') };
+}
+
+export function measure(image: Image, snp: SnpMachine | null): Measured {
+  return { release: image.release, pcrs: image.pcrs, snp: snp && snpLaunchDigest(image, snp) };
+}
+
+export const describeImage = ({ release, pcrs, snp }: Measured): readonly string[] => [
+  `Release   ${release.version}, ${release.digest}`,
+  ...imagePcrs.map((index) => `PCR ${index}     ${pcrs[index]}`),
+  `SEV-SNP   ${snp ?? 'depends on the machine: give --snp-firmware, --vcpus and --vcpu-type'}`,
+];
+
+function tpmKeys(given: GivenFlags, name: string): readonly string[] {
+  const keys = textList(given, name).map((key) => key.trim().toLowerCase());
+  if (keys.every((key) => /^[0-9a-f]{64}$/.test(key))) return keys;
+  throw new Failure(
+    'option-invalid',
+    `${flagOf(name)} must be 64 hexadecimal digits, as cloister tpm-key prints them.`,
+  );
+}
+
+async function readRules(path: string | null): Promise<PolicyBody['accept']> {
+  if (path === null) return {};
+  const bytes = await readGiven(path);
+  const { data, error } = acceptSchema.safeParse(
+    orFail('option-invalid', `${path} is not JSON.`, () => parseJsonBytes(bytes)),
+  );
+  if (data === undefined) {
+    const faults = error.issues.map((issue) => [...issue.path, issue.message].join(' '));
+    throw new Failure(
+      'option-invalid',
+      `${path}: ${faults.join('; ')}. docs/attestation.md says what a policy can ask.`,
+    );
+  }
+  if ([data.measurement, data.akPublicSha256, ...imagePcrs.map((index) => data.pcrs?.[index])].some(Boolean))
+    throw new Failure(
+      'option-invalid',
+      `${path} names a measurement or a TPM key. Leave those to the image and the flags.`,
+    );
+  return data;
+}
+
+async function readSigner(path: string): Promise<KeyObject> {
+  const pem = await readGiven(path, 'key');
+  const sentence = `${path} is no Ed25519 private key without a passphrase. Make one: openssl genpkey -algorithm ed25519 -out FILE`;
+  const key = orFail('option-invalid', sentence, () => createPrivateKey(pem));
+  if (key.asymmetricKeyType === 'ed25519') return key;
+  throw new Failure('option-invalid', sentence);
+}
+
+/** @throws Failure option-invalid, run-exists. */
+export async function makePolicy(paths: readonly string[], { given, context, print }: Asked): Promise<void> {
+  const out = optionalText(given, 'out') ?? 'policy.json';
+  if (existsSync(out)) throw new Failure('run-exists', `${out} is there already. Give another name with --out.`);
+  const [serverKeys, hospitalKeys] = [tpmKeys(given, 'tpmKey'), tpmKeys(given, 'hospitalTpmKey')];
+  const snp = await snpMachineOf(given);
+  if (serverKeys.length === 0 && snp === null)
+    throw new Failure('option-invalid', 'No machine could be the server. Give --tpm-key, or --snp-firmware.');
+  const more = await readRules(optionalText(given, 'rules'));
+  const signers = await Promise.all(textList(given, 'sign').map(readSigner));
+  const images: Measured[] = [];
+  for (const path of paths) {
+    const file = existsSync(join(path, 'cloister.efi')) ? join(path, 'cloister.efi') : path;
+    images.push(measure(readImage(await readGiven(file, 'image'), file), snp));
+  }
+  const at = (days: number): string => new Date(context.nowMs() + days * dayMs).toISOString();
+  const policy = {
+    name: optionalText(given, 'name') ?? 'Cloister image',
+    version: wholeNumber(given, 'policyVersion') ?? 1,
+    // For clocks that are behind.
+    validFrom: at(-1),
+    validUntil: at(wholeNumber(given, 'days', 3660) ?? 90),
+    ...acceptImages(images, { serverKeys, hospitalKeys, more }),
+  };
+  const tooMuch = 'A policy holds a name of 200 characters, 100 images, 1,000 keys and 32 signatures at most.';
+  await writeFileAtomically(
+    out,
+    orFail('option-invalid', tooMuch, () => signedPolicy(policy, signers)),
+  );
+  print({ file: out, policy, images, signers: signers.length }, [
+    ...images.flatMap(describeImage),
+    `Made ${out}, version ${policy.version}, until ${policy.validUntil.slice(0, 10)}, ${signers.length === 0 ? 'not signed' : 'signed'}.`,
+    `Next: cloister study … --server ADDRESS --policy ${out}`,
+  ]);
+}
+
+/** @throws Failure option-invalid, server-failed. */
+export async function printTpmKey({ given, print }: Asked): Promise<void> {
+  const key = await tpmKeyOf(optionalText(given, 'tpm') ?? defaultTpm);
+  print({ key }, key);
+}

@@ -1,0 +1,124 @@
+// The first process of the image, and the only one of root. It loads the drivers, reads the study disk, opens the state, runs
+// `cloister serve` or `cloister join` as nobody, and switches the machine off. Nothing reads the console.
+
+import { spawn } from 'node:child_process';
+import { cpSync, existsSync, lchownSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, parse } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { asError, Failure, orFail } from '../../base/failure.ts';
+import { ownRelease } from '../../base/release.ts';
+import { defaultTpm } from '../../server/evidence/provider.ts';
+import { tpmKeyOf } from '../../server/evidence/tpm.ts';
+import { bringUp, handOnFileOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
+import { commandOf, machineFileName, readMachineFile, studyFileOf, type Machine } from './machine-file.ts';
+import { diskBytes, openStateDisk } from './state-disk.ts';
+import { listArchive, unpack } from './tar.ts';
+
+const nobody = 65_534;
+const forKernel = mountFlags.noSetuid | mountFlags.noDevices | mountFlags.noPrograms;
+const forData = forKernel | mountFlags.noLinks;
+const state = '/state/study';
+/** As the exit codes of `cloister` have it: starting again would not help. */
+const forAPerson = 2;
+const mostStarts = 5;
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
+function prepareSystem(): void {
+  mount('proc', '/proc', 'proc', forKernel);
+  mount('sysfs', '/sys', 'sysfs', forKernel);
+  mount('devtmpfs', '/dev', 'devtmpfs', mountFlags.noSetuid | mountFlags.noPrograms);
+  for (const folder of ['/tmp', '/study']) mount('tmpfs', folder, 'tmpfs', forData);
+  for (const name of readdirSync('/modules').sort()) loadModule(join('/modules', name));
+  mount('configfs', '/sys/kernel/config', 'configfs', forKernel);
+  const settings = { modules_disabled: '1', kexec_load_disabled: '1', sysrq: '0' };
+  for (const [name, value] of Object.entries(settings)) writeFileSync(`/proc/sys/kernel/${name}`, value);
+}
+
+/** Some drivers find their disks a moment after the start. @throws Failure option-invalid. */
+async function readStudyDisk(): Promise<Machine> {
+  for (let attempt = 0; attempt < 5; attempt++) {
+    const disks = readdirSync('/sys/block').filter((name) => diskBytes(name) > 0);
+    const disk = disks.find((name) => listArchive(`/dev/${name}`).some((entry) => entry.name === machineFileName));
+    if (disk !== undefined) {
+      unpack(`/dev/${disk}`, '/study');
+      handOver('/study');
+      return readMachineFile(readFileSync(join('/study', machineFileName)));
+    }
+    await pause(1000);
+  }
+  throw new Failure('option-invalid', `No disk is a tar archive with ${machineFileName}. Attach the study disk.`);
+}
+
+function handOver(folder: string): void {
+  lchownSync(folder, nobody, nobody);
+  for (const entry of readdirSync(folder, { withFileTypes: true }))
+    if (entry.isDirectory()) handOver(join(folder, entry.name));
+    else lchownSync(join(folder, entry.name), nobody, nobody);
+}
+
+async function openState(machine: Machine): Promise<void> {
+  const name = studyFileOf(machine);
+  const studyFile = orFail('option-invalid', `The study disk has no ${name}.`, () =>
+    readFileSync(join('/study', name)),
+  );
+  if (machine.stateDisk === undefined) {
+    mount('tmpfs', '/state', 'tmpfs', forData, 'mode=700');
+    say('The state lives in memory: it ends with this machine.');
+  } else {
+    mount(await openStateDisk(machine.stateDisk, studyFile), '/state', 'ext4', forData);
+    say(`The state is on ${machine.stateDisk}, encrypted under a key that is sealed to this image.`);
+  }
+  handOver('/state');
+}
+
+/** @returns Its exit code; null where it was killed. */
+async function cloister(args: readonly string[], home: string): Promise<number | null> {
+  const child = spawn(process.execPath, [join(import.meta.dirname, 'cloister.js'), ...args], {
+    cwd: '/study',
+    env: { CLOISTER_HOME: home, HOME: '/tmp' },
+    uid: nobody,
+    gid: nobody,
+    stdio: ['ignore', 'inherit', 'inherit'],
+  });
+  return await new Promise((resolve, reject) => child.once('exit', resolve).once('error', reject));
+}
+
+/** Of its state only the adapter leaves: the device key and what was computed of records stay. */
+async function takePart(machine: Extract<Machine, { join: string }>): Promise<void> {
+  const { homeDisk, nameserver } = machine;
+  orFail('option-invalid', `The home disk ${homeDisk} is not there, or has no ext4 file system.`, () =>
+    mount(`/dev/${homeDisk}`, '/home', 'ext4', forData),
+  );
+  handOver('/home');
+  if (nameserver !== undefined) writeFileSync('/tmp/resolv.conf', `nameserver ${nameserver}\n`);
+  if ((await cloister(commandOf(machine, state), '/home')) === 0) {
+    const exported = join('exports', parse(machine.join).name);
+    cpSync(join(state, 'adapter'), join('/home', exported), { recursive: true });
+    say(`The adapter is in ${exported} on the home disk.`);
+  }
+  unmount('/home');
+}
+
+async function run(): Promise<void> {
+  const { version, digest } = ownRelease();
+  say(`Cloister ${version}, release ${digest}`);
+  prepareSystem();
+  mount('rootfs', '/', '', mountFlags.again | mountFlags.readOnly | mountFlags.noSetuid);
+  if (existsSync(defaultTpm)) say(`Key of this TPM: ${await tpmKeyOf(defaultTpm)}`);
+  const machine = await readStudyDisk();
+  await openState(machine);
+  if (!existsSync('/sys/class/net/eth0'))
+    throw new Failure('option-invalid', 'This machine has no virtio network card.');
+  bringUp('lo', '127.0.0.1/8');
+  bringUp('eth0', machine.address, machine.gateway);
+  if (machine.evidence === 'tsm') handOnFileOverride();
+  else if (existsSync(defaultTpm)) lchownSync(defaultTpm, nobody, nobody);
+  if ('join' in machine) return await takePart(machine);
+  for (let start = 0; start < mostStarts; start++)
+    if ((await cloister(commandOf(machine, state), '/study')) === forAPerson) return;
+}
+
+await run().catch((error: unknown) => say(`error: ${asError(error).message}`));
+say('Switching off.');
+powerOff();

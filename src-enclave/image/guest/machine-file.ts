@@ -1,0 +1,79 @@
+// machine.json: all that an operator can tell the image. It is not measured, so it is a closed list: nothing in it starts a program,
+// names a path outside of the study disk, or puts state where the operator can read it.
+
+import { z } from 'zod';
+import { Failure, orFail } from '../../base/failure.ts';
+import { parseJsonBytes } from '../../base/json.ts';
+import { flagOf } from '../../protocol/options/option.ts';
+
+export const machineFileName = 'machine.json';
+
+const file = z.string().regex(/^[\p{L}\p{N}_][\p{L}\p{N}_. -]*$/u, 'must be the name of a file on the study disk');
+const disk = z.string().regex(/^[a-z][a-z0-9]*$/, 'must be the name of a disk, such as vdc');
+const value = z.union([z.string().regex(/^\P{Cc}+$/u), z.number()]);
+
+const common = {
+  address: z.cidrv4(),
+  gateway: z.ipv4().optional(),
+  evidence: z.enum(['tpm', 'tsm']),
+  collateral: z.array(file).optional(),
+  /** Left out: the state lives in memory. */
+  stateDisk: disk.optional(),
+};
+const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int().min(1024).max(65_535).optional() });
+
+const joinFlags = ['approve', 'officeKey', 'server', 'dataset', 'study', 'map', 'epsilon', 'delta', 'threads'] as const;
+const hospitalSchema = z.strictObject({
+  ...common,
+  join: file,
+  nameserver: z.ipv4().optional(),
+  /** The hospital's data folder, on ext4. */
+  homeDisk: disk,
+  passphraseFile: file,
+  flags: z.partialRecord(z.enum(joinFlags), value),
+  withoutWithdrawn: z.boolean().optional(),
+});
+
+export type Machine = z.infer<typeof serverSchema> | z.infer<typeof hospitalSchema>;
+
+/** @throws Failure option-invalid. */
+export function readMachineFile(bytes: Uint8Array): Machine {
+  const json = orFail('option-invalid', `${machineFileName} is not JSON.`, () => parseJsonBytes(bytes));
+  const isHospital = typeof json === 'object' && json !== null && 'join' in json;
+  const { data: machine, error } = (isHospital ? hospitalSchema : serverSchema).safeParse(json);
+  if (machine === undefined) {
+    const faults = error.issues.map(({ path, message }) => [...path, message].join(' '));
+    throw new Failure('option-invalid', `${machineFileName}: ${faults.join('; ')}. docs/server.md says what it holds.`);
+  }
+  if (machine.evidence === 'tsm' && machine.stateDisk !== undefined)
+    throw new Failure(
+      'option-invalid',
+      'A confidential guest keeps its state in memory: a TPM beside it is the host’s, who could read the key. Leave stateDisk out.',
+    );
+  return machine;
+}
+
+/** The file of the office that says which study it is. */
+export const studyFileOf = (machine: Machine): string => ('join' in machine ? machine.join : machine.serve);
+
+export const serverPort = 7443;
+
+/** The arguments of `cloister`, in the folder of the study disk. */
+export function commandOf(machine: Machine, state: string): readonly string[] {
+  const { evidence, collateral = [] } = machine;
+  const [command, own] =
+    'join' in machine
+      ? ['join', { ...machine.flags, passphraseFile: machine.passphraseFile }]
+      : [
+          'serve',
+          { listen: `0.0.0.0:${serverPort}`, metrics: machine.metricsPort && `0.0.0.0:${machine.metricsPort}` },
+        ];
+  const flags = Object.entries({ ...own, state, evidence }).filter(([, given]) => given !== undefined);
+  return [
+    command,
+    studyFileOf(machine),
+    ...flags.map(([name, given]) => `${flagOf(name)}=${given}`),
+    ...collateral.map((name) => `--collateral=${name}`),
+    ...('join' in machine && machine.withoutWithdrawn === true ? ['--without-withdrawn'] : []),
+  ];
+}

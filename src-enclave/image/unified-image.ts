@@ -1,0 +1,73 @@
+// Cloister's image: a unified kernel image (UAPI group, "Unified Kernel Image"), which is systemd's EFI stub with a kernel, its command
+// line and an initrd as sections. What a TPM will hold once it has started follows from that one file.
+
+import { createHash } from 'node:crypto';
+import { Failure, orFail } from '../base/failure.ts';
+import type { Release } from '../base/release.ts';
+import { authenticodeHash, sectionOf, withSections } from './pe.ts';
+
+export type ImageParts = {
+  readonly release: Release;
+  readonly kernel: Buffer;
+  readonly commandLine: string;
+  readonly initrd: Buffer;
+};
+export type Image = ImageParts & { readonly pcrs: Readonly<Record<(typeof imagePcrs)[number], string>> };
+
+/** What a policy names, and what the key of the state is sealed to. */
+export const imagePcrs = [2, 4, 9] as const;
+
+/** Others start the kernel in other ways, and PCR 4 differs. */
+const stubVersion = '252';
+
+const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash('sha256').update(Buffer.concat(parts)).digest();
+
+const extended = (...digests: readonly Buffer[]): string =>
+  digests.reduce((register, digest) => sha256(register, digest), Buffer.alloc(32)).toString('hex');
+
+/** TCG, "PC Client Platform Firmware Profile", section 3.3.4; PCR 9 as Linux' drivers/firmware/efi/libstub/efi-stub-helper.c. */
+function pcrsOf(file: Buffer, { kernel, commandLine, initrd }: ImageParts): Image['pcrs'] {
+  const separator = sha256(Buffer.alloc(4));
+  const bootAttempt = sha256(Buffer.from('Calling EFI Application from Boot Option'));
+  return {
+    // No driver and no option ROM ran before it.
+    2: extended(separator),
+    // The firmware started this file and no other, and the stub its kernel.
+    4: extended(bootAttempt, separator, authenticodeHash(file), authenticodeHash(kernel)),
+    // The kernel was given nothing else: the stub would take a command line, and more files, from outside.
+    9: extended(sha256(Buffer.from(`${commandLine}\0`, 'utf16le')), sha256(initrd)),
+  };
+}
+
+export function makeImage(stub: Buffer, { release, kernel, commandLine, initrd }: ImageParts): Buffer {
+  const osRelease = `ID=cloister\nNAME=Cloister\nVERSION_ID=${release.version}\nBUILD_ID=${release.digest}\n`;
+  return withSections(stub, {
+    '.osrel': Buffer.from(osRelease),
+    '.cmdline': Buffer.from(commandLine),
+    '.initrd': initrd,
+    '.linux': kernel,
+  });
+}
+
+/** @param name What the file is called in a refusal. @throws Failure option-invalid. */
+export function readImage(file: Buffer, name: string): Image {
+  const sentence = `${name} is no image of Cloister, or it is cut off. Give the cloister.efi that npm run image made.`;
+  const { stub, ...image } = orFail('option-invalid', sentence, () => {
+    const text = (section: string): string => sectionOf(file, section).toString('latin1');
+    const [, version, digest] =
+      /^ID=cloister\n.*\nVERSION_ID=([\w.+-]{1,64})\nBUILD_ID=([0-9a-f]{64})\n/.exec(text('.osrel')) ?? [];
+    if (version === undefined || digest === undefined) throw new RangeError('it names no release');
+    const parts = {
+      release: { version, digest },
+      kernel: sectionOf(file, '.linux'),
+      commandLine: text('.cmdline'),
+      initrd: sectionOf(file, '.initrd'),
+    };
+    return { ...parts, pcrs: pcrsOf(file, parts), stub: /systemd-stub (\d+)/.exec(text('.sdmagic'))?.[1] };
+  });
+  if (stub === stubVersion) return image;
+  throw new Failure(
+    'option-invalid',
+    `What ${name} measures as is not known: its stub is not of systemd ${stubVersion}. Build it from the packages of Debian 12.`,
+  );
+}

@@ -1,0 +1,153 @@
+// What Cloister asks of a TPM 2.0: quotes, and a key that only the software which is running now can have. Both rest on primary keys,
+// which a TPM derives from its seed and their template: the same at each start, with nothing to store.
+
+import { createPublicKey, randomBytes } from 'node:crypto';
+import { type Bytes, toHex } from '../../attestation/bytes.ts';
+import { shortReportData } from '../../attestation/connection-binding.ts';
+import { sha256Hex } from '../../base/digest.ts';
+import { Failure } from '../../base/failure.ts';
+import { createInTurn } from '../../base/in-turn.ts';
+import type { EvidenceProvider } from './provider.ts';
+import { sized, u16, u32, withTpm, type Tpm } from './tpm-commands.ts';
+
+// TCG, "Trusted Platform Module Library, Part 2: Structures": TPM_ALG_ID, TPM_RH and TPMA_OBJECT.
+const algorithm = { rsa: 0x01, hmac: 0x05, keyedHash: 0x08, sha256: 0x0b, none: 0x10, rsassa: 0x14 } as const;
+const permanent = { owner: 0x40000001, none: 0x40000007, password: 0x40000009, endorsement: 0x4000000b } as const;
+/** fixedTPM, fixedParent, sensitiveDataOrigin, noDA, sign: made inside, never leaves, and no power cut locks it. */
+const signingKey = 0x2 | 0x10 | 0x20 | 0x400 | 0x40000;
+const userWithAuth = 0x40;
+const adminWithPolicy = 0x80;
+/** It signs only what the TPM itself has put together. */
+const restricted = 0x10000;
+
+/** Linux extends PCR 10 while it runs: it could change between reading and quoting. */
+const quotedPcrs = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15];
+const pcrsAtOnce = 8;
+
+const takeSized = (answer: Bytes): Uint8Array => answer.take(answer.u16be());
+
+/** TPML_PCR_SELECTION of the SHA-256 bank. */
+function selection(pcrs: readonly number[]): Buffer {
+  const map = pcrs.reduce((bits, index) => bits | (1 << index), 0);
+  return Buffer.concat([u32(1), u16(algorithm.sha256), Buffer.of(3, map, map >> 8, map >> 16)]);
+}
+
+/** The answer begins with a handle, which is flushed afterwards: a TPM has room for three. */
+async function withLoaded<Result>(tpm: Tpm, answer: Bytes, work: (handle: number) => Promise<Result>): Promise<Result> {
+  const handle = answer.u32be();
+  try {
+    return await work(handle);
+  } finally {
+    await tpm('FlushContext', { parameters: [u32(handle)] });
+  }
+}
+
+async function createPrimary(tpm: Tpm, hierarchy: number, template: readonly Uint8Array[]): Promise<Bytes> {
+  const parameters = [sized(sized(), sized()), sized(...template), sized(), u32(0)];
+  return await tpm('CreatePrimary', { handles: [hierarchy], session: permanent.password, parameters });
+}
+
+/** `publicKey`: SubjectPublicKeyInfo. `context` loads it again, far quicker than it is derived. */
+type AttestationKey = { readonly publicKey: Buffer; readonly context: Uint8Array };
+
+async function attestationKey(tpm: Tpm): Promise<AttestationKey> {
+  const answer = await createPrimary(tpm, permanent.endorsement, [
+    ...[algorithm.rsa, algorithm.sha256].map(u16),
+    u32(signingKey | userWithAuth | restricted),
+    sized(),
+    ...[algorithm.none, algorithm.rsassa, algorithm.sha256, 2048].map(u16),
+    u32(0),
+    sized(),
+  ]);
+  return await withLoaded(tpm, answer, async (handle) => {
+    answer.u32be();
+    const n = Buffer.from(takeSized(answer).subarray(-256)).toString('base64url');
+    const key = createPublicKey({ key: { kty: 'RSA', n, e: 'AQAB' }, format: 'jwk' });
+    const saved = await tpm('ContextSave', { handles: [handle] });
+    return { publicKey: key.export({ format: 'der', type: 'spki' }), context: saved.take(saved.left) };
+  });
+}
+
+/** What a policy enrols this TPM by (`akPublicSha256`). @throws Failure option-invalid, server-failed. */
+export async function tpmKeyOf(path: string): Promise<string> {
+  return sha256Hex((await withTpm(path, attestationKey)).publicKey);
+}
+
+/** By index; empty where it is not quoted. */
+async function readPcrs(tpm: Tpm): Promise<readonly string[]> {
+  const pcrs = Array.from({ length: 16 }, () => '');
+  for (let at = 0; at < quotedPcrs.length; at += pcrsAtOnce) {
+    const asked = quotedPcrs.slice(at, at + pcrsAtOnce);
+    const answer = await tpm('PCR_Read', { parameters: [selection(asked)] });
+    answer.u32be();
+    if (!selection(asked).equals(answer.take(selection(asked).length)))
+      throw new Failure('option-invalid', 'This TPM keeps no SHA-256 registers. Switch that bank on in the firmware.');
+    answer.u32be();
+    for (const index of asked) pcrs[index] = toHex(takeSized(answer));
+  }
+  return pcrs;
+}
+
+async function quote(tpm: Tpm, { publicKey, context }: AttestationKey, nonce: Uint8Array): Promise<Uint8Array> {
+  const pcrs = await readPcrs(tpm);
+  return await withLoaded(tpm, await tpm('ContextLoad', { parameters: [context] }), async (handle) => {
+    const parameters = [sized(nonce), u16(algorithm.none), selection(quotedPcrs)];
+    const answer = await tpm('Quote', { handles: [handle], session: permanent.password, parameters });
+    answer.u32be();
+    const message = Buffer.from(takeSized(answer)).toString('base64');
+    // Scheme and hash are those of the key.
+    answer.u32be();
+    const signature = Buffer.from(takeSized(answer)).toString('base64');
+    return Buffer.from(
+      JSON.stringify({ ak_public: publicKey.toString('base64'), tpm_quote: { message, signature, pcrs } }),
+    );
+  });
+}
+
+/** @throws Failure option-invalid, server-failed. */
+export async function tpmProvider(path: string): Promise<EvidenceProvider> {
+  const key = await withTpm(path, async (tpm) => {
+    await readPcrs(tpm);
+    return await attestationKey(tpm);
+  });
+  const inTurn = createInTurn();
+  return {
+    name: 'tpm',
+    make: async (reportData) => {
+      const ask = async () => await withTpm(path, async (tpm) => await quote(tpm, key, shortReportData(reportData)));
+      return { kind: 'tpm2', evidence: await inTurn(ask), collateral: [] };
+    },
+  };
+}
+
+/**
+ * 32 bytes that follow from `purpose`, this TPM, and what `pcrs` hold now: an HMAC by a key that the TPM uses under these values alone.
+ * A sealed blob would not do: anybody can seal a key of his own choice to the same values, and hand that in.
+ * @throws Failure option-invalid, server-failed.
+ */
+export async function sealedKey(path: string, pcrs: readonly number[], purpose: Uint8Array): Promise<Uint8Array> {
+  return await withTpm(path, async (tpm) => {
+    const policySession = Buffer.of(1);
+    const started = await tpm('StartAuthSession', {
+      handles: [permanent.none, permanent.none],
+      parameters: [sized(randomBytes(32)), sized(), policySession, u16(algorithm.none), u16(algorithm.sha256)],
+    });
+    return await withLoaded(tpm, started, async (session) => {
+      await tpm('PolicyPCR', { handles: [session], parameters: [sized(), selection(pcrs)] });
+      const policy = takeSized(await tpm('PolicyGetDigest', { handles: [session] }));
+      const created = await createPrimary(tpm, permanent.owner, [
+        ...[algorithm.keyedHash, algorithm.sha256].map(u16),
+        u32(signingKey | adminWithPolicy),
+        sized(policy),
+        ...[algorithm.hmac, algorithm.sha256].map(u16),
+        sized(),
+      ]);
+      return await withLoaded(tpm, created, async (key) => {
+        const parameters = [sized(purpose), u16(algorithm.sha256)];
+        const answer = await tpm('HMAC', { handles: [key], session, parameters });
+        answer.u32be();
+        return takeSized(answer);
+      });
+    });
+  });
+}

@@ -1,0 +1,68 @@
+// What the image takes from its operator.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { commandOf, readMachineFile } from '../../src-enclave/image/guest/machine-file.ts';
+import { listArchive, unpack } from '../../src-enclave/image/guest/tar.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+describe.runIf(process.platform === 'linux')('the archive', () => {
+  const long = `models/${'m'.repeat(90)}/weights.safetensors`;
+  function archive(prepare: (folder: string) => void = () => {}, ...flags: readonly string[]): string {
+    const [folder, disk] = [temporaryFolder(), join(temporaryFolder(), 'study.tar')];
+    mkdirSync(join(folder, long, '..'), { recursive: true });
+    writeFileSync(join(folder, long), 'w'.repeat(513));
+    writeFileSync(join(folder, 'Würzburg.json'), '');
+    prepare(folder);
+    execFileSync('tar', ['--format=ustar', ...flags, '-cf', disk, '-C', folder, '.']);
+    return disk;
+  }
+
+  it('is unpacked as tar packed it', () => {
+    const folder = temporaryFolder();
+    unpack(archive(), folder);
+    expect([long, 'Würzburg.json'].map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual([
+      'w'.repeat(513),
+      '',
+    ]);
+  });
+
+  it('is refused with a link, with a name outside, and cut off', () => {
+    expect(() => listArchive(archive((folder) => symlinkSync('/state', join(folder, 'link'))))).toThrow(/has a link/);
+    expect(() => listArchive(archive(undefined, '-P', '--transform=s,^./W,../W,'))).toThrow(/a name that is not taken/);
+    const disk = archive();
+    writeFileSync(disk, readFileSync(disk).subarray(0, 2048));
+    expect(() => listArchive(disk)).toThrow(/cut off/);
+  });
+});
+
+describe('machine.json', () => {
+  const common = { evidence: 'tpm', address: '10.0.2.15/24' };
+  const server = { ...common, serve: 'a.cloister-server' };
+  const hospital = { ...common, join: 'ash.cloister-study', homeDisk: 'vdd', passphraseFile: 'pass', flags: {} };
+  const command = (machine: object): string =>
+    commandOf(readMachineFile(Buffer.from(JSON.stringify(machine))), '/state').join(' ');
+
+  it('becomes a command, in which values stay values', () => {
+    expect(command({ ...server, evidence: 'tsm', collateral: ['a.crl'], metricsPort: 7444 })).toBe(
+      'serve a.cloister-server --listen=0.0.0.0:7443 --metrics=0.0.0.0:7444 --state=/state --evidence=tsm --collateral=a.crl',
+    );
+    expect(command({ ...hospital, flags: { dataset: '--state', epsilon: 3 }, withoutWithdrawn: true })).toBe(
+      'join ash.cloister-study --dataset=--state --epsilon=3 --passphrase-file=pass --state=/state --evidence=tpm --without-withdrawn',
+    );
+  });
+
+  it.each([
+    [{ ...server, nsmHelper: 'program' }, /nsmHelper/],
+    [{ ...server, evidence: 'simulated' }, /evidence/],
+    [{ ...server, serve: '--help' }, /serve must be the name of a file/],
+    [{ ...server, collateral: ['../state/study/study.db'] }, /must be the name of a file/],
+    [{ ...server, evidence: 'tsm', stateDisk: 'vdc' }, /keeps its state in memory/],
+    [{ ...hospital, flags: { state: '/home' } }, /state/],
+    [{ ...hospital, address: 'dhcp' }, /address/],
+  ])('is refused in words: %j', (machine, sentence) => {
+    expect(() => command(machine)).toThrow(sentence);
+  });
+});
