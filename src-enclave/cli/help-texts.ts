@@ -10,7 +10,8 @@ Exit codes:
   1    a mistake of Cloister itself; the message says how to report it
   2    bad input: a file, a flag or a value; the message says what to change
   3    verify: the evidence is bad; audit: the log is broken
-  4    verify: the evidence is good, and the policy does not accept it
+  4    not permitted: the records do not allow this use of the data;
+       verify: the evidence is good, and the policy does not accept it
   130  stopped with Ctrl-C; simulate and train continue with --resume
 
 Environment:

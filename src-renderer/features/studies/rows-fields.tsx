@@ -17,6 +17,7 @@ import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { usePermissionWords } from '../data/permission-verdict.tsx';
+import { VaultDoor } from '../data/vault-door.tsx';
 import { termKey } from '../governance/record-facts.ts';
 import { isComplete, suggestColumns } from './columns.ts';
 import { fitOf, type DatasetFit } from './dataset-fit.ts';
@@ -198,13 +199,12 @@ function useDatasetOptions(offered: readonly Offered[]): readonly RadioOption<st
 function NoDatasets(props: { readonly isSimulated: boolean; readonly hasSome: boolean }): ReactElement | null {
   const { t } = useTexts();
   const isLocked = useApp(({ vault }) => vault?.state === 'locked');
-  if (props.hasSome || (props.isSimulated && !isLocked)) return null;
+  if (isLocked) return <VaultDoor />;
+  if (props.hasSome || props.isSimulated) return null;
   return (
     <p>
-      {t(isLocked ? 'runs.newSimulation.locked' : 'studies.agree.noDatasets')}{' '}
-      <Link href={formatPlace(isLocked ? { kind: 'data' } : { kind: 'import', id: null, page: null })}>
-        {t(isLocked ? 'governance.vault.unlock' : 'data.import')}
-      </Link>
+      {t('studies.agree.noDatasets')}{' '}
+      <Link href={formatPlace({ kind: 'import', id: null, page: null })}>{t('data.import')}</Link>
     </p>
   );
 }

@@ -1,0 +1,139 @@
+// docs/federation.md, command by command, on real processes. Added to what the page says: a small model, an address on this computer,
+// and as flags what a person would be asked.
+
+import { spawn } from 'node:child_process';
+import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { z } from 'zod';
+import { builtProgram } from '../support/built-programs.ts';
+import { cliHere } from '../support/cli-here.ts';
+import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
+import { freePort } from '../support/free-port.ts';
+import { inFloat32 } from '../support/in-float32.ts';
+import { refusingPort } from '../support/refusing-port.ts';
+import {
+  openStewardData,
+  pilotApproval,
+  pilotStudy,
+  prepareStore,
+  questionAnswers,
+  writePassphrase,
+} from '../support/steward.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { writeTinyModel } from '../support/tiny-model.ts';
+
+const guide = readFileSync(join(import.meta.dirname, '../../docs/federation.md'), 'utf8');
+const unrun = new Set(guide.match(/^cloister .*/gm));
+
+/** The words of the first command of the page that has this in it. */
+function command(part: string): readonly string[] {
+  const line = guide.match(/^cloister .*/gm)?.find((one) => one.includes(part));
+  if (line === undefined) throw new Error(`the guide has no command with ${part}`);
+  unrun.delete(line);
+  return (line.match(/"[^"]*"|\S+/g) ?? []).slice(1).map((word) => word.replaceAll('"', ''));
+}
+
+it('leads from nothing to the model', async () => {
+  const folder = temporaryFolder();
+  const home = join(folder, 'home');
+  await inFloat32(home);
+  prepareStore(home);
+  const unlock = ['--passphrase-file', writePassphrase(folder)];
+  const here = async (words: readonly string[], cwd = folder) => {
+    const { exitCode, lines } = await cliHere(words, cwd, home);
+    return { exitCode, ...z.looseObject({}).parse(JSON.parse(lines.at(-1) ?? '{}')) };
+  };
+  const start = (words: readonly string[], cwd = folder) => {
+    const env = { ...process.env, CLOISTER_HOME: home };
+    const child = spawn(process.execPath, [builtProgram('cloister'), ...words], { cwd, env });
+    let said = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text: string) => (said += text));
+    const ended = new Promise<number | null>((resolve) => void child.on('close', resolve));
+    const stop = async (): Promise<void> => void (child.kill('SIGINT'), await ended);
+    onTestFinished(stop);
+    return {
+      stop,
+      says: async (wanted: RegExp): Promise<void> => {
+        await expect.poll(() => child.exitCode !== null || wanted.test(said), { timeout: 120_000 }).toBe(true);
+        expect(said).toMatch(wanted);
+      },
+      succeeds: async () => expect(await ended, said).toBe(0),
+    };
+  };
+  const write = (name: string, value: unknown): void => writeFileSync(join(folder, name), JSON.stringify(value));
+  const small = ['--model', await writeTinyModel(join(folder, 'tiny')), '--licence', 'none', '--max-tokens', '16'];
+  const study = async (part: string, port: number): Promise<readonly string[]> => {
+    const words = command(part).map((word) => word.replace(/^wss?:.*/, `ws://127.0.0.1:${port}`));
+    const made = await here([...words, ...small, '--rounds', '1', '--epochs', '1', '--learning-rate', '0.01']);
+    expect(made).toMatchObject({ exitCode: 0 });
+    return ['--approve', z.object({ termsHash: z.string() }).parse(made).termsHash, '--threads', '1'];
+  };
+  const rows = Array.from({ length: 40 }, (_, at) => `p${at},Day ${at} showed ${at % 2 ? 'a clot,yes' : 'nothing,no'}`);
+  writeFileSync(join(folder, 'letters.csv'), ['patient,letter,thrombosis', ...rows].join('\n'));
+
+  const approve = await study('study pilot', await freePort());
+  cpSync(join(folder, 'pilot/send'), folder, { recursive: true });
+  await start(command('cloister serve')).says(/Serving Thrombosis/);
+  const office = start(command('office follow'));
+  const withFile = (hospital: string, part = 'join ash'): readonly string[] => [
+    ...command(part).map((word) => word.replace(/^ash\./, `${hospital}.`)),
+    ...approve,
+  ];
+  const birch = start(withFile('birch'));
+
+  write('study.json', { ...pilotStudy, title: 'Thrombosis' });
+  write('approval.json', pilotApproval);
+  const { task } = questionAnswers();
+  write(
+    'answers.json',
+    questionAnswers({
+      task: task && { ...task, task: 'classification', dataset: 'letters' },
+      fields: { columns: { patient: 'person', letter: 'text', thrombosis: 'answer' } },
+    }),
+  );
+  for (const words of [
+    command('study.json'),
+    command('approval.json'),
+    [...command('cloister import'), '--answers', 'answers.json'],
+  ])
+    expect(await here([...words, ...unlock])).toMatchObject({ exitCode: 0 });
+  const registered = [...command('--sign'), ...unlock];
+  const unsigned = registered.toSpliced(registered.indexOf('--sign'), 2);
+  expect(await here([...unsigned, ...approve])).toMatchObject({
+    exitCode: 4,
+    message: expect.stringContaining('--sign'),
+  });
+  const ash = start([...registered, ...approve]);
+
+  await ash.says(/Waiting for cedar since .*; from .* the study goes on/);
+  const status = async () => await here(['status', join(home, 'studies/thrombosis-ash')]);
+  await expect.poll(status).toMatchObject({ sentence: expect.stringContaining('ash waits for cedar since') });
+  expect(await here(['invite', '--study', 'pilot', '--hospital', 'dahlia'])).toMatchObject({ exitCode: 0 });
+  const cedar = start(withFile('cedar'));
+  for (const party of [ash, birch, cedar, office]) await party.succeeds();
+  expect(readdirSync(join(folder, 'pilot/results'))).toContain('SIMULATED-round-1');
+  await start(withFile('birch', '--alone')).succeeds();
+
+  // No machine here can prove itself: a real study gets as far as looking for its server.
+  writeFileSync(
+    join(folder, 'policy.json'),
+    simulatedPolicy.replace('"allowSimulated":true', `"measurement":["${'ab'.repeat(48)}"]`),
+  );
+  const approveReal = await study('study real', await refusingPort());
+  const sent = join(folder, 'real/send');
+  expect(await here([...command('join ash'), ...approveReal], sent)).toMatchObject({ exitCode: 4 });
+  const real = start([...registered, ...approveReal], sent);
+  await real.says(/Signed for these terms[^]*Offline/);
+  await real.stop();
+  await study('study pairs', 0);
+  expect([...unrun]).toEqual([]);
+
+  const data = await openStewardData(home);
+  onTestFinished(() => data.close());
+  expect(data.records.list('study')).toHaveLength(1);
+  expect(data.datasets.usesOf('letters')).toContainEqual(
+    expect.objectContaining({ kind: 'join', study: 'pilot', lastRound: 1 }),
+  );
+});
