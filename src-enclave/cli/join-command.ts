@@ -22,6 +22,7 @@ import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { compareAlone, describeCompared } from './compare-alone.ts';
 import { describeMetrics } from './describe-event.ts';
+import { probeGpu } from '../host/probes.ts';
 import { describeLeft } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from './evidence-flags.ts';
@@ -249,6 +250,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const studyOf = async (name: string): Promise<string> =>
     await (await import('./join-records.ts')).studyToJoin(await store(), name, { terms, termsHash }, asked);
   const permit = dataset === null ? null : new StudyPermit(open, { ...part, dataset, study: await studyOf(dataset) });
+  if (options.engine === 'auto' && masks === null) await probeGpu(context.storeRoot, threads);
   const job: HospitalJob = {
     ...link,
     approved,

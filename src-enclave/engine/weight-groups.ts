@@ -24,6 +24,9 @@ export const int4Grouping: Grouping = { length: 32, least: -8, most: 7, hasMinim
 
 export const bitsOfSteps = ({ least, most }: Grouping): 4 | 8 => (most - least < 16 ? 4 : 8);
 
+/** What ONNX Runtime takes apart as it needs it. It has other groups as float32. */
+export const isPlainGrouping = ({ hasMinimums, length }: Grouping): boolean => !hasMinimums && length === 32;
+
 /** Whether a matrix can be rounded to groups of 4 bits. */
 export function fitsGroups([rows = 1, columns = 1]: readonly number[]): boolean {
   return rows % 2 === 0 && columns % int4Grouping.length === 0;

@@ -23,7 +23,7 @@ import { nodeFork } from './node-fork.ts';
 import { openRelay, proxyOfEnvironment, type Relay } from './relay.ts';
 import { openTunnel } from './tunnel.ts';
 import { smallYoungHeap } from '../base/source-program.ts';
-import { scrubbedEnvironment } from './scrubbed-environment.ts';
+import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 import type { Learning } from '../protocol/dp/dp-plan.ts';
 
 const endMs = 10_000;
@@ -119,7 +119,12 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   const child = (options.fork ?? nodeFork)({
     modulePath: options.modulePath ?? ownProgram,
     args: [],
-    environment: { ...scrubbedEnvironment(process.env), ...allocatorSettings, ...librarySettings(job) },
+    environment: {
+      ...scrubbedEnvironment(process.env),
+      ...driverSettings(process.env),
+      ...allocatorSettings,
+      ...librarySettings(job),
+    },
     name: 'Cloister study',
     onOutput,
     nodeOptions: [smallYoungHeap],

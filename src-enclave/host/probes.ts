@@ -7,12 +7,10 @@ import { ownModule } from '../base/source-program.ts';
 import { gpuProviderSchema, keepGpu, knownGpu } from '../engine/gpu-probe-result.ts';
 import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
-import { scrubbedEnvironment } from './scrubbed-environment.ts';
+import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 
 /** People wait for it, once. A real device answers in a few seconds. */
 const longestMs = 20_000;
-/** Where Vulkan looks for drivers instead of in the system. */
-const driverVariables = ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
 const answerSchema = z.object({ graphics: gpuProviderSchema.nullable() });
 
 type ProbeOptions = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
@@ -26,13 +24,10 @@ async function answerOf(
     milliseconds = longestMs,
   }: ProbeOptions,
 ): Promise<unknown> {
-  const drivers = driverVariables.flatMap((name) =>
-    process.env[name] === undefined ? [] : [[name, process.env[name]]],
-  );
   const child = fork({
     modulePath,
     args,
-    environment: { ...scrubbedEnvironment(process.env), ...Object.fromEntries(drivers) },
+    environment: { ...scrubbedEnvironment(process.env), ...driverSettings(process.env) },
     name: 'Cloister trial',
     onOutput: () => {},
   });

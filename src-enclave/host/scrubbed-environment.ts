@@ -29,3 +29,15 @@ export function scrubbedEnvironment(
     ),
   );
 }
+
+/** Where Vulkan looks for drivers instead of in the system: for a process that may use a GPU. */
+export function driverSettings(
+  environment: Readonly<Record<string, string | undefined>>,
+): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES'].flatMap((name) => {
+      const value = environment[name];
+      return value === undefined ? [] : [[name, value]];
+    }),
+  );
+}

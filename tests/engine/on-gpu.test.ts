@@ -2,6 +2,13 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { layOutParameters } from '../../src-enclave/engine/parameter-layout.ts';
+import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
+import { noWeights } from '../../src-enclave/engine/self-test.ts';
+import { quantiseGroups } from '../../src-enclave/engine/weight-groups.ts';
+import { Graph } from '../../src-enclave/tensor/graph.ts';
+import { operators } from '../../src-enclave/tensor/operators.ts';
 import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
@@ -53,4 +60,22 @@ it.skipIf(!isThere).each([...ofEachFamily])('%s gives the logits of transformers
   const inputs = { ids: texts.ids, mask: texts.mask, typeIds: texts.typeIds, positions: defaultPositions(texts) };
   const { outputs } = await runOnce(executor, bareLanguageModel(checkpoint.config).inspection(texts), inputs);
   expect(largestDifference(outputs.get('logits'), floats(io, 'logits'), texts.mask)).toBeLessThan(1e-4);
+});
+
+it.skipIf(!isThere)('a matrix in 4 bits gives on the GPU what it gives on the processor', async () => {
+  const groups = quantiseGroups(
+    new Float32Array(1024 * 768).map((_, i) => Math.sin(0.7 * i)),
+    1024,
+  );
+  const graph = new Graph();
+  const [op, matrix] = [operators(graph), graph.weight('matrix', [1024, 768])];
+  const y = op.frozenLinear(op.gather(matrix, graph.input('ids', [2], 'int32')), matrix);
+  const program = { graph, outputs: new Map([['y', y]]), layout: layOutParameters([]), gradients: [] };
+  const resultOn = async (provider: 'cpu' | 'webgpu'): Promise<Float32Array> => {
+    const executor = new OnnxExecutor({ ...noWeights, groups: () => groups }, { threads: 1, memory: 'low', provider });
+    onTestFinished(async () => await executor.dispose());
+    const { outputs } = await runOnce(executor, program, { ids: Int32Array.of(3, 1000) });
+    return expectDefined(outputs.get('y'), 'y');
+  };
+  expect(relativeDistance(await resultOn('webgpu'), await resultOn('cpu'))).toBeLessThan(1e-5);
 });

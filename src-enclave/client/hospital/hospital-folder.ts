@@ -16,6 +16,7 @@ import { readRenewal } from '../../channel/policy-renewal.ts';
 import { maskStyleSchema, type MaskStyle } from '../../protocol/datasets/masking.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { SeenEvidence } from './server-check.ts';
+import { gpuProviderSchema, type GpuProvider } from '../../engine/gpu-probe-result.ts';
 import { arithmeticSchema, type Arithmetic } from '../../protocol/results/run-events.ts';
 import { type HospitalEvent, type TimedEvent } from '../../protocol/study/hospital-events.ts';
 import { eventsOfFolder, studyEventsFile } from '../../storage/study-events.ts';
@@ -153,9 +154,9 @@ export class HospitalFolder {
     if (version > this.#record.policyVersion) await this.#store({ ...this.#record, policyVersion: version });
   }
 
-  /** Chosen when the study begins here, and kept to its end. Folders without the choice went on in float32. */
-  async arithmetic(choose: () => Promise<Arithmetic>): Promise<Arithmetic> {
-    return await this.#kept('arithmetic.json', arithmeticSchema, async () =>
+  /** Of the CPU, or a GPU: chosen when the study begins here, and kept to its end. Folders without the choice went on in float32. */
+  async arithmetic(choose: () => Promise<Arithmetic | GpuProvider>): Promise<Arithmetic | GpuProvider> {
+    return await this.#kept('arithmetic.json', z.union([arithmeticSchema, gpuProviderSchema]), async () =>
       this.#isNew ? await choose() : 'float32',
     );
   }

@@ -7,9 +7,10 @@ import { readInvitation } from '../../channel/invitation.ts';
 import { expectPrimitives } from '../../channel/self-test.ts';
 import type { AskLender } from '../../engine/remote/remote-executor.ts';
 import type { HospitalJob, LocalData } from '../../protocol/study/hospital-job.ts';
-import type { Arithmetic } from '../../protocol/results/run-events.ts';
+import { arithmeticSchema, type Arithmetic } from '../../protocol/results/run-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import { expectRegistered } from '../../registry/permission.ts';
+import { gpuProviderSchema, knownGpu } from '../../engine/gpu-probe-result.ts';
 import { suitingArithmetic } from '../../runs/compute/model-computing.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import { areVoided, hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
@@ -38,13 +39,33 @@ type Work = {
 export const adapterFolderIn = (folder: string, isSimulated: boolean): string =>
   join(folder, isSimulated ? 'SIMULATED-adapter' : 'adapter');
 
-async function arithmeticFor(model: string, { storeRoot, weights, threads }: HospitalJob): Promise<Arithmetic> {
+type Computer = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'accelerators'>;
+
+async function arithmeticFor(model: string, { storeRoot, weights, threads }: Computer): Promise<Arithmetic> {
   const checkpoint = await openNamedModel(storeRoot, model, weights);
   try {
     return await suitingArithmetic(checkpoint, { storeRoot, threads });
   } finally {
     checkpoint.close();
   }
+}
+
+/** Where no engine is named, a study that begins here takes a GPU that was found to be right and faster. Others than the CPU's have float32. */
+export async function computingIn(
+  folder: Pick<HospitalFolder, 'arithmetic'>,
+  job: Computer,
+  model: string,
+): Promise<Pick<HospitalJob, 'engine'> & { readonly arithmetic: Arithmetic }> {
+  if (job.arithmetic !== undefined) return { arithmetic: job.arithmetic };
+  const isOpen = job.engine === undefined && job.accelerators === undefined;
+  const isOther = job.engine !== undefined && job.engine !== 'onnx';
+  const kept = await folder.arithmetic(async () => {
+    if (isOther) return 'float32';
+    return (isOpen ? await knownGpu(job.storeRoot) : null) ?? (await arithmeticFor(model, job));
+  });
+  const engine = gpuProviderSchema.safeParse(kept).data;
+  if (engine === undefined && !isOther) return { arithmetic: arithmeticSchema.parse(kept) };
+  return { arithmetic: 'float32', ...(isOpen && engine && { engine }) };
 }
 
 /** What a hospital's process asks whoever started it. */
@@ -81,18 +102,17 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
       ...(job.data.rows === null && (await folder.splitsByHash(hasNoise)) && { splitsByHash: true }),
     };
     await expect(invitation, folder);
-    const arithmetic =
-      job.arithmetic ?? (await folder.arithmetic(async () => await arithmeticFor(terms.model.name, job)));
+    const computing = await computingIn(folder, job, terms.model.name);
     // Virtual hospitals of a simulation are dealt rows of one file that does not change.
     const kept = job.data.data === null || job.data.rows !== null ? null : await KeptRows.open(job.folder);
     const model = await openHospitalModel(
       terms,
-      { ...job, data: own, arithmetic, ...(lender && { lender }) },
+      { ...job, data: own, ...computing, ...(lender && { lender }) },
       data,
       kept,
     );
     try {
-      await work({ invitation, folder, model, job: { ...job, data: own, arithmetic, ...(privacy && { privacy }) } });
+      await work({ invitation, folder, model, job: { ...job, data: own, ...computing, ...(privacy && { privacy }) } });
     } finally {
       await model.close();
     }

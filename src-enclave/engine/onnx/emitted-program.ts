@@ -1,5 +1,6 @@
 // What a program becomes for ONNX Runtime: a model, and what is fed to it and read from it under which names.
 
+import { elementCount } from '../../base/named-tensors.ts';
 import type { DType, Shape } from '../../tensor/operation.ts';
 import type { OnnxModel, OnnxValue } from './model-writer.ts';
 
@@ -49,6 +50,25 @@ export type EmittedProgram = {
   /** In the order of the program's gradients. */
   readonly gradients: readonly { readonly onnxName: string; readonly shape: Shape }[];
 };
+
+/**
+ * The same with the weights that are fed as constants of its session, under their names as file names. A GPU keeps constants, and is
+ * handed what is fed at every step.
+ */
+export function withConstantWeights({ model, leaves, ...rest }: EmittedProgram): EmittedProgram {
+  const weights = leaves.filter((leaf) => leaf.kind === 'weight');
+  const constants = weights.map(({ name, onnxName, shape, dtype }) => {
+    const byteLength = elementCount(shape) * (dtype === 'float32' ? 4 : 1);
+    return { name: onnxName, type: dtype, shape, data: { file: name, offset: 0, byteLength } };
+  });
+  const names = new Set(constants.map(({ name }) => name));
+  const inputs = model.inputs.filter(({ name }) => !names.has(name));
+  return {
+    ...rest,
+    model: { ...model, inputs, initializers: [...model.initializers, ...constants] },
+    leaves: leaves.filter(({ kind }) => kind !== 'weight'),
+  };
+}
 
 /** A matrix as integers: int8-rows.ts, or weight-groups.ts with 8 or 4 bits. */
 export type HeldForm = 'int8 rows' | 'int8 groups' | 'int4 groups';

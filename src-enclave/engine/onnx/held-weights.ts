@@ -3,7 +3,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { Tensor } from '../../tensor/graph.ts';
 import { sharedFloats } from '../parameter-layout.ts';
-import { bitsOfSteps, type WeightGroups } from '../weight-groups.ts';
+import { bitsOfSteps, isPlainGrouping, type WeightGroups } from '../weight-groups.ts';
 import type { IntegerMatrix } from './integer-products.ts';
 import { columnsOf, integersOf, scalesOf, type HeldForm, type LeafInput } from './emitted-program.ts';
 import type { NodeWriter } from './node-writer.ts';
@@ -13,12 +13,13 @@ const groupLength = 32;
 /**
  * Groups as the runtime takes them apart, over shared memory; null for those that it has as float32. In 4 bits a byte has a step of the
  * first half of its row in the lower bits, and of the second half in the upper ones, each plus 8.
+ * @param isOnGpu There steps are bytes: the CPU would take nibbles apart at every step (WebGPU has no BitwiseAnd in ONNX Runtime 1.30).
  */
-export function heldGroups({ grouping, steps, scales }: WeightGroups, columns: number) {
-  if (grouping.hasMinimums || grouping.length !== groupLength) return null;
+export function heldGroups({ grouping, steps, scales }: WeightGroups, columns: number, isOnGpu: boolean) {
+  if (!isPlainGrouping(grouping)) return null;
   const shared = sharedFloats(scales.length);
   shared.set(scales);
-  if (bitsOfSteps(grouping) === 8) {
+  if (isOnGpu || bitsOfSteps(grouping) === 8) {
     const values = new Int8Array(new SharedArrayBuffer(steps.length));
     values.set(steps);
     return { form: 'int8 groups', values, scales: shared } as const;

@@ -22,7 +22,14 @@ import { columnsOfRows, quantiseRows, type Int8Rows } from '../int8-rows.ts';
 import { emitOnnx } from './emit.ts';
 import { heldGroups } from './held-weights.ts';
 import type { LargestStep } from './integer-products.ts';
-import { columnsOf, integersOf, scalesOf, type HeldForm, type WeightPlacement } from './emitted-program.ts';
+import {
+  columnsOf,
+  integersOf,
+  scalesOf,
+  withConstantWeights,
+  type HeldForm,
+  type WeightPlacement,
+} from './emitted-program.ts';
 import type { MemorySetting, Provider, WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
 import { writeOnnxModel } from './model-writer.ts';
 import { onnxRuntimeVersion } from './runtime-version.ts';
@@ -115,7 +122,7 @@ export class OnnxExecutor implements Executor {
     const groups = this.#weights.groups?.(name) ?? null;
     const rows = groups ? null : this.#weights.int8Rows(name);
     if (rows) return this.#holdRows(name, rows);
-    const held = groups && heldGroups(groups, shape[1] ?? 0);
+    const held = groups && heldGroups(groups, shape[1] ?? 0, this.#provider !== 'cpu');
     const form = held?.form ?? null;
     if (held) this.#hold(name, held);
     this.#forms.set(name, form);
@@ -152,20 +159,22 @@ export class OnnxExecutor implements Executor {
   async compile(program: Program): Promise<CompiledProgram> {
     let weightFolder: string | null = null;
     const memory = this.#memoryFor(program);
+    const isOnGpu = this.#provider !== 'cpu';
     // The runtime takes a session's constants all from files or all from memory.
     const isFromMemory =
-      memory === 'speed' &&
+      (memory === 'speed' || isOnGpu) &&
       program.graph.nodes.some(
         ({ operation }) => operation.kind === 'weight' && this.#weights.region(operation.name) === null,
       );
     const multiplied = this.#arithmetic === 'int8' ? multipliedWeights(program.graph) : new Set<string>();
-    // Without an arena the runtime has to know which results can share memory; GPUs compile for sizes.
-    const isOnGpu = this.#provider !== 'cpu';
-    const hasFixedSizes = memory === 'low' || isOnGpu;
+    // Without an arena the runtime has to know which results can share memory; DirectML and Core ML compile for sizes. On other GPUs
+    // one session, with one copy of the weights, serves all sizes.
+    const hasFixedSizes = isOnGpu ? ['dml', 'coreml'].includes(this.#provider) : memory === 'low';
     const lookedUp = isFromMemory && !isOnGpu ? lookedUpWeights(program.graph) : new Set<string>();
     const placement: WeightPlacement = (name, shape) => {
       if (multiplied.has(name)) return this.#integerForm(name, shape);
       if (lookedUp.has(name) && this.#heldForm(name, shape) === 'int8 rows') return 'int8 rows';
+      if (isFromMemory && isOnGpu) return memory === 'speed' ? null : this.#heldForm(name, shape);
       if (isFromMemory) {
         return { file: name, offset: 0, byteLength: 4 * elementCount(shape) };
       }
@@ -178,12 +187,13 @@ export class OnnxExecutor implements Executor {
         : null;
     };
     const largestStep = multiplied.size > 0 ? await (this.#largestStep ??= this.#findLargestStep()) : null;
-    const emitted = emitOnnx(program, placement, {
+    const fed = emitOnnx(program, placement, {
       hasFixedSizes,
       largestStep,
       isOnGpu,
-      hasOwnIntegers: isFromMemory,
+      hasOwnIntegers: isFromMemory && !isOnGpu,
     });
+    const emitted = isFromMemory && isOnGpu ? withConstantWeights(fed) : fed;
     const constantWeights = emitted.model.initializers.flatMap(({ data }) =>
       isFromMemory && 'file' in data ? [data.file] : [],
     );

@@ -79,8 +79,11 @@ async function release(program: number): Promise<void> {
 /** Who waits does not hold what its work took: an evaluation while training goes on, a hospital while others have their turn. */
 async function rest(): Promise<void> {
   const before = performance.now() - options.restsAfterMs;
+  const last = Math.max(...[...sessions.values()].map(({ usedAt }) => usedAt));
   for (const shared of sessions.values()) {
-    if (shared.request.memory === 'low' || shared.usedAt > before) continue;
+    // On a GPU each has a copy of the weights: the one that was used last keeps it.
+    const stays = options.provider === 'cpu' ? shared.request.memory === 'low' : shared.usedAt === last;
+    if (stays || shared.usedAt > before) continue;
     await shared.session?.release();
     shared.session = null;
   }
