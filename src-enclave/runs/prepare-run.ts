@@ -212,7 +212,13 @@ async function prepareWith(
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
   const hospitals = parts ? planHospitals(parts, dataset) : null;
 
-  expectMemory(checkpoint, definition, [...train.texts, ...validation.texts, ...test.texts]);
+  const { shielding } = options;
+  // An accelerator multiplies integers of its own kind.
+  const computing = await computingFor(
+    checkpoint,
+    shielding === null ? options : { ...options, arithmetic: 'float32' },
+  );
+  expectMemory(checkpoint, definition, [...train.texts, ...validation.texts, ...test.texts], computing.arithmetic);
   const toAnswer = await textsToAnswer(
     dataset,
     dataset.examples.test,
@@ -222,13 +228,6 @@ async function prepareWith(
   );
   const initial = initialParameters(definition, options.seed, checkpoint);
   const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
-
-  const { shielding } = options;
-  // An accelerator multiplies integers of its own kind.
-  const computing = await computingFor(
-    checkpoint,
-    shielding === null ? options : { ...options, arithmetic: 'float32' },
-  );
 
   const plan: RunPlan = {
     schema: 1,

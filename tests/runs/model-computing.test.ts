@@ -1,6 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
 import { withChangedTensors } from '../../src-enclave/model/weights/changed-store.ts';
+import { weightBytes } from '../../src-enclave/model/weights/weight-bytes.ts';
+import type { WeightFormat } from '../../src-enclave/model/weights/weight-store.ts';
 import { computingFor, movedByRounding, suitingArithmetic } from '../../src-enclave/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../src-enclave/runs/run-model.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -31,19 +33,25 @@ it('8 bits are for models that bear to be rounded, and not for one with a few hu
   }
 });
 
-it('16 bits are neither for a model that is too large for them, nor for one that is held in 4', async () => {
+it('16 bits are for a model of any size, and come first for one that is held in groups', async () => {
   const place = { storeRoot: temporaryFolder(), threads: 1 };
-  await fasterIntegers(place.storeRoot, async () => await Promise.resolve({ int16: { distance: 0, ratio: 0.7 } }));
+  const found = { int8: { distance: 0.01, ratio: 0.4 }, int16: { distance: 0, ratio: 0.7 } };
+  await fasterIntegers(place.storeRoot, async () => await Promise.resolve(found));
   const builtIn = await openNamedModel(place.storeRoot, 'minilm-med');
   onTestFinished(() => builtIn.close());
-  const withMatrix = async (size: number, format: 'F16' | 'INT4_GROUPS'): Promise<string> => {
+  const withMatrix = (size: number, format: WeightFormat) => {
     const tensors = new Map([['w', { name: 'w', shape: [size, size], format, region: null }]]);
-    return await suitingArithmetic(
-      { ...builtIn, parameters: size * size, weights: { ...builtIn.weights, tensors } },
-      place,
-    );
+    return { ...builtIn, weights: { ...builtIn.weights, tensors } };
   };
-  expect(await withMatrix(20_000, 'F16')).toBe('int16');
-  expect(await withMatrix(30_000, 'F16')).toBe('float32');
-  expect(await withMatrix(1000, 'INT4_GROUPS')).toBe('float32');
+  expect(await suitingArithmetic(withMatrix(1000, 'F16'), place)).toBe('int8');
+  expect(await suitingArithmetic(withMatrix(1000, 'INT4_GROUPS'), place)).toBe('int16');
+  expect(await suitingArithmetic({ ...withMatrix(3e6, 'F16'), path: '/elsewhere' }, place)).toBe('int16');
+  const bytes = (format: WeightFormat): number[] =>
+    (['int16', 'float32'] as const).map((way) => weightBytes(withMatrix(1024, format).weights, way) / 1024 ** 2);
+  expect((['BF16', 'Q4_0', 'Q4_K', 'Q6_K'] as const).map(bytes)).toEqual([
+    [2, 4],
+    [0.625, 0.625],
+    [0.625, 4],
+    [1.25, 4],
+  ]);
 });

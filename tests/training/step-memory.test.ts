@@ -74,12 +74,17 @@ it('refuses what the memory cannot hold, with what would fit', () => {
   checkpoint.close();
   const tensors = new Map([['all', { name: 'all', shape: [80_000, 100_000], format: 'BF16', region: null } as const]]);
   const large = { name: 'large', parameters: 8e9, weights: { ...checkpoint.weights, tensors } };
-  const fit = (tokens: number, memory: number) => () =>
-    expectMemory(large, definition, [textOf(tokens, tokens - 9)], memory);
+  const fit =
+    (tokens: number, memory: number, arithmetic: 'float32' | 'int16' = 'float32') =>
+    () =>
+      expectMemory(large, definition, [textOf(tokens, tokens - 9)], arithmetic, memory);
   expect(fit(128, 64e9)).not.toThrow();
   expect(fit(128, 16e9)).toThrow(
     /needs at least 32\.4 GB .* has 16(\.0)? GB\. It would fit with --weights int8, or with a smaller/,
   );
+  expect(fit(128, 20e9)).toThrow(/It would fit with --arithmetic int16, or with --weights int8/);
+  expect(fit(128, 20e9, 'int16')).not.toThrow();
+  expect(fit(128, 16e9, 'int16')).toThrow(/needs at least 16\.4 GB/);
   expect(fit(128, 8e9)).toThrow(/It would fit with --weights int4,/);
   expect(fit(128, 4e9)).toThrow(/It would fit with a smaller model/);
   expect(fit(60_000, 40e9)).toThrow(/It would fit with --max-tokens \d+,/);

@@ -201,7 +201,8 @@ async function rowsFor(
     throw new Failure('run-invalid', 'The data file changed since this run began. Start a new run.');
   // A virtual hospital computes with the engine of its run, which has looked at this.
   const isOwnEngine = job.lender === undefined;
-  if (isOwnEngine) expectMemory(checkpoint, definition, train);
+  if (isOwnEngine)
+    expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
   const hours = isOwnEngine && recipe.split === undefined ? await sayHours(definition, train, passes, job) : null;
   return {

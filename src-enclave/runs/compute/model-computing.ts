@@ -2,12 +2,14 @@
 // a row leave the others hardly a step of the rounding (Dettmers et al. 2022, LLM.int8(), section 3). So each is tried before they are
 // taken: texts go through it both ways.
 
+import { memoryBytes } from '../../base/memory.ts';
 import { bearsInt8, fasterIntegers } from '../../engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../../engine/choose-engine.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import { isEncoder } from '../../model/config.ts';
 import { ModelDefinition } from '../../model/model-definition.ts';
+import { groupingOfFormat, weightBytes } from '../../model/weights/weight-bytes.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { integersSchema, type Arithmetic, type Integers } from '../../protocol/results/run-events.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -60,14 +62,6 @@ export async function movedByRounding(checkpoint: Checkpoint, threads: number): 
   return Math.sqrt(moved / apart);
 }
 
-/** In 16 bits they leave a step more than half of the 4 GB that WebAssembly addresses. */
-const mostInt16Values = 800_000_000;
-
-/** A model that is held in 4 bits is so for the memory's sake. */
-function fitsInt16({ parameters, weights }: Checkpoint): boolean {
-  return parameters <= mostInt16Values && [...weights.tensors.values()].every(({ format }) => format !== 'INT4_GROUPS');
-}
-
 /** On the CPU: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */
 export async function suitingArithmetic(
   checkpoint: Checkpoint,
@@ -75,12 +69,17 @@ export async function suitingArithmetic(
   among: readonly Integers[] = integersSchema.options,
 ): Promise<Arithmetic> {
   const suits = async (integers: Integers): Promise<boolean> => {
-    if (integers === 'int16') return fitsInt16(checkpoint);
+    if (integers === 'int16') return true;
     if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
+    // The trial needs the model in float32.
+    if (weightBytes(checkpoint.weights, 'float32') > memoryBytes()) return false;
     return await bearsInt8(storeRoot, checkpoint.sha256(), async () => await movedByRounding(checkpoint, threads));
   };
-  for (const integers of await fasterIntegers(storeRoot))
-    if (among.includes(integers) && (await suits(integers))) return integers;
+  const faster = among.length === 0 ? [] : (await fasterIntegers(storeRoot)).filter((one) => among.includes(one));
+  // Only these write fast, and multiply groups without making them float32 or rounding them again.
+  const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
+  if (faster.includes('int16') && (isGrouped || !isEncoder(checkpoint.config))) return 'int16';
+  for (const integers of faster) if (await suits(integers)) return integers;
   return 'float32';
 }
 

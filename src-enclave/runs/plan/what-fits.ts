@@ -3,10 +3,10 @@
 
 import { Failure } from '../../base/failure.ts';
 import { memoryBytes } from '../../base/memory.ts';
-import { elementCount } from '../../base/named-tensors.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
-import type { WeightFormat } from '../../model/weights/weight-store.ts';
+import { weightBytes } from '../../model/weights/weight-bytes.ts';
+import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import { bytesPerParameter } from '../../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../../report/format.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
@@ -19,13 +19,8 @@ import {
 } from '../../training/batching/step-memory.ts';
 import { measurePace, type Computer } from '../compute/measure-pace.ts';
 
-/** Formats that the engine holds as integers, with their scales. All others become float32. */
-const heldBytes: Readonly<Partial<Record<WeightFormat, number>>> = {
-  INT8_ROWS: 1,
-  INT4_GROUPS: 0.625,
-  Q8_0: 1.125,
-  Q4_0: 0.625,
-};
+/** Of a step in int16. One that needs more is taken in float32. */
+const mostInt16StepBytes = 2 ** 32;
 /** Values, gradients, their sum, and AdamW's two moments. */
 const bytesPerTrained = 5 * Float32Array.BYTES_PER_ELEMENT;
 
@@ -34,20 +29,22 @@ export function expectMemory(
   { weights, parameters, name }: Pick<Checkpoint, 'weights' | 'parameters' | 'name'>,
   definition: ModelDefinition,
   texts: readonly EncodedText[],
+  arithmetic: Arithmetic,
   memory = memoryBytes(),
 ): void {
-  const held = [...weights.tensors.values()].reduce(
-    (sum, { format, shape }) => sum + elementCount(shape) * (heldBytes[format] ?? Float32Array.BYTES_PER_ELEMENT),
-    0,
-  );
   const step = largestBytes(definition, texts);
+  const heldIn = (way: Arithmetic): number => weightBytes(weights, step < mostInt16StepBytes ? way : 'float32');
+  const held = heldIn(arithmetic);
   const room = memory - programBytes - bytesPerTrained * definition.layout.length;
   if (held + step <= room) return;
   const [form] = bytesPerParameter.find(([, bytes]) => parameters * bytes + step <= room) ?? [];
-  const tokens = tokensWithin(definition.config, room - held, true);
+  const ofShort = weightBytes(weights, arithmetic);
+  const left = ofShort < held ? Math.min(room - ofShort, mostInt16StepBytes - 1) : room - held;
+  const tokens = tokensWithin(definition.config, left, true);
   const ways = [
+    ...(heldIn('int16') + step <= room ? ['--arithmetic int16'] : []),
     ...(form === undefined ? [] : [`--weights ${form}`]),
-    ...(held + stepBytes(definition.config, tokens, tokens) <= room ? [`--max-tokens ${tokens}`] : []),
+    ...(stepBytes(definition.config, tokens, tokens) <= left ? [`--max-tokens ${tokens}`] : []),
     'a smaller model (cloister model suggest)',
   ];
   throw new Failure(
