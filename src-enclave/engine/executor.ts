@@ -33,11 +33,26 @@ export type Program = {
   readonly gradients: readonly Tensor[];
 };
 
+/**
+ * Inputs that are filled piece by piece, as keys and values are where text is written. An executor that still has them from the change
+ * before need take over only the pieces; any may ignore it.
+ */
+export type Filling = {
+  /** The same as long as the arrays are, and no other's. */
+  readonly id: string;
+  readonly names: readonly string[];
+  /** How often they were changed; and the last time, where in each, and how many numbers from there on. */
+  readonly changes: number;
+  readonly starts: Int32Array;
+  readonly length: number;
+};
+
 export type RunInputs = {
   readonly inputs: ReadonlyMap<string, Float32Array | Int32Array>;
   /** All parameters, flat, in the order of the layout. */
   readonly parameters: Float32Array;
   readonly dropout: { readonly seed: number; readonly step: number };
+  readonly filling?: Filling | undefined;
   /** Where outputs are written, by name, over shared memory; the others get memory of their own. */
   readonly targets?: ReadonlyMap<string, Float32Array>;
 };

@@ -23,27 +23,48 @@ function bandBias(graph: Graph, { before, after, isPrefixSeen }: Band, queries: 
   });
 }
 
+/** Keys or values in the parts that they were joined of. */
+function partsOf(rows: Tensor): readonly Tensor[] {
+  const { operation, inputs } = rows.node;
+  return operation.kind === 'concat' && operation.axis === 2 ? inputs.flatMap(partsOf) : [rows];
+}
+
 function scoresOf(graph: Graph, { scale, band }: Attending, inputs: readonly Tensor[]) {
   const op = operators(graph);
   const input = (index: number): Tensor => expectDefined(inputs[index], `attention input ${index}`);
   const [batch = 0, heads = 0, queries = 0, width = 0] = input(0).shape;
   const [, groups = 1, keys = 0] = input(1).shape;
   const folded = (x: Tensor): Tensor => op.reshape(x, [batch, groups, (heads / groups) * queries, width]);
-  const products = op.matmul(folded(input(0)), input(1), { transposeB: true, alpha: scale });
+  // For a single token, joining those that were kept with its own would take longer than its products.
+  const apart = (rows: Tensor): readonly Tensor[] => (queries === 1 ? partsOf(rows) : [rows]);
+  const ofParts = apart(input(1)).map((part) => op.matmul(folded(input(0)), part, { transposeB: true, alpha: scale }));
+  const products = ofParts.length > 1 ? op.concat(3, ...ofParts) : expectDefined(ofParts[0], 'scores');
   if (band.before === null && (band.after === null || queries === 1))
-    return { input, folded, scores: op.add(products, input(3)) };
+    return { input, folded, apart, scores: op.add(products, input(3)) };
   const bias = op.add(input(3), bandBias(graph, band, queries, keys));
   const scores = op.reshape(op.add(op.reshape(products, [batch, heads, queries, keys]), bias), products.shape);
-  return { input, folded, scores };
+  return { input, folded, apart, scores };
 }
 
 export function wholeAttention(graph: Graph, attending: Attending, inputs: readonly Tensor[]): readonly Tensor[] {
   const op = operators(graph);
-  const { input, scores } = scoresOf(graph, attending, inputs);
+  const { input, apart, scores } = scoresOf(graph, attending, inputs);
   const { shape } = input(0);
   const probabilities = op.softmax(scores);
   const logSums = op.sub(op.reduceMax(scores, 3), op.log(op.reduceMax(probabilities, 3)));
-  return [op.reshape(op.matmul(probabilities, input(2)), shape), op.reshape(logSums, shape.with(3, 1))];
+  let end = 0;
+  const mixed = apart(input(2)).map((part, _, { length }) => {
+    const start = end;
+    end += part.shape[2] ?? 0;
+    return op.matmul(length > 1 ? op.slice(probabilities, 3, start, end) : probabilities, part);
+  });
+  return [
+    op.reshape(
+      mixed.reduce((sum, part) => op.add(sum, part)),
+      shape,
+    ),
+    op.reshape(logSums, shape.with(3, 1)),
+  ];
 }
 
 export function wholeAttentionGradient(

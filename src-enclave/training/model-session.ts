@@ -53,6 +53,8 @@ const keptPrograms = 64;
 export type AnsweringModel = Pick<ModelSession, 'definition'> & {
   readonly predict: (...given: Parameters<ModelSession['predict']>) => Promise<Prediction>;
   readonly generator: Pick<TextGenerator, 'generate'>;
+  /** Its last layers are computed elsewhere. */
+  readonly isCut?: boolean;
 };
 
 export class ModelSession {

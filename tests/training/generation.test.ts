@@ -2,7 +2,10 @@
 
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
+import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
 import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/model-definition.ts';
+import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
+import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
 import { TextGenerator } from '../../src-enclave/training/generation/generation.ts';
 import { chooseToken, greedy } from '../../src-enclave/training/generation/sampling.ts';
@@ -19,9 +22,11 @@ import { languageModel, lora, someParameters } from './tiny-models.ts';
 const prefix: AdapterConfig = { kind: 'prefix', virtualTokens: 3, projectionSize: null };
 const random = createRandom(1, 'test');
 
-function opened(model: string, adapter: AdapterConfig) {
+function opened(model: string, adapter: AdapterConfig, isInt16 = false) {
   const checkpoint = openGolden(model);
-  const executor = makeExecutor('onnx', checkpoint);
+  const executor = isInt16
+    ? new WasmExecutor(weightSource(checkpoint.weights), { threads: 2 })
+    : makeExecutor('onnx', checkpoint);
   const definition = new ModelDefinition(checkpoint.config, adapter, languageModel);
   onTestFinished(async () => {
     await executor.dispose();
@@ -101,6 +106,29 @@ describe('with trained virtual tokens', () => {
     const stop = row[5] ?? 0;
     expect(await written(generator, [prompt], parameters, [stop], 5)).toEqual([row.slice(3, row.indexOf(stop, 3))]);
   });
+});
+
+it('int16 keeps keys and values between tokens, and takes no other batch’s for them', async () => {
+  const logitsOf = async (isInt16: boolean): Promise<Float32Array> => {
+    const { definition, generator } = opened('gemma3', prefix, isInt16);
+    const open = (...prompts: readonly number[][]) =>
+      generator.open(prompts, someParameters(definition), { maxNewTokens: 9 });
+    const [one, other] = [open([5, 19, 33], [7]), open([8, 9], [40, 3, 11])];
+    const all = [await one.read(null), await other.read(null)];
+    for (const [id, texts] of [one, one, one, other, other, other, other, one].entries())
+      all.push(await texts.goOn([id + 3, id === 2 ? null : 20], null));
+    return Float32Array.from(all.flatMap((logits) => [...logits]));
+  };
+  expect(relativeDistance(await logitsOf(true), await logitsOf(false))).toBeLessThan(1e-3);
+});
+
+it('prompts that are read in parts go on together as each does alone', async () => {
+  const { definition, generator } = opened('llama_gqa_untied', lora);
+  const parameters = someParameters(definition);
+  const prompts = Array.from({ length: 67 }, (_, row) => [3 + (row % 29), 4 + (row % 7)].slice(row % 2));
+  const together = await written(generator, prompts, parameters, [], 4);
+  for (const row of [0, 33, 34, 66])
+    expect(await written(generator, prompts.slice(row, row + 1), parameters, [], 4)).toEqual([together[row]]);
 });
 
 describe('chooseToken', () => {

@@ -34,10 +34,10 @@ export class RemoteExecutor implements Executor {
     const { program } = await this.#ask({ kind: 'compile', program: writeProgram(given) }, 'compiled');
     this.#programs.add(program);
     return {
-      run: async ({ targets, ...values }: RunInputs, signal?: AbortSignal): Promise<RunOutputs> => {
+      run: async ({ targets, inputs, parameters, dropout }: RunInputs, signal?: AbortSignal): Promise<RunOutputs> => {
         throwIfCancelled(signal);
         const { outputs, gradients } = await unlessCancelled(
-          this.#ask({ kind: 'run', program, ...values, inputs: new Map(values.inputs) }, 'ran'),
+          this.#ask({ kind: 'run', program, parameters, dropout, inputs: new Map(inputs) }, 'ran'),
           signal,
         );
         for (const [name, target] of targets ?? []) target.set(outputs.get(name) ?? []);

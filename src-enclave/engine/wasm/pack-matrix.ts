@@ -18,6 +18,13 @@ export function packingOf(matrix: FrozenMatrix): Packing {
   return { bits: 8, groupLength: null };
 }
 
+/** The memory of a matrix that is not shared. */
+export function ownBuffersOf(matrix: FrozenMatrix): readonly ArrayBuffer[] {
+  const arrays =
+    'grouping' in matrix ? [matrix.steps, matrix.scales, matrix.minimums] : 'scales' in matrix ? [] : [matrix];
+  return arrays.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));
+}
+
 /** Four bytes that follow each other, as two pairs. */
 const paired = (word: number): number => (word & 0xff_00_00_ff) | ((word & 0xff_00) << 8) | ((word >> 8) & 0xff_00);
 

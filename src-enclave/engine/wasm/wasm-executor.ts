@@ -8,6 +8,7 @@ import type { Shape } from '../../tensor/operation.ts';
 import { EngineThread } from '../engine-thread.ts';
 import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
+import { ownBuffersOf } from './pack-matrix.ts';
 import type { HeldMatrix } from './packed-matrix.ts';
 import { fittingPlan } from './plan/fitting-plan.ts';
 import { makePlan } from './plan/make-plan.ts';
@@ -39,23 +40,13 @@ export class WasmExecutor implements Executor {
     // Scales come with their integers.
     if (part === 'scales' || this.#sent.has(key)) return;
     const weights = this.#weights;
-    const groups = part === 'integers' ? weights.groups?.(name) : null;
-    const rows = part === 'integers' && !groups ? weights.int8Rows(name) : null;
-    const ask = async (request: WasmRequest, own: readonly ArrayBufferView[]): Promise<void> => {
-      const handedOver = own.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));
-      const { held } = await this.#thread.ask(request, undefined, handedOver);
-      if (held) this.#matrices.set(name, held);
-    };
-    if (groups)
-      await ask({ kind: 'matrix', name, shape, matrix: groups }, [groups.steps, groups.scales, groups.minimums]);
-    else if (rows) await ask({ kind: 'matrix', name, shape, matrix: rows }, []);
+    if (part === 'floats')
+      await this.#thread.ask({ kind: part, name, values: weights.readOwn?.(name) ?? weights.read(name) });
     else {
-      const own = weights.readOwn?.(name);
-      const values = own ?? weights.read(name);
-      await ask(
-        part === 'floats' ? { kind: part, name, values } : { kind: 'matrix', name, shape, matrix: values },
-        own ? [own] : [],
-      );
+      const own = weights.groups?.(name) ?? weights.int8Rows(name) ?? weights.readOwn?.(name);
+      const request = { kind: 'matrix', name, shape, matrix: own ?? weights.read(name) } as const;
+      const { held } = await this.#thread.ask(request, undefined, own ? ownBuffersOf(own) : []);
+      this.#matrices.set(name, expectDefined(held, name));
     }
     this.#sent.add(key);
   }
@@ -81,9 +72,9 @@ export class WasmExecutor implements Executor {
   #compiled(id: number, signature: Signature): CompiledProgram {
     if (signature.gradients > this.#gradients.length) this.#gradients = sharedFloats(signature.gradients);
     return {
-      run: async ({ inputs, parameters, dropout, targets: named }, signal) => {
+      run: async ({ inputs, parameters, dropout, filling, targets: named }, signal) => {
         expectInputs(inputs, signature.inputs);
-        const given = { inputs, parameters: parameters.subarray(0, signature.parameters), dropout };
+        const given = { inputs, parameters: parameters.subarray(0, signature.parameters), dropout, filling };
         const targets = signature.outputs.map((name) => named?.get(name) ?? null);
         const gradients = this.#gradients.subarray(0, signature.gradients);
         const answer = await this.#thread.ask({ kind: 'run', id, given, targets, gradients }, signal);

@@ -7,7 +7,7 @@ import type { Shape } from '../../tensor/operation.ts';
 import type { Question, Reply } from '../engine-thread.ts';
 import type { RunInputs } from '../executor.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
-import { pack, packingOf, type FrozenMatrix } from './pack-matrix.ts';
+import { ownBuffersOf, pack, packingOf, type FrozenMatrix } from './pack-matrix.ts';
 import { matrixBytesOf, type HeldMatrix } from './packed-matrix.ts';
 import type { Plan } from './plan/steps.ts';
 import { Machine } from './run/machine.ts';
@@ -31,6 +31,12 @@ export type WasmOptions = {
   readonly threads: number;
   /** Less than there can be: for tests. */ readonly bankBytes?: number | undefined;
 };
+
+declare global {
+  interface ArrayBuffer {
+    transfer(length?: number): ArrayBuffer;
+  }
+}
 
 // WebAssembly can be ended wherever it is.
 leaveRuntime();
@@ -71,6 +77,8 @@ function answer(request: WasmRequest): WasmAnswer {
       const packed = { packing: packingOf(matrix), rows, columns };
       const { bank, words } = machine.keepMatrix(name, matrixBytesOf(packed), bankBytes);
       pack(matrix, packed, words, machine.keepFloats(name, 'scales', rows));
+      // Else it would wait for a collection, beside the next matrix.
+      for (const buffer of ownBuffersOf(matrix)) buffer.transfer(0);
       return { held: { ...packed, bank } };
     }
     case 'load':

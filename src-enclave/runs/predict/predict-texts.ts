@@ -7,6 +7,7 @@ import type { Masked } from '../../data/identifiers/mask-text.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { planEvaluation } from '../../training/batching/batches.ts';
+import { answersTogether } from '../../training/generation/answers.ts';
 import { encodeExamples, kindOf } from '../../tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../tasks/task-kind.ts';
 import type { Predictor } from './predictor.ts';
@@ -48,7 +49,7 @@ export async function predictTexts(
   const read = all.filter((one) => one.kind === 'read');
   const answers = new Map<ReadCase, Answer | undefined>();
   const lengths = read.map(({ encoded }) => encoded.ids.length);
-  for (const indices of planEvaluation(lengths, usualBatch(model.task))) {
+  for (const indices of planEvaluation(lengths, writes(model.task) ? answersTogether : usualBatch(model.task))) {
     throwIfCancelled(signal);
     const batch = indices.map((index) => expectDefined(read[index], 'case'));
     const answered = await kindOf(model.task).predict(model, batch, signal);

@@ -1,7 +1,7 @@
 // `cloister generate`: what a saved adapter answers to one text: written piece by piece, or its classes, the one it gives first.
 
 import { Failure } from '../../base/failure.ts';
-import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
+import { createExecutor } from '../../engine/choose-engine.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { formatPercent } from '../../report/format.ts';
@@ -9,6 +9,7 @@ import type { GenerateOptions } from '../../protocol/options/run-options.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
 import { decide } from '../../tasks/single-label/decision.ts';
 import { ModelSession } from '../../training/model-session.ts';
+import { suitingArithmetic } from '../compute/model-computing.ts';
 import { readingToAsk, withSystem } from '../plan/choose-reading.ts';
 import { openAnswerer, type Answerer } from '../open-adapter.ts';
 import { plainReading } from '../../protocol/options/reading.ts';
@@ -30,7 +31,13 @@ export async function* writeAnswer(
   const answerer = await openAnswerer(options);
   const { checkpoint, definition, parameters } = answerer;
   try {
-    const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: options.threads });
+    // One text is classified before a matrix is rounded.
+    const arithmetic = await suitingArithmetic(
+      checkpoint,
+      options,
+      definition.head.kind === 'languageModel' ? ['int16'] : [],
+    );
+    const executor = createExecutor({ engine: 'onnx', arithmetic }, weightSource(checkpoint.weights), options.threads);
     try {
       const session = new ModelSession(definition, executor);
       const flat = flatParameters(definition.layout, parameters);

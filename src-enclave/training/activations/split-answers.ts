@@ -40,6 +40,7 @@ export function frontModel(
   const generator = new TextGenerator(definition, executor, { from: 0, to: cut });
   return {
     definition,
+    isCut: true,
     predict: async (texts, batchSize, _, signal) => {
       const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
       const question = { kind: 'predict', texts: texts.map(withoutWords) } as const;

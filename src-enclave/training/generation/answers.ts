@@ -6,7 +6,8 @@ import type { ModelDefinition } from '../../model/model-definition.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import { mostStepBytes, planByMemory, tokensWithin } from '../batching/step-memory.ts';
+import { planEvaluation } from '../batching/batches.ts';
+import { longestOf, mostStepBytes, planByMemory, stepRoom, tokensWithin } from '../batching/step-memory.ts';
 import type { Answered } from '../evaluation/written-metrics.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import { greedy, type Sampling } from './sampling.ts';
@@ -21,7 +22,8 @@ type Patience = { readonly signal?: AbortSignal | undefined; readonly onSign?: (
 
 /** The most that the messages of a split study carry. */
 const mostQuestionTokens = 8192;
-const mostAtOnce = 16;
+/** They share each pass over the weights. */
+export const answersTogether = 16;
 /** Plain text has no answer: after at most so many tokens of its first half, so many are to be continued. */
 const continuing = { after: 512, tokens: 64 };
 
@@ -76,6 +78,22 @@ export async function* streamAnswer(
   }
 }
 
+/** Places of the texts that are written on together: as many as the memory holds keys and values of, which the engine has too. */
+function batchesOf({ definition, isCut }: AnsweringModel, texts: readonly EncodedText[], mostTokens: number) {
+  if (isCut) return planByMemory(definition, texts, answersTogether);
+  const { config, virtualTokens } = definition;
+  const bytesPerToken = 2 * 2 * Float32Array.BYTES_PER_ELEMENT * config.layers * config.keyValueHeads * config.headDim;
+  const lengths = texts.map(({ ids }) => ids.length);
+  return planEvaluation(lengths, answersTogether).flatMap((places) => {
+    const longest = longestOf(places.flatMap((place) => texts[place] ?? []));
+    const tokens = Math.min(config.maxPositions, virtualTokens + longest + mostTokens);
+    const atOnce = Math.max(1, Math.floor(stepRoom(config) / (tokens * bytesPerToken)));
+    return Array.from({ length: Math.ceil(places.length / atOnce) }, (_, part) =>
+      places.slice(part * atOnce, (part + 1) * atOnce),
+    );
+  });
+}
+
 /** The likeliest answers, as many at a time as the memory holds. */
 async function answersTo(
   writer: Writer,
@@ -91,7 +109,7 @@ async function answersTo(
     target: { kind: 'completion', start: ids.length } as const,
   }));
   const answers = prompts.map(() => ({ ids: Array<number>(), hasEnded: false }));
-  for (const places of planByMemory(session.definition, texts, mostAtOnce)) {
+  for (const places of batchesOf(session, texts, mostTokens)) {
     const some = places.map((place) => expectDefined(prompts[place], 'prompt'));
     const own = places.map((place) => expectDefined(answers[place], 'answer'));
     const left = config.maxPositions - virtualTokens - Math.max(...some.map(({ length }) => length));

@@ -1,7 +1,9 @@
 // Keys and values of the tokens that a decoder has read, one array a layer, in the shape that stepProgram takes: filled in
 // place, so that a step copies one token and no more.
 
+import { randomUUID } from 'node:crypto';
 import { expectDefined } from '../../base/expect.ts';
+import type { Filling } from '../../engine/executor.ts';
 import { sharedFloats } from '../../engine/parameter-layout.ts';
 import type { KeyValueShape } from '../../model/adapters/prefix.ts';
 import type { LayerRange } from '../../model/generation-programs.ts';
@@ -13,6 +15,7 @@ export class KeyValueCache {
   readonly #shape: KeyValueShape;
   readonly #batch: number;
   readonly #layers: readonly number[];
+  #filling: Filling;
 
   constructor(shape: KeyValueShape, { from, to }: LayerRange, batch: number, capacity: number) {
     this.capacity = capacity;
@@ -22,11 +25,29 @@ export class KeyValueCache {
     this.#layers = Array.from({ length: to - from }, (_, index) => from + index);
     const names = this.#layers.flatMap((layer) => [`pastKey.${layer}`, `pastValue.${layer}`]);
     this.inputs = new Map(names.map((name) => [name, sharedFloats(length)]));
+    this.#filling = { id: randomUUID(), names, changes: 0, starts: new Int32Array(), length: 0 };
   }
 
-  /** Takes over `key.K` and `value.K`, [batch, kv heads, tokens, head size], from a place of each row's own on. */
-  store(outputs: ReadonlyMap<string, Float32Array>, placeOf: (row: number) => number): void {
+  get filling(): Filling {
+    return this.#filling;
+  }
+
+  /**
+   * Takes over `key.K` and `value.K`, [rows, kv heads, tokens, head size], from a place of each row's own on.
+   * @param first The row of the batch that is their first. Rows beyond the batch are left out.
+   */
+  store(
+    outputs: ReadonlyMap<string, Float32Array>,
+    placeOf: (row: number) => number,
+    first = 0,
+    rows = this.#batch,
+  ): void {
     const { keyValueHeads, headDim } = this.#shape;
+    const starts = Int32Array.from({ length: Math.min(rows, this.#batch - first) * keyValueHeads }, (_, own) => {
+      const head = first * keyValueHeads + own;
+      return (head * this.capacity + placeOf(Math.floor(head / keyValueHeads))) * headDim;
+    });
+    let length = 0;
     for (const layer of this.#layers) {
       for (const [fresh, kept] of [
         [`key.${layer}`, `pastKey.${layer}`],
@@ -34,12 +55,10 @@ export class KeyValueCache {
       ] as const) {
         const from = expectDefined(outputs.get(fresh), fresh);
         const to = expectDefined(this.inputs.get(kept), kept);
-        const size = from.length / (this.#batch * keyValueHeads);
-        for (let head = 0; head < this.#batch * keyValueHeads; head++) {
-          const place = head * this.capacity + placeOf(Math.floor(head / keyValueHeads));
-          to.set(from.subarray(head * size, (head + 1) * size), place * headDim);
-        }
+        length = from.length / (rows * keyValueHeads);
+        for (const [head, start] of starts.entries()) to.set(from.subarray(head * length, (head + 1) * length), start);
       }
     }
+    this.#filling = { ...this.#filling, changes: this.#filling.changes + 1, starts, length };
   }
 }

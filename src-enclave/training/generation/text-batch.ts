@@ -4,7 +4,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { roundUp } from '../../base/round-up.ts';
-import type { CompiledProgram, Program, RunOutputs } from '../../engine/executor.ts';
+import type { CompiledProgram, Filling, Program, RunOutputs } from '../../engine/executor.ts';
 import { promptProgram, stepProgram, type LayerRange } from '../../model/generation-programs.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { KeyValueCache } from './key-value-cache.ts';
@@ -27,11 +27,13 @@ type ReadingModel = {
 
 const promptStep = 16;
 const cacheStep = 64;
+/** Tokens of prompts that are read together: with more, products are no faster. */
+const tokensTogether = 1024;
 
 export class TextBatch {
   /** The most tokens that each text can go on by. */
   readonly limit: number;
-  /** [batch, tokens] of the program that reads the prompts, padding included. */
+  /** [batch, tokens] of the prompts, padding included. */
   readonly shape: readonly [batch: number, tokens: number];
   readonly #model: ReadingModel;
   readonly #prompts: readonly (readonly number[])[];
@@ -61,13 +63,32 @@ export class TextBatch {
    */
   async read(hidden: Float32Array | null, signal?: AbortSignal): Promise<Float32Array> {
     const { definition, layers } = this.#model;
-    const { virtualTokens, config } = definition;
     const [batch, tokens] = this.shape;
+    // Across a cut all go in one message.
+    const isCut = layers.to - layers.from < definition.config.layers;
+    const together = Math.ceil(batch / Math.ceil(batch / Math.max(1, Math.floor(tokensTogether / tokens))));
+    if (isCut || together === batch) return await this.#readSome(0, batch, hidden, signal);
+    const { vocabSize } = definition.config;
+    const logits = new Float32Array(roundUp(batch, together) * vocabSize);
+    for (let first = 0; first < batch; first += together)
+      logits.set(await this.#readSome(first, together, null, signal), first * vocabSize);
+    return logits.subarray(0, batch * vocabSize);
+  }
+
+  async #readSome(
+    first: number,
+    batch: number,
+    hidden: Float32Array | null,
+    signal?: AbortSignal,
+  ): Promise<Float32Array> {
+    const { definition, layers } = this.#model;
+    const { virtualTokens, config } = definition;
+    const [, tokens] = this.shape;
     const ids = new Int32Array(batch * tokens);
     const mask = new Int32Array(batch * tokens);
     const lastRows = new Int32Array(batch);
     for (let row = 0; row < batch; row++) {
-      const prompt = this.#prompts[row] ?? [0];
+      const prompt = this.#prompts[first + row] ?? [0];
       ids.set(prompt, row * tokens);
       mask.fill(1, row * tokens, row * tokens + prompt.length);
       lastRows[row] = row * tokens + prompt.length - 1;
@@ -82,7 +103,7 @@ export class TextBatch {
       hidden,
       signal,
     );
-    this.#cache.store(outputs, () => 0);
+    this.#cache.store(outputs, () => 0, first, batch);
     return result(outputs);
   }
 
@@ -111,7 +132,7 @@ export class TextBatch {
     const program = await this.#model.compiled(`step ${batch} ${capacity}`, () =>
       stepProgram(definition, layers, batch, capacity),
     );
-    const outputs = await this.#run(program, inputs, hidden, signal);
+    const outputs = await this.#run(program, inputs, hidden, signal, this.#cache.filling);
     this.#cache.store(outputs, (row) => before + (lengths[row] ?? 0));
     for (const [row, id] of next.entries()) if (id !== null) lengths[row] = (lengths[row] ?? 0) + 1;
     return result(outputs);
@@ -122,10 +143,11 @@ export class TextBatch {
     inputs: Map<string, Float32Array | Int32Array>,
     hidden: Float32Array | null,
     signal: AbortSignal | undefined,
+    filling?: Filling,
   ): Promise<RunOutputs['outputs']> {
     if (hidden !== null) inputs.set('hidden', hidden);
     const { parameters } = this.#model;
-    return (await program.run({ inputs, parameters, dropout: { seed: 0, step: 0 } }, signal)).outputs;
+    return (await program.run({ inputs, parameters, dropout: { seed: 0, step: 0 }, filling }, signal)).outputs;
   }
 }
 

@@ -124,7 +124,7 @@ it('no sum overflows where every step of a group is as large as it can be', asyn
   const groups = emptyGroups(groupingOf('Q8_0'), 768 * 768);
   groups.steps.fill(-128);
   groups.scales.fill(1 / 128);
-  const executor = opened({ ...noWeights, groups: () => groups });
+  const executor = opened({ ...noWeights, groups: () => structuredClone(groups) });
   for (const [rows, transposed] of [
     [1, false],
     [17, false],

@@ -51,18 +51,24 @@ function sumGroups(writer: KernelWriter, { rows, depth }: DirectProduct, groupLe
       const four = writer.local(
         'v128',
         upTo(groupLength / lanes)
-          .map((part) => `(i32x4.extadd_pairwise_i16x8_s (v128.load offset=${16 * part} ${from}))`)
+          .map((part) => `(i32x4.extadd_pairwise_i16x8_s (v128.load $memory offset=${16 * part} ${from}))`)
           .reduce((a, b) => `(i32x4.add ${a} ${b})`),
       );
       const sum = upTo(4)
         .map((lane) => `(i32x4.extract_lane ${lane} ${four})`)
         .reduce(plus);
-      writer.line(`(f32.store ${to} (f32.convert_i32_s ${sum}))`);
+      writer.line(`(f32.store $memory ${to} (f32.convert_i32_s ${sum}))`);
       writer.advance(from, int(2 * groupLength));
       writer.advance(to, int(4));
     });
     writer.advance(from, int(bytes - 2 * terms));
   });
+}
+
+/** V8 looks for halves to join from where they are stored in the first memory. This store never happens: there is always a panel. */
+function haveJoined(writer: KernelWriter, vector: Vector): void {
+  const stores = vector.map((half, place) => `(v128.store $bank offset=${16 * place} ${get('matrix')} ${half})`);
+  writer.when(`(i32.eqz ${get('panels')})`, () => writer.line(stores.join(' ')));
 }
 
 /** [row][vector] */
@@ -132,6 +138,7 @@ function strip(
       for (const vector of vectors) {
         const [sum, offset] = [sumAt(sums, row, vector), vector * vectorBytes];
         const steps = packing.groupLength === null ? writer.apply('f32x4.convert_i32x4_s', sum) : sum;
+        haveJoined(writer, steps);
         const scaled = writer.apply('f32x4.mul', steps, writer.load(get('scales'), offset));
         const step = writer.loadWord(block, bias + row * strides.left + 2 * blocks.terms);
         const value = multiplyAdd(writer, scaled, step, writer.load(from, offset));
@@ -149,7 +156,7 @@ function strip(
 
 export function directKernel(product: DirectProduct): string {
   const { packing, rows, depth } = product;
-  const writer = new KernelWriter();
+  const writer = new KernelWriter(['bank', 'memory']);
   for (const name of parameters) writer.parameter(name);
   if (packing.groupLength !== null) sumGroups(writer, product, packing.groupLength);
   writer.repeat(get('panels'), () => {

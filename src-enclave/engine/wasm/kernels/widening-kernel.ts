@@ -99,7 +99,7 @@ function backward(writer: KernelWriter, packing: Packing): void {
 }
 
 export function wideningKernel({ packing, isForward }: Widening): string {
-  const writer = new KernelWriter();
+  const writer = new KernelWriter(['memory', 'bank']);
   for (const name of ['words', 'columns', 'source', 'stride', 'target', 'panelBytes']) writer.parameter(name);
   (isForward ? forward : backward)(writer, packing);
   return writer.text();

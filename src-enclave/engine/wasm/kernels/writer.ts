@@ -20,7 +20,12 @@ export class KernelWriter {
   /** Made once, before all loops: V8 does not move them out. */
   readonly #constants = new Map<string, string>();
   readonly #lines: string[] = [];
-  #readsBank = false;
+  readonly #memories: readonly string[];
+
+  /** @param memories V8 joins loads and stores in the first alone. Frozen matrices lie in a bank. */
+  constructor(memories: readonly ('memory' | 'bank')[] = ['memory']) {
+    this.#memories = memories;
+  }
 
   /** The next argument. */
   parameter(name: string, type: LocalType = 'i32'): string {
@@ -115,37 +120,40 @@ export class KernelWriter {
 
   /** As float32. At the end of a row it reads on into what lies behind: such lanes must be neither stored nor summed. */
   load(address: string, offset = 0, element: Element = 'float32'): Vector {
-    if (element === 'float32') return this.vector((half) => `(v128.load offset=${offset + 16 * half} ${address})`);
+    if (element === 'float32')
+      return this.vector((half) => `(v128.load $memory offset=${offset + 16 * half} ${address})`);
     if (element === 'int16') {
-      const integers = this.vector((half) => `(v128.load16x4_s offset=${offset + 8 * half} ${address})`);
+      const integers = this.vector((half) => `(v128.load16x4_s $memory offset=${offset + 8 * half} ${address})`);
       return this.apply('f32x4.convert_i32x4_s', integers);
     }
-    const bytes = this.local('v128', `(v128.load8x8_${element === 'int8' ? 's' : 'u'} offset=${offset} ${address})`);
+    const bytes = this.local(
+      'v128',
+      `(v128.load8x8_${element === 'int8' ? 's' : 'u'} $memory offset=${offset} ${address})`,
+    );
     const integers = this.vector((half) => `(i32x4.extend_${half === 0 ? 'low' : 'high'}_i16x8_s ${bytes})`);
     return this.apply('f32x4.convert_i32x4_s', integers);
   }
 
-  /** From the second memory, where frozen matrices lie. */
+  /** From the bank. */
   loadHeld(address: string, offset = 0): Vector {
-    this.#readsBank = true;
     return this.vector((half) => `(v128.load $bank offset=${offset + 16 * half} ${address})`);
   }
 
   /** One word in every lane. */
   loadWord(address: string, offset = 0): Vector {
-    return this.twice(`(v128.load32_splat offset=${offset} ${address})`);
+    return this.twice(`(v128.load32_splat $memory offset=${offset} ${address})`);
   }
 
   /** The first `count` lanes. */
   store(address: string, offset: number, [lower, upper]: Vector, count = lanes): void {
     if (count === lanes)
       this.line(
-        `(v128.store offset=${offset} ${address} ${lower}) (v128.store offset=${offset + 16} ${address} ${upper})`,
+        `(v128.store $memory offset=${offset} ${address} ${lower}) (v128.store $memory offset=${offset + 16} ${address} ${upper})`,
       );
     else
       for (const lane of upTo(count))
         this.line(
-          `(i32.store offset=${offset + 4 * lane} ${address} (i32x4.extract_lane ${lane % 4} ${lane < 4 ? lower : upper}))`,
+          `(i32.store $memory offset=${offset + 4 * lane} ${address} (i32x4.extract_lane ${lane % 4} ${lane < 4 ? lower : upper}))`,
         );
   }
 
@@ -164,8 +172,7 @@ export class KernelWriter {
   /** A module that exports the kernel as `run`. */
   text(): string {
     return `(module
-      (import "Runner" "memory" (memory 1 65536 shared))
-      ${this.#readsBank ? '(import "Runner" "bank" (memory $bank 1 65536 shared))' : ''}
+      ${this.#memories.map((name) => `(import "Runner" "${name}" (memory $${name} 1 65536 shared))`).join(' ')}
       (import "Runner" "log" (func $log (param f32) (result f32)))
       (func (export "run") ${this.#parameters.join(' ')} ${this.#locals.join(' ')}
         ${[...this.#constants].map(([expression, local]) => setting(local, expression)).join('\n')}

@@ -1,4 +1,5 @@
 // Where each stored value lies while a plan runs. Its place is another's from its last use on, so a step asks for no fresh memory.
+// Inputs stay, for a next run that changes only pieces of them.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -27,6 +28,7 @@ export function layOutArena(
   const lastUser = new Map<Value, Value>();
   for (const [value, steps] of made) for (const read of readBy(steps)) lastUser.set(read, value);
   for (const result of results) lastUser.delete(wholeOf(result));
+  for (const value of made.keys()) if (value.kind === 'given' && value.source.kind === 'input') lastUser.delete(value);
 
   const heap = new BlockHeap(0);
   const blocks = new Map<Value, Block>();

@@ -7,7 +7,7 @@ import { Worker } from 'node:worker_threads';
 import { expectDefined } from '../../../base/expect.ts';
 import { ownModule, sourceOptions } from '../../../base/source-program.ts';
 import { roundUp } from '../../../base/round-up.ts';
-import type { RunInputs } from '../../executor.ts';
+import type { Filling, RunInputs } from '../../executor.ts';
 import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
 import type { Plan } from '../plan/steps.ts';
 import { lineBytes, zerosAddress } from '../sizes.ts';
@@ -50,6 +50,8 @@ export class Machine {
   readonly #weights = new Map<string, number>();
   readonly #plans = new Map<number, Omit<Plan, 'kernels' | 'steps'>>();
   readonly #banks: { readonly memory: WebAssembly.Memory; end: number }[] = [];
+  /** The last run, whose inputs the arena still has. */
+  #last: { readonly plan: number; readonly arena: number; readonly filling: Filling | undefined } | null = null;
   #arena = zerosAddress + lineBytes;
 
   private constructor(memory: WebAssembly.Memory, helpers: readonly Worker[], compile: CompileKernel) {
@@ -115,7 +117,7 @@ export class Machine {
    * The plan's results, until the next call. Inputs have the lengths that it was made for.
    * @throws RangeError where memory does not suffice, or an id names a row that is not there.
    */
-  run(id: number, { inputs, parameters, dropout }: RunInputs): readonly Float32Array[] {
+  run(id: number, { inputs, parameters, dropout, filling }: RunInputs): readonly Float32Array[] {
     const { buffers, results, arenaBytes, scratchBytes } = expectDefined(this.#plans.get(id), 'plan');
     const scratchOf = (thread: number): number => this.#arena + arenaBytes + thread * scratchBytes;
     const scratches = Array.from({ length: this.#helpers.length + 1 }, (_, thread) => scratchOf(thread));
@@ -125,6 +127,10 @@ export class Machine {
         ? expectDefined(this.#weights.get(`${source.part} ${source.name}`), source.name)
         : this.#arena + offset,
     );
+    const last = this.#last?.plan === id && this.#last.arena === this.#arena ? this.#last.filling : undefined;
+    const goesOn = filling !== undefined && last?.id === filling.id && last.changes + 1 === filling.changes;
+    const filled = new Set(goesOn ? filling.names : []);
+    this.#last = { plan: id, arena: this.#arena, filling };
     for (const [buffer, { source }] of buffers.entries()) {
       if (source === null || source.kind === 'weight') continue;
       const values =
@@ -133,7 +139,10 @@ export class Machine {
           : source.kind === 'table'
             ? source.values
             : parameters;
-      new Float32Array(memory, addresses[buffer], values.length).set(values);
+      const target = new Float32Array(memory, addresses[buffer], values.length);
+      if (filling && source.kind === 'input' && filled.has(source.name))
+        for (const start of filling.starts) target.set(values.subarray(start, start + filling.length), start);
+      else target.set(values);
     }
     const progress = startProgress(scratches.length);
     this.#order({ kind: 'run', plan: id, progress, addresses, scratches, dropout });
