@@ -17,6 +17,17 @@ export const benchFlags: readonly FlagGroup[] = [
   output,
 ];
 
+export const benchWritingFlags: readonly FlagGroup[] = [
+  [
+    'What is measured:',
+    ['--model <name|path>', 'a model that writes; llama.cpp needs a GGUF file'],
+    ['--llama-bench <path>', "llama.cpp's own benchmark program", 'llama-bench'],
+    ['--runs <n>', 'timed answers of each', '5'],
+    ['--threads <n>', 'processor threads of each side', '2'],
+  ],
+  output,
+];
+
 export const benchShieldedFlags: readonly FlagGroup[] = [
   [
     'What is measured:',

@@ -11,7 +11,7 @@ import {
   auditShowFlags,
   auditVerifyFlags,
 } from './audit-flags.ts';
-import { acceleratorFlags, benchFlags, benchShieldedFlags } from './bench-flags.ts';
+import { acceleratorFlags, benchFlags, benchShieldedFlags, benchWritingFlags } from './bench-flags.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { exportExamples, exportFlags } from './export-flags.ts';
@@ -312,6 +312,13 @@ const commands: readonly CommandText[] = [
         description: 'Takes the same training step plain and shielded, in turn, and prints what each cost.',
         flags: benchShieldedFlags,
         run: async (asked) => await (await import('./bench-command.ts')).benchShielded(asked),
+      },
+      {
+        name: 'writing',
+        summary: 'tokens a second, beside llama.cpp',
+        description: 'Writes answers in turn with llama.cpp, where that is installed, and prints the time of a token.',
+        flags: benchWritingFlags,
+        run: async (asked) => await (await import('./writing-bench-command.ts')).benchWriting(asked),
       },
     ],
   },

@@ -21,7 +21,7 @@ type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'stor
 type EvaluateChoice = ModelChoice & Partial<Pick<EvaluateOptions, 'task'>>;
 
 /** LoRA changes nothing until it is trained: with it, a model writes as it was published. */
-const untrained: LoraConfig = {
+export const untrained: LoraConfig = {
   kind: 'lora',
   rank: 1,
   alpha: 1,

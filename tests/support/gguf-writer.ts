@@ -11,23 +11,25 @@ export type GgufTensorContent = {
 const ALIGNMENT = 32;
 
 /** Numbers become uint32 when whole, else float32; `dimensions` in GGML's order, fastest first. */
-export function ggufBytes(
+export function ggufPieces(
   metadata: Readonly<Record<string, Value>>,
   tensors: Readonly<Record<string, GgufTensorContent>>,
-): Buffer {
+): readonly Uint8Array[] {
   const header: Buffer[] = [Buffer.from('GGUF'), uint32(3), uint64(Object.keys(tensors).length)];
   header.push(uint64(Object.keys(metadata).length));
   for (const [key, value] of Object.entries(metadata)) header.push(text(key), ...typed(value));
-  const data: Buffer[] = [];
+  const data: Uint8Array[] = [];
   let offset = 0;
   for (const [name, { typeId, dimensions, bytes }] of Object.entries(tensors)) {
     header.push(text(name), uint32(dimensions.length), ...dimensions.map(uint64), uint32(typeId), uint64(offset));
-    const padded = padding(Buffer.from(bytes));
-    data.push(padded);
-    offset += padded.length;
+    const filling = Buffer.alloc((ALIGNMENT - (bytes.length % ALIGNMENT)) % ALIGNMENT);
+    data.push(bytes, filling);
+    offset += bytes.length + filling.length;
   }
-  return Buffer.concat([padding(Buffer.concat(header)), ...data]);
+  return [padding(Buffer.concat(header)), ...data];
 }
+
+export const ggufBytes = (...content: Parameters<typeof ggufPieces>): Buffer => Buffer.concat(ggufPieces(...content));
 
 function typed(value: Value): readonly Buffer[] {
   if (typeof value === 'string') return [uint32(8), text(value)];

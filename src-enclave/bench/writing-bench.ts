@@ -1,0 +1,113 @@
+// The time of a written token beside llama.cpp's, answer by answer in turn. Both write 128 tokens behind next to no prompt, which is
+// the test `tg128` of llama-bench (tools/llama-bench/README.md in its repository). Ours has the choice of each token in it too.
+
+import { execFile } from 'node:child_process';
+import { cpus } from 'node:os';
+import { promisify } from 'node:util';
+import { z } from 'zod';
+import { Failure } from '../base/failure.ts';
+import { createExecutor } from '../engine/choose-engine.ts';
+import { sharedFloats } from '../engine/parameter-layout.ts';
+import type { Checkpoint } from '../model/checkpoint.ts';
+import { isEncoder } from '../model/config.ts';
+import { ModelDefinition } from '../model/model-definition.ts';
+import { weightSource } from '../model/weights/weight-source.ts';
+import { suitingArithmetic } from '../runs/compute/model-computing.ts';
+import { untrained } from '../runs/open-adapter.ts';
+import { answersTogether } from '../training/generation/answers.ts';
+import { TextGenerator } from '../training/generation/generation.ts';
+import { greedy } from '../training/generation/sampling.ts';
+import { median } from './bench-report.ts';
+
+type WritingOptions = {
+  readonly storeRoot: string;
+  readonly llamaBench: string;
+  readonly runs: number;
+  readonly threads: number;
+};
+
+/** Times are medians, in seconds for a token. */
+export type WritingReport = {
+  readonly machine: { readonly processor: string; readonly threads: number };
+  readonly model: { readonly name: string; readonly weights: string };
+  readonly arithmetic: string;
+  readonly runs: number;
+  readonly tokens: number;
+  readonly seconds: number;
+  readonly peerSeconds: number | null;
+  /** Of ours to llama.cpp's, pair by pair. */
+  readonly ratio: number | null;
+  /** Where so many answers are written as one batch; of one run. */
+  readonly together: { readonly answers: number; readonly seconds: number };
+};
+
+const peerAnswer = z.tuple([z.looseObject({ avg_ts: z.number().positive() })]);
+
+/** Null where there is no such program. @throws Failure engine-failed. */
+async function peerSeconds(
+  path: string,
+  tokens: number,
+  { llamaBench, threads }: WritingOptions,
+): Promise<number | null> {
+  const flags = { m: path, p: 0, n: tokens, r: 1, t: threads, ngl: 0, o: 'json' };
+  try {
+    const given = Object.entries(flags).flatMap(([flag, value]) => [`-${flag}`, String(value)]);
+    const { stdout } = await promisify(execFile)(llamaBench, given);
+    return 1 / peerAnswer.parse(JSON.parse(stdout))[0].avg_ts;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
+    throw new Failure('engine-failed', `${llamaBench} could not measure this model. Try it by itself.`, {
+      cause: error,
+    });
+  }
+}
+
+/** `say` is told why there is no peer. @throws Failure model-unsupported, engine-failed. */
+export async function runWritingBench(
+  checkpoint: Checkpoint,
+  options: WritingOptions,
+  say: (text: string) => void,
+): Promise<WritingReport> {
+  const { config, kind, path, name, weightFormat } = checkpoint;
+  const { runs, threads, llamaBench } = options;
+  if (isEncoder(config)) throw new Failure('model-unsupported', `${name} only reads. Name a model that writes.`);
+  const tokens = Math.min(128, config.maxPositions - 2);
+  const definition = new ModelDefinition(config, untrained, { kind: 'languageModel' });
+  const arithmetic = await suitingArithmetic(checkpoint, options, ['int16']);
+  const executor = createExecutor({ engine: 'onnx', arithmetic }, weightSource(checkpoint.weights), threads);
+  const [generator, parameters] = [new TextGenerator(definition, executor), sharedFloats(definition.layout.length)];
+  /** From the first token, which comes of reading the prompt. */
+  const ownSeconds = async (answers: number, skipped = 0): Promise<number> => {
+    const prompts = Array.from({ length: answers }, (_, answer) => [answer]);
+    const how = { maxNewTokens: tokens + 1, stopIds: new Set<number>(), sampling: greedy, seed: 0 };
+    const times: number[] = [];
+    for await (const _ of generator.generate(prompts, parameters, how)) times.push(performance.now());
+    return (performance.now() - (times[skipped] ?? Number.NaN)) / 1000 / (times.length - 1 - skipped) / answers;
+  };
+  try {
+    // The first answer has its programs compiled.
+    await ownSeconds(1);
+    const [own, theirs]: [number[], number[]] = [[], []];
+    for (let run = 0; run < runs; run++) {
+      own.push(await ownSeconds(1));
+      const other = kind === 'gguf' ? await peerSeconds(path, tokens, options) : null;
+      if (other !== null) theirs.push(other);
+    }
+    const isAlone = theirs.length === 0;
+    if (kind !== 'gguf') say('llama.cpp reads GGUF files only: cloister export --format gguf makes one.');
+    else if (isAlone) say(`There is no ${llamaBench}: only our own writing is measured. Name it with --llama-bench.`);
+    return {
+      machine: { processor: cpus()[0]?.model ?? 'unknown', threads },
+      model: { name, weights: weightFormat },
+      arithmetic,
+      runs,
+      tokens,
+      seconds: median(own),
+      peerSeconds: isAlone ? null : median(theirs),
+      ratio: isAlone ? null : median(theirs.map((their, run) => (own[run] ?? Number.NaN) / their)),
+      together: { answers: answersTogether, seconds: await ownSeconds(answersTogether, 4) },
+    };
+  } finally {
+    await executor.dispose();
+  }
+}

@@ -1,0 +1,60 @@
+// cloister bench writing: the time of a token beside llama.cpp's. Loaded only when it runs.
+
+import { z } from 'zod';
+import { Failure } from '../base/failure.ts';
+import { runWritingBench, type WritingReport } from '../bench/writing-bench.ts';
+import { plural } from '../report/format.ts';
+import { openNamedModel } from '../runs/run-model.ts';
+import type { Asked } from './asked.ts';
+import { alignColumns } from './closing-table.ts';
+
+const flagsSchema = z.object({
+  model: z.string(),
+  llamaBench: z.string().default('llama-bench'),
+  runs: z.coerce.number().int().min(1).max(1000).default(5),
+  threads: z.coerce.number().int().min(1).max(256).optional(),
+});
+
+/** @throws Failure option-invalid, model-missing, model-unsupported, engine-failed. */
+export async function benchWriting({ given, context, print }: Asked): Promise<void> {
+  const parsed = flagsSchema.safeParse(given);
+  if (!parsed.success)
+    throw new Failure(
+      'option-invalid',
+      '--model must name a model that writes, and --runs and --threads be whole numbers from 1 on. See cloister bench writing --help.',
+    );
+  const { model, threads = Math.min(context.cores, 2), ...options } = parsed.data;
+  const { storeRoot } = context;
+  const checkpoint = await openNamedModel(storeRoot, model);
+  try {
+    const report = await runWritingBench(checkpoint, { ...options, threads, storeRoot }, (text) =>
+      context.stderr.write(`${text}\n`),
+    );
+    print(report, describe(report));
+  } finally {
+    checkpoint.close();
+  }
+}
+
+function describe(report: WritingReport): readonly string[] {
+  const { machine, model, arithmetic, runs, tokens, seconds, peerSeconds, ratio, together } = report;
+  const row = (name: string, way: string, time: number, share: number | null = null): string[] => [
+    name,
+    way,
+    (1000 * time).toFixed(1),
+    (1 / time).toFixed(0),
+    share?.toFixed(2) ?? '',
+  ];
+  return [
+    `${model.name} (${model.weights}), ${machine.processor}, ${plural(machine.threads, 'thread', 'threads')}`,
+    '',
+    ...alignColumns([
+      ['One token', 'computed in', 'ms', 'tokens/s', 'ratio'],
+      row('one answer', arithmetic, seconds, ratio),
+      ...(peerSeconds === null ? [] : [row('', 'llama.cpp', peerSeconds)]),
+      row(`${together.answers} answers together`, arithmetic, together.seconds),
+    ]),
+    '',
+    `Medians of ${plural(runs, 'answer', 'answers')} of ${tokens} tokens each, taken in turn. ratio: our time to llama.cpp's.`,
+  ];
+}
