@@ -132,6 +132,19 @@ export const studyScenarios: readonly Scenario[] = [
     },
   },
   { name: 'study-running', place: `#/studies/${studyView().id}`, state: () => withStudies(studyView()) },
+  {
+    name: 'study-waiting',
+    place: `#/studies/${id}`,
+    state: () => {
+      const waiting = {
+        hospitals: ['cedar'],
+        others: 0,
+        sinceMs: pictureNowMs - 130_000,
+        deadlineMs: pictureNowMs + 470_000,
+      };
+      return withStudies(studyView({ progress: { ...studyView().progress, waiting } }));
+    },
+  },
   { name: 'study-terms', place: `#/studies/${studyView().id}/terms`, state: () => withStudies(studyView()) },
   { name: 'study-hospitals', place: `#/studies/${studyView().id}/hospitals`, state: () => withStudies(studyView()) },
   { name: 'study-leave', place: `#/studies/${studyView().id}/leave`, state: () => withStudies(studyView()) },

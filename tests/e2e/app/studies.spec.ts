@@ -55,72 +55,37 @@ async function agree({ page, pick }: RunningApp): Promise<void> {
 
 const gate = (page: Page) => page.locator('[data-region="boundary"] button');
 
-test('an invitation is read, agreed to, trained to the end; the adapter and the evidence are taken out, and the study is left', async () => {
-  test.setTimeout(240_000);
-  const server = await startServer({ ...study, state: join(folder, 'state-whole') });
-  const url = `ws://127.0.0.1:${server.port}`;
-  const others: ReturnType<typeof otherHospitals>[] = [];
-  try {
-    await withApp(async (app) => {
-      const { page } = app;
-      await openInvitation(app, await invitation('ash', url));
-      await expect(page.getByText('To see that nothing is lost.').first()).toBeVisible();
-      await expect(page.getByText('Simulated study.')).toBeVisible();
-      await expect(gate(page)).toContainText('Gate closed');
-      await agree(app);
-      await expect(gate(page)).toContainText('SIMULATED', { timeout: 60_000 });
-      await expect(page).toHaveTitle(/SIMULATED/);
+async function takeOutAndLeave(app: RunningApp): Promise<void> {
+  const { page } = app;
+  /** Saves something, and returns its folder. */
+  const saved = async (press: () => Promise<void>, prefix: string): Promise<string> => {
+    const target = app.electron === null ? join(app.home, 'exports') : await mkdtemp(join(folder, 'out-'));
+    await (app.electron === null ? press() : app.pick(target, press));
+    await expect(page.getByText(new RegExp(`^Saved .*${prefix}`)).first()).toBeVisible();
+    const name = (await readdir(target)).find((one) => one.startsWith(prefix));
+    return join(target, name ?? '');
+  };
+  await page.getByRole('button', { name: 'Export adapter…' }).first().click();
+  const exportAdapter = page.getByRole('dialog').getByRole('button', { name: /^Export/ });
+  const adapter = await saved(async () => await exportAdapter.click(), 'SIMULATED-small-ash');
+  expect(await readdir(adapter)).toContain('adapter_model.safetensors');
+  await page.evaluate(() => (window.location.hash = '#/trust/server'));
+  const saveEvidence = page.getByRole('button', { name: 'Save evidence…' });
+  const evidence = await saved(async () => await saveEvidence.click(), 'server-evidence-');
+  expect(await readdir(evidence)).toEqual(expect.arrayContaining(['accepted.json', 'accepted-evidence.bin']));
 
-      await page.getByRole('tab', { name: 'Terms' }).click();
-      await page.getByText('An accelerator on this computer').click();
-      await page.getByRole('button', { name: 'Use from now on' }).click();
-      await expect(page.getByText('It is used from the next step on.').first()).toBeVisible();
-      others.push(otherHospitals(url, 'whole'));
+  const [{ id } = { id: '' }] = await app.api.studies.list();
+  await page.evaluate((one) => (window.location.hash = `#/studies/${one}/leave`), id);
+  await page.getByRole('button', { name: 'Leave the study…' }).click();
+  await openDialog(page).getByRole('button', { name: 'Leave the study' }).click();
+  await expect(page.getByText(/This hospital left/).first()).toBeVisible();
+  await expect(gate(page)).toContainText('Gate closed');
+  expect((await app.api.app.activity()).map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(['study-opened', 'study-agreed', 'server-verified', 'study-finished', 'study-left']),
+  );
+}
 
-      await page.evaluate(() => (window.location.hash = '#/trust/server'));
-      await expect(page.getByText('Simulated. Nothing about hardware was proved.')).toBeVisible();
-      await expect(page.getByText('That the software is free of faults')).toBeVisible();
-
-      await page.evaluate(() => (window.location.hash = '#/home'));
-      await expect(page.getByText(/^Finished.* 3 rounds/).first()).toBeVisible({
-        timeout: 120_000,
-      });
-      await expect(page.getByRole('row').filter({ hasText: /^3/ })).toContainText('4');
-
-      /** Saves something, and returns its folder. */
-      const saved = async (press: () => Promise<void>, prefix: string): Promise<string> => {
-        const target = app.electron === null ? join(app.home, 'exports') : await mkdtemp(join(folder, 'out-'));
-        await (app.electron === null ? press() : app.pick(target, press));
-        await expect(page.getByText(new RegExp(`^Saved .*${prefix}`)).first()).toBeVisible();
-        const name = (await readdir(target)).find((one) => one.startsWith(prefix));
-        return join(target, name ?? '');
-      };
-      await page.getByRole('button', { name: 'Export adapter…' }).first().click();
-      const exportAdapter = page.getByRole('dialog').getByRole('button', { name: /^Export/ });
-      const adapter = await saved(async () => await exportAdapter.click(), 'SIMULATED-small-ash');
-      expect(await readdir(adapter)).toContain('adapter_model.safetensors');
-      await page.evaluate(() => (window.location.hash = '#/trust/server'));
-      const saveEvidence = page.getByRole('button', { name: 'Save evidence…' });
-      const evidence = await saved(async () => await saveEvidence.click(), 'server-evidence-');
-      expect(await readdir(evidence)).toEqual(expect.arrayContaining(['accepted.json', 'accepted-evidence.bin']));
-
-      const [{ id } = { id: '' }] = await app.api.studies.list();
-      await page.evaluate((one) => (window.location.hash = `#/studies/${one}/leave`), id);
-      await page.getByRole('button', { name: 'Leave the study…' }).click();
-      await openDialog(page).getByRole('button', { name: 'Leave the study' }).click();
-      await expect(page.getByText(/This hospital left/).first()).toBeVisible();
-      await expect(gate(page)).toContainText('Gate closed');
-      expect((await app.api.app.activity()).map(({ kind }) => kind)).toEqual(
-        expect.arrayContaining(['study-opened', 'study-agreed', 'server-verified', 'study-finished', 'study-left']),
-      );
-    });
-  } finally {
-    for (const other of others) other.end();
-    await server.end('SIGKILL');
-  }
-});
-
-test('a connection that is cut is said to be cut, comes back by itself, and nothing is lost', async () => {
+test('a study survives a cut and a restart; its adapter and the evidence are taken out, and it is left', async () => {
   test.setTimeout(240_000);
   const at = { ...study, state: join(folder, 'state-cut') };
   let server = await startServer(at);
@@ -131,12 +96,20 @@ test('a connection that is cut is said to be cut, comes back by itself, and noth
     await withApp(async (app) => {
       const { page } = app;
       await openInvitation(app, await invitation('ash', url));
+      await expect(page.getByText('Simulated study.')).toBeVisible();
+      await expect(gate(page)).toContainText('Gate closed');
       await agree(app);
-      await expect(page.getByText(/^Waiting for the other hospitals and the server, round 1 of 3/).first()).toBeVisible(
-        {
-          timeout: 60_000,
-        },
-      );
+      await expect(page.getByText(/^Waiting for birch, cedar,? and elm\./).first()).toBeVisible({ timeout: 60_000 });
+      await expect(page).toHaveTitle(/SIMULATED/);
+      await page.getByRole('tab', { name: 'Terms' }).click();
+      await page.getByText('An accelerator on this computer').click();
+      await page.getByRole('button', { name: 'Use from now on' }).click();
+      await expect(page.getByText('It is used from the next step on.').first()).toBeVisible();
+      await page.evaluate(() => (window.location.hash = '#/trust/server'));
+      await expect(page.getByText('Simulated. Nothing about hardware was proved.')).toBeVisible();
+      await expect(page.getByText('That the software is free of faults')).toBeVisible();
+
+      await page.evaluate(() => (window.location.hash = '#/home'));
       await server.end('SIGKILL');
       await expect(page.getByText(/^Offline since/).first()).toBeVisible();
       await expect(gate(page)).toContainText('Gate closed');
@@ -157,6 +130,7 @@ test('a connection that is cut is said to be cut, comes back by itself, and noth
       });
       const [view] = await app.api.studies.list();
       expect(view?.progress.rounds.map(({ hospitals }) => hospitals)).toEqual([4, 4, 4]);
+      await takeOutAndLeave(app);
     });
   } finally {
     others.end();
