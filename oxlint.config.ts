@@ -6,7 +6,7 @@ import { defineConfig, type OxlintOverride } from 'oxlint';
  */
 const floors: readonly (readonly string[])[] = [
   ['base', 'protocol'],
-  ['attestation', 'privacy'],
+  ['attestation', 'privacy', 'confinement'],
   ['tensor', 'ledger', 'storage', 'channel'],
   ['engine', 'data'],
   ['model', 'registry'],

@@ -47,6 +47,7 @@ export const failureCodes = [
   'model-unsupported',
   'no-permission',
   'not-approved',
+  'not-confined',
   'not-permitted',
   'option-invalid',
   'pad-unusable',

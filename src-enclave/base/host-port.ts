@@ -10,6 +10,10 @@ export function parseHostPort(text: string): HostPort | null {
   return host === undefined || port > 65_535 ? null : { host, port };
 }
 
+/** A `host` that is the path of a Unix socket or the name of a pipe, and has no port. */
+export const isLocalSocket = (host: string): boolean => /^[/\\]/.test(host);
+
 export function formatHostPort({ host, port }: HostPort): string {
+  if (isLocalSocket(host)) return host;
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }

@@ -69,6 +69,7 @@ async function replyTo(line: string, model: Predictor): Promise<object> {
 }
 
 export async function runAnswer({ given, context }: Asked): Promise<void> {
+  await context.confine?.({ named: given });
   const model = await openPredictor({ ...parseOnMachine(answerSchema, given, context), engine: 'auto' });
   const write = (value: object): boolean => context.stdout.write(`${JSON.stringify(value)}\n`);
   try {

@@ -13,7 +13,21 @@ type InterruptSource = {
   off(signal: InterruptSignal, listener: () => void): unknown;
 };
 
+/** What a command needs beside the data folder. */
+export type CommandPlaces = {
+  /** Flags, arguments or options: it may read what they name, and the rows and the model that a run or an adapter there names. */
+  readonly named: unknown;
+  readonly reads?: readonly string[];
+  /** Folders to write in; they are made, and removed again where they stay empty. */
+  readonly own?: readonly string[];
+  /** Folders to put files into. */
+  readonly addsTo?: readonly string[];
+  readonly accelerators?: readonly string[];
+};
+
 export type CliContext = {
+  /** Once, before the first record is read; left out where the process is not the command's own. @throws Failure not-confined. */
+  readonly confine?: (places: CommandPlaces) => Promise<void>;
   readonly commands: CommandTable;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;

@@ -6,12 +6,15 @@ import type { EvaluateOptions, SimulateOptions, TrainOptions } from '../protocol
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { CommandTable } from './commands.ts';
 
+/** Local sockets that lead to accelerators of other computers, by the addresses of those. */
+type Relayed = ReadonlyMap<string, string>;
+
 /** Engines of runs on this computer, with accelerators. @param ledger Folder of the audit log. */
-export async function localEngines(ledger: string): Promise<OpenEngine> {
+export async function localEngines(ledger: string, relayed: Relayed = new Map()): Promise<OpenEngine> {
   const { anyEngine } = await import('../runs/compute/shielded-engine.ts');
   const { startAccelerators } = await import('../host/accelerator-host.ts');
   const { openAuditLog } = await import('../ledger/audit-log.ts');
-  return anyEngine({ start: startAccelerators, log: openAuditLog(ledger, () => Date.now()) });
+  return anyEngine({ start: startAccelerators, relayed, log: openAuditLog(ledger, () => Date.now()) });
 }
 
 /** Once for each computer and driver, before a run. Whoever chose what computes does not wait for it. */
@@ -44,12 +47,12 @@ async function logShown(ledger: string, { dataset, study }: EvaluateOptions, row
 }
 
 /** @param ledger Folder of the audit log. */
-export function connectedCommands(ledger: string): CommandTable {
+export function connectedCommands(ledger: string, relayed?: Relayed): CommandTable {
   return {
     async *simulate(options, signal, datasets, onReading) {
       const { simulate } = await import('../simulation/simulate.ts');
       const { roundsOnProcesses } = await import('../simulation/process-rounds.ts');
-      const openEngine = await localEngines(ledger);
+      const openEngine = await localEngines(ledger, relayed);
       // Node would write it when this process ends: at the first time, server and hospitals would each compile the same sources.
       flushCompileCache();
       await findWhatIsFast(options);
@@ -59,7 +62,7 @@ export function connectedCommands(ledger: string): CommandTable {
     async *train(options, signal, datasets, onReading) {
       const { train } = await import('../runs/train.ts');
       await findWhatIsFast(options);
-      yield* train(options, signal, datasets, await localEngines(ledger), onReading);
+      yield* train(options, signal, datasets, await localEngines(ledger, relayed), onReading);
     },
     async *evaluate(options, signal, datasets, onReading) {
       const { evaluate } = await import('../runs/evaluation/evaluate.ts');

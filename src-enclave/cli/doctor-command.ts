@@ -7,6 +7,7 @@ import { Failure } from '../base/failure.ts';
 import type { Check, CheckState } from '../host/checkup/check.ts';
 import { checkUp } from '../host/checkup/check-up.ts';
 import { readServer } from '../host/checkup/server-checks.ts';
+import { tryConfinement } from '../host/probes.ts';
 import type { Asked } from './asked.ts';
 import type { OutputStream } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
@@ -41,7 +42,7 @@ export async function runDoctor({ given, context, print }: Asked): Promise<ExitC
   const server = flags.data.server === undefined ? null : readServer(flags.data.server);
   const folder = resolve(flags.data.state ?? context.dataRoot);
   const options = { server, folder, engine: testEngine, installation, timeoutMs: answerMs, now: () => Date.now() };
-  const checks = await checkUp(options);
+  const checks = await checkUp({ ...options, confinement: tryConfinement });
   print({ checks }, describe(checks, context.stdout));
   return checks.some(({ state }) => state === 'failed') ? exitCodes.badInput : exitCodes.ok;
 }

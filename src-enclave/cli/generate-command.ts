@@ -11,6 +11,7 @@ import { reportError } from './report-error.ts';
 /** @throws Failure option-invalid before anything starts. */
 export async function runGenerate(question: string, { given, isJson, context, print }: Asked): Promise<ExitCode> {
   const options = parseOnMachine(generateSchema, given, context);
+  await context.confine?.({ named: given });
   const watch = watchInterrupts(context, () => undefined);
   let answer = '';
   const warnings: string[] = [];

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { asFailure, Failure, hasCode, type FailureCode, orFail } from '../base/failure.ts';
-import { parseHostPort, type HostPort } from '../base/host-port.ts';
+import { isLocalSocket, parseHostPort, type HostPort } from '../base/host-port.ts';
 import { formatCount } from '../report/format.ts';
 import type { GivenFlags } from './asked.ts';
 import { flagOf } from '../protocol/options/option.ts';
@@ -36,7 +36,8 @@ export function wholeNumber(given: GivenFlags, name: string, most = Number.MAX_S
 
 /** @throws Failure option-invalid when it is no `host:port`. */
 export function neededAddress(given: GivenFlags, name: string): HostPort {
-  const address = parseHostPort(neededText(given, name));
+  const text = neededText(given, name);
+  const address = isLocalSocket(text) ? { host: text, port: 0 } : parseHostPort(text);
   if (address !== null) return address;
   throw new Failure('option-invalid', `${flagOf(name)} must be HOST:PORT, such as 0.0.0.0:7443.`);
 }

@@ -43,6 +43,10 @@ export async function runImport(
   const isListing = given['list'] === true;
   if ([source, resumed, cancelled, isListing ? 'list' : null].filter((way) => way !== null).length !== 1)
     throw new Failure('option-invalid', 'Name one source, or give --resume ID, --cancel ID or --list.');
+  // Which file is read stands in the stored data, or may be typed later.
+  const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true);
+  if (cancelled === null && !isListing)
+    await context.confine?.({ named: [source, given, answers], reads: isOpen ? ['/'] : [] });
   const data = await openHospital(asked, { mayCreate: true, prompter: asking });
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping. What was answered is kept.\n'));

@@ -13,8 +13,13 @@ import { reportError } from './report-error.ts';
 
 const argv = process.argv.slice(2);
 const root = dataRoot(process.env, process.platform, homedir());
+const relayed = new Map<string, string>();
 const context: CliContext = {
-  commands: connectedCommands(dataFolders(root).ledger),
+  commands: connectedCommands(dataFolders(root).ledger, relayed),
+  confine: async (places) => {
+    const { confineCommand } = await import('./confined.ts');
+    for (const [address, socket] of await confineCommand(root, places)) relayed.set(address, socket);
+  },
   stdout: process.stdout,
   stderr: process.stderr,
   environment: process.env,

@@ -24,6 +24,7 @@ function commandOf(folder: string): 'simulate' | 'train' {
 export async function runMembershipCommand(folder: string, asked: Asked): Promise<void> {
   const { context, print } = asked;
   const command = commandOf(folder);
+  await context.confine?.({ named: [folder, asked.given], own: [folder] });
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping.\n'));
   try {
     await withDatasets(asked, async ({ flags, machine, open }) => {

@@ -50,6 +50,7 @@ export async function runPredict({ given, isJson, context, print }: Asked): Prom
   expectApart(data, out);
   expectFreePlace(place);
   keepHeapFlat();
+  await context.confine?.({ named: { ...options, out: null }, own: [unfinishedFolder(out)], addsTo: [dirname(out)] });
   const model = await openPredictor({ ...options, engine: 'auto', hasPair: pair !== null });
   const reading = createReadingLine(context, isJson, data);
   const presenter = createTransferPresenter(context, isJson);

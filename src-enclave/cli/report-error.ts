@@ -33,7 +33,7 @@ export function reportError(
 
 function exitCodeOf(error: unknown): ExitCode {
   if (!(error instanceof Failure)) return exitCodes.bug;
-  if (error.code === 'not-permitted' || error.code === 'people-withdrawn') return exitCodes.policyRefuses;
+  if (['not-permitted', 'people-withdrawn', 'not-confined'].includes(error.code)) return exitCodes.policyRefuses;
   return error.code === 'cancelled' ? exitCodes.cancelled : exitCodes.badInput;
 }
 

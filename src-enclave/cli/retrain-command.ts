@@ -15,6 +15,10 @@ export async function runRetrainCommand(id: string, asked: Asked): Promise<ExitC
   const { given, isJson, context, print } = asked;
   return await withHospital(asked, { isBeside: true }, async (data) => {
     const runs = runsToRetrain({ certificate: id, run: optionalText(given, 'run') }, data);
+    await context.confine?.({
+      named: runs.map(({ folder }) => folder),
+      own: runs.map(({ folder }) => `${folder}-${id}`),
+    });
     const open = datasetAccess(data, context.nowMs);
     for (const { run, kind, folder } of runs) {
       const out = `${folder}-${id}`;

@@ -4,6 +4,7 @@ import { Failure } from '../base/failure.ts';
 import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { specOf, taskNames } from '../protocol/tasks/index.ts';
 import type { Asked, GivenFlags } from './asked.ts';
+import type { CommandPlaces } from './cli-context.ts';
 import type { RunCommand } from './commands.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
 import type { ExitCode } from './exit-codes.ts';
@@ -26,6 +27,7 @@ const runCommand =
     return await withDatasets(asked, async ({ flags, machine, open }) => {
       const all = await withEarlierFlags(flags, context.storeRoot);
       const options = await parsed(all, () => parse(all, machine));
+      await context.confine?.(await placesOf(options));
       return await runToEnd(
         {
           command,
@@ -44,6 +46,16 @@ export const runCommands = {
   train: runCommand('train', parseTrainOptions),
   evaluate: runCommand('evaluate', parseEvaluateOptions),
 };
+
+/** Of a run that goes on, what it began with. Where that cannot be read, the run says why. */
+async function placesOf(given: RunOptions): Promise<CommandPlaces> {
+  if (!('resume' in given)) return { named: given };
+  const { chosenOptions, runsFolder } = await import('../runs/plan/chosen-options.ts');
+  const chosen = given.resume.kind === 'no' ? null : await chosenOptions(given).catch(() => null);
+  const options = chosen?.options ?? given;
+  const folder = chosen?.resumed ?? (given.resume.kind === 'folder' ? given.resume.path : given.out) ?? runsFolder;
+  return { named: options, own: [folder], accelerators: options.accelerator };
+}
 
 /** Who named a file and not its columns is told which they look like. */
 async function parsed<Given>(flags: GivenFlags, parse: () => Given): Promise<Given> {

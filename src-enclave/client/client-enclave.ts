@@ -1,9 +1,9 @@
 // Where the client enclave process starts: the one process that reads records, holds models and trains. It is told where its
-// data lies and serves the process that started it. It takes nothing from the environment and opens no connection, but to
-// the accelerator of a shielded run.
+// data lies, confines itself to that, and serves the process that started it.
 
 import { parseArgs } from 'node:util';
 import { simulate } from '../simulation/simulate.ts';
+import { confineEnclave } from './confined.ts';
 import { watchForBugs } from './end-on-bugs.ts';
 import { openParentPort } from '../base/enclave-port.ts';
 import { enclaveExitCodes } from './exit-codes.ts';
@@ -27,6 +27,7 @@ if (port === null || dataRoot === null) process.exit(enclaveExitCodes.badStart);
 await startEnclave({
   port,
   dataRoot,
+  confine: async () => await confineEnclave(dataRoot),
   simulate: (options, signal, pausePoint, datasets, openEngine, onSign) =>
     simulate(options, signal, { pausePoint, datasets, openEngine, onSign }),
   exit: () => process.exit(enclaveExitCodes.ok),

@@ -2,7 +2,7 @@
 
 import { exportModel, type ExportOptions } from '../export/export-model.ts';
 import type { Saved } from '../protocol/contracts/app-records.ts';
-import { underFreeName } from './save-place.ts';
+import { underFreeName } from '../host/save-place.ts';
 
 /** @throws Failure as `exportModel`. */
 export async function exportAs(folder: string, name: string, options: Omit<ExportOptions, 'out'>): Promise<Saved> {

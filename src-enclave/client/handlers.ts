@@ -1,7 +1,10 @@
 // The calls of the enclave, connected to what does the work. No logic of its own.
 
+import { expectConfined } from '../confinement/confine.ts';
+import type { Confinement } from '../protocol/contracts/app-records.ts';
 import type { DescribeError, Dispatch, Handlers } from '../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
+import { confinementLine } from '../host/checkup/confinement-check.ts';
 import { expectUsable } from '../model/expect-usable.ts';
 import { expectCut } from '../runs/run-model.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
@@ -22,6 +25,7 @@ import type { StudyService } from './studies/study-service.ts';
 type EnclaveParts = {
   readonly version: string;
   readonly dataRoot: string;
+  readonly confinement: Confinement;
   readonly runs: RunManager;
   readonly estimate: Handlers<EnclaveContract>['runs']['estimate'];
   readonly exports: RunExports;
@@ -39,7 +43,8 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
   return {
     process: {
       hello: () => ({ version, processId: process.pid }),
-      checkup: async () => [...(await checkComputer(dataRoot))],
+      confinement: () => parts.confinement,
+      checkup: async () => [...(await checkComputer(dataRoot)), confinementLine(parts.confinement)],
       prepareToEnd: async () => {
         // Runs write down where they end before the stored data is closed.
         await Promise.all([runs.prepareToEnd(), models.end()]);
@@ -51,6 +56,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       list: () => runs.list(),
       get: async ({ id }) => await runs.record(id),
       start: async (choice) => {
+        expectConfined(parts.confinement);
         const { layers } = await models.expectKnown(choice.model);
         if (choice.kind === 'simulate' && choice.method.kind === 'split' && layers !== null)
           expectCut(choice.method.cut ?? 1, layers);

@@ -9,6 +9,8 @@ import { assetPath, productVersion } from '../base/assets.ts';
 import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';
 import { takeFolder, type FolderLock } from '../base/folder-lock.ts';
+import { expectConfined } from '../confinement/confine.ts';
+import type { Confinement } from '../protocol/contracts/app-records.ts';
 import { openModelCatalogue } from '../model/store/model-catalogue.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
 import { createDispatch, type Dispatch, type Emit } from '../protocol/contracts/contract.ts';
@@ -57,6 +59,8 @@ type EnclaveOptions = {
   readonly port: EnclavePort;
   readonly dataRoot: string;
   readonly simulate: RunSimulation;
+  /** Confines the process, once its folder is there. */
+  readonly confine: () => Promise<Confinement>;
   /** The operating system's where nothing else is given. */
   readonly keystore?: Keystore;
   /** Ends the process. Called once, when nothing is lost by it. */
@@ -98,7 +102,7 @@ type OpenEnclave = {
 };
 
 async function openEnclave(
-  { dataRoot, simulate, keystore = systemKeystore() }: EnclaveOptions,
+  { dataRoot, simulate, confine, keystore = systemKeystore() }: EnclaveOptions,
   emit: Emit<EnclaveContract>,
 ): Promise<OpenEnclave> {
   const paths = [dataRoot, homedir(), tmpdir(), assetPath()];
@@ -112,6 +116,7 @@ async function openEnclave(
     if (!(error instanceof Failure)) throw error;
     return { dispatch: refusingDispatch(error, describe), end: async () => undefined };
   }
+  const confinement = await confine();
   const surroundings = { cores: availableParallelism(), modelsFolder: folders.models };
   const measureLengths = lengthMeter(folders.models);
   const hospital = createDataService({
@@ -143,6 +148,7 @@ async function openEnclave(
     files,
     canContinue,
     work: (choice, folder, signal, pausePoint, onSign) => {
+      expectConfined(confinement);
       const datasetTask = choice.dataset === null ? undefined : hospital.taskOf(choice.dataset);
       const options = optionsOf(choice, folder, { ...surroundings, datasetTask });
       const events =
@@ -192,6 +198,7 @@ async function openEnclave(
   const plain = enclaveHandlers({
     version: productVersion(),
     dataRoot,
+    confinement,
     runs,
     estimate: timeEstimator(surroundings),
     exports,

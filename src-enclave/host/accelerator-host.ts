@@ -1,14 +1,14 @@
 // Starts accelerator processes on this computer: untrusted helpers that are told an address and nothing else. They are children
 // of whoever is outside the enclave; the enclave only connects to them.
 
-import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
+import { parseHostPort } from '../base/host-port.ts';
 import { ownModule } from '../base/source-program.ts';
+import { relayAccelerator } from './accelerator-relay.ts';
 import type { Fork } from './enclave-process.ts';
+import { localSocket } from './local-socket.ts';
 import { nodeFork } from './node-fork.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
 
@@ -25,48 +25,63 @@ const sourceProgram: AcceleratorProgram = {
   modulePath: fileURLToPath(ownModule(import.meta.url, '../client/accelerator-process.ts', 'accelerator')),
 };
 
+/** A process of that program, once it listens. @throws Failure accelerator-failed. */
+async function startOne(args: readonly string[], { fork, modulePath }: AcceleratorProgram): Promise<Accelerators> {
+  const { path, remove } = localSocket();
+  const child = fork({
+    modulePath,
+    args: [path, ...args],
+    environment: scrubbedEnvironment(process.env),
+    name: 'Cloister accelerator',
+    onOutput: () => {},
+  });
+  const ended = new Promise<void>((resolve) => child.onExit(() => resolve()));
+  const stop = async (): Promise<void> => {
+    child.kill();
+    await ended;
+    remove();
+  };
+  const word = await Promise.race([new Promise<unknown>((resolve) => child.onMessage(resolve)), ended]);
+  if (word === 'listening') return { addresses: [path], stop };
+  await stop();
+  throw new Failure(
+    'accelerator-failed',
+    `The accelerator process did not start${typeof word === 'string' ? `: ${word}` : ''}. Train without shielding, or try again.`,
+  );
+}
+
+/** All, or none. */
+async function together(starting: readonly Promise<Accelerators>[]): Promise<Accelerators> {
+  const started = (await Promise.allSettled(starting)).flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
+  const stop = async (): Promise<void> => void (await Promise.all(started.map(async (one) => await one.stop())));
+  if (started.length < starting.length) await stop();
+  return { addresses: (await Promise.all(starting)).flatMap(({ addresses }) => addresses), stop };
+}
+
 /** @throws Failure accelerator-failed when one does not start. */
 export async function startAccelerators(
   count: number,
   threads: number,
-  { fork, modulePath } = sourceProgram,
+  program = sourceProgram,
 ): Promise<Accelerators> {
-  const folder = await mkdtemp(join(tmpdir(), 'cloister-'));
-  const processes = Array.from({ length: count }, (_, index) => {
-    const address =
-      process.platform === 'win32'
-        ? `\\\\.\\pipe\\cloister-${randomBytes(16).toString('hex')}`
-        : join(folder, `accelerator-${index}`);
-    const child = fork({
-      modulePath,
-      args: [address, String(threads)],
-      environment: scrubbedEnvironment(process.env),
-      name: 'Cloister accelerator',
-      onOutput: () => {},
-    });
-    const ended = new Promise<void>((resolve) => child.onExit(() => resolve()));
-    return { address, child, ended };
-  });
-  const stop = async (): Promise<void> => {
-    for (const { child } of processes) child.kill();
-    await Promise.all(processes.map(({ ended }) => ended));
-    await rm(folder, { recursive: true, force: true });
-  };
-  try {
-    await Promise.all(
-      processes.map(async ({ child, ended }) => {
-        const told = new Promise<unknown>((resolve) => child.onMessage(resolve));
-        const word = await Promise.race([told, ended]);
-        if (word !== 'listening')
-          throw new Failure(
-            'accelerator-failed',
-            `The accelerator process did not start${typeof word === 'string' ? `: ${word}` : ''}. Train without shielding, or try again.`,
-          );
-      }),
-    );
-  } catch (error) {
-    await stop();
-    throw error;
-  }
-  return { addresses: processes.map(({ address }) => address), stop };
+  return await together(Array.from({ length: count }, async () => await startOne([String(threads)], program)));
+}
+
+/** For a process that is about to give up its network: one that ends with it leads to that `host:port`. Gives its local socket. */
+export async function startAcceleratorRelay(address: string): Promise<string> {
+  return expectDefined((await startOne(['1', address], sourceProgram)).addresses[0], 'address');
+}
+
+/** The same accelerators, those of other computers through this process. */
+export async function throughThisProcess({ addresses, stop }: Accelerators): Promise<Accelerators> {
+  const near = await together(
+    addresses.map(async (address) => {
+      const remote = parseHostPort(address);
+      if (remote === null) return { addresses: [address], stop: async () => {} };
+      const { path, remove } = localSocket();
+      const server = await relayAccelerator(path, remote);
+      return { addresses: [path], stop: async () => void server.close(remove) };
+    }),
+  );
+  return { addresses: near.addresses, stop: async () => void (await Promise.all([near.stop(), stop()])) };
 }

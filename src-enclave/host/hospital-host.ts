@@ -17,7 +17,7 @@ import {
 } from '../protocol/study/hospital-events.ts';
 import type { AskingJob, HospitalJob, LeavingJob, OfficeJob, StudyStart } from '../protocol/study/hospital-job.ts';
 import type { OfficeNews, OfficeOrder } from '../protocol/study/office.ts';
-import type { Accelerators } from './accelerator-host.ts';
+import { throughThisProcess, type Accelerators } from './accelerator-host.ts';
 import type { Fork, ProcessExit } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { openRelay, proxyOfEnvironment, type Relay } from './relay.ts';
@@ -260,7 +260,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
   ended.catch(() => {});
   const begin = async (): Promise<void> => {
     if (options.openAccelerators === undefined) return post({ kind: 'begin', job });
-    const { addresses, stop } = await options.openAccelerators();
+    const { addresses, stop } = await throughThisProcess(await options.openAccelerators());
     void ended.catch(() => {}).finally(() => void stop());
     post({ kind: 'begin', job: { ...job, accelerators: [...addresses] } });
   };

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { ownModule } from '../base/source-program.ts';
 import { gpuProviderSchema, keepGpu, knownGpu } from '../engine/gpu-probe-result.ts';
+import { confinementSchema, type Confinement } from '../protocol/contracts/app-records.ts';
 import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
@@ -48,6 +49,11 @@ export async function probeGpu(storeRoot: string, threads: number, probe: ProbeO
   if ((await knownGpu(storeRoot)) !== undefined) return;
   const answer = await answerOf(['graphics', storeRoot, String(threads)], probe);
   await keepGpu(storeRoot, answerSchema.safeParse(answer).data?.graphics ?? null);
+}
+
+/** @throws where the process gives no answer. */
+export async function tryConfinement(): Promise<Confinement> {
+  return confinementSchema.parse(await answerOf(['confinement'], {}));
 }
 
 /** The process keeps its answer in the store; where it has none, whoever needs one finds it out. */

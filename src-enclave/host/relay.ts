@@ -1,6 +1,7 @@
 // The untrusted relay of a hospital: it owns the socket and carries sealed messages between it and the enclave process. It
 // goes through the proxy that the environment names.
 
+import { connect } from 'node:net';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import { getProxyForUrl } from 'proxy-from-env';
 import { WebSocket } from 'ws';
@@ -32,8 +33,16 @@ export function proxyOfEnvironment(server: string): string {
   return getProxyForUrl(server.replace(/^ws/, 'http'));
 }
 
-/** @param proxy http:// address, with its login where it wants one; empty to connect directly. */
-export function openRelay(server: string, listener: RelayListener, proxy: string = proxyOfEnvironment(server)): Relay {
+/**
+ * @param proxy http:// address, with its login where it wants one; empty to connect directly.
+ * @param localSocket Where a server of this computer listens in place of its address.
+ */
+export function openRelay(
+  server: string,
+  listener: RelayListener,
+  proxy: string = proxyOfEnvironment(server),
+  localSocket?: string,
+): Relay {
   const through = proxy === '' ? null : readProxyAddress(proxy);
   if (through?.kind === 'unusable') return closedRelay(listener, unusableProxy);
   const socket = new WebSocket(server, {
@@ -42,6 +51,7 @@ export function openRelay(server: string, listener: RelayListener, proxy: string
     handshakeTimeout: openMs,
     followRedirects: false,
     ...(server.startsWith('wss:') ? knownAuthorities() : {}),
+    ...(localSocket === undefined ? {} : { createConnection: () => connect(localSocket) }),
     ...(through === null ? {} : { agent: new HttpsProxyAgent(through.url) }),
   });
   socket.binaryType = 'nodebuffer';

@@ -12,6 +12,8 @@ const allowed: ReadonlySet<string> = new Set([
   'LANG',
   'LANGUAGE',
   'TZ',
+  'CLOISTER_CONFINEMENT',
+  'ProgramData',
   // Linux: the Secret Service is reached over the session's bus.
   'DBUS_SESSION_BUS_ADDRESS',
   'XDG_RUNTIME_DIR',

@@ -6,6 +6,7 @@ import { createServer as createTlsServer } from 'node:https';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { AttestationError } from '../attestation/errors.ts';
 import { Failure } from '../base/failure.ts';
+import { isLocalSocket } from '../base/host-port.ts';
 import { ChannelError } from '../channel/errors.ts';
 import { createMetrics, type ServerMetrics } from './metrics.ts';
 import { socketPipe } from './socket-pipe.ts';
@@ -45,7 +46,7 @@ async function listening(server: Server, { host, port }: Address, flag: string):
           : `Cannot listen on ${host}:${port}. Give an address of this computer with ${flag}.`;
       reject(new Failure('option-invalid', sentence, { cause: error }));
     });
-    server.listen(port, host, resolve);
+    server.listen(isLocalSocket(host) ? { path: host } : { host, port }, resolve);
   });
   const bound = server.address();
   return { host, port: typeof bound === 'object' && bound !== null ? bound.port : port };

@@ -1,6 +1,9 @@
 // A server that lies, for simulations: it speaks the protocol and shows evidence that must not be believed.
 
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { ListenOptions } from 'node:net';
 import { WebSocketServer } from 'ws';
 import { makeSimulated } from '../attestation/simulated/verify.ts';
 import { shakeHands } from '../channel/attested-connection.ts';
@@ -32,13 +35,15 @@ function evidenceOf(kind: FalseKind, reportData: Uint8Array): Uint8Array {
   }
 }
 
-/** @param policy Text of the policy that it goes by. */
+/** @param policy Text of the policy that it goes by. @param place A local socket; else a free port of loopback. */
 export async function falseServer(
   kind: FalseKind,
   policy: string,
+  place: ListenOptions = { host: '127.0.0.1', port: 0 },
 ): Promise<{ readonly url: string; readonly close: () => Promise<void> }> {
   const policyId = policyIdOf(Buffer.from(kind === 'wrong-policy' ? `${policy} ` : policy));
-  const sockets = new WebSocketServer({ host: '127.0.0.1', port: 0, perMessageDeflate: false });
+  const http = createServer();
+  const sockets = new WebSocketServer({ server: http, perMessageDeflate: false });
   sockets.on('connection', (socket) => {
     const handshake = new ServerHandshake<null>({
       policyId,
@@ -52,17 +57,15 @@ export async function falseServer(
       (error: unknown) => socket.close(4000, error instanceof ChannelError ? error.code : ''),
     );
   });
-  await new Promise<void>((resolve) => {
-    sockets.once('listening', resolve);
-  });
-  const address = sockets.address();
+  await once(http.listen(place), 'listening');
+  const address = http.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
   return {
     url: `ws://127.0.0.1:${port}`,
     close: async () => {
       for (const socket of sockets.clients) socket.terminate();
       await new Promise<void>((resolve) => {
-        sockets.close(() => resolve());
+        http.close(() => resolve());
       });
     },
   };

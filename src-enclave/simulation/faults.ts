@@ -7,6 +7,9 @@ import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { FaultName } from '../protocol/options/fault-options.ts';
 import { startHospital } from '../host/hospital-host.ts';
+import { localSocket } from '../host/local-socket.ts';
+import { openRelay } from '../host/relay.ts';
+import { simulatedServer } from './server-child.ts';
 import { falseServer, type FalseKind } from './false-server.ts';
 import type { FaultHooks, ProcessFederation } from './process-federation.ts';
 import type { RunContext } from '../runs/run-context.ts';
@@ -103,14 +106,16 @@ async function refusal(
 ): Promise<string> {
   const policy =
     fault === 'simulated-for-hardware' ? simulatedPolicy(Date.now(), { allowSimulated: false }) : study.policyText;
-  const server = await falseServer(kind, policy);
+  const { path, remove } = localSocket();
+  const server = await falseServer(kind, policy, { path });
   let sent = 0;
   let offline = 0;
   try {
-    const given = study.job(hospital, server.url, policy);
+    const given = study.job(hospital, simulatedServer, policy);
     const job = { ...given, folder: `${given.folder}-refuses-${fault}`, hasTurns: false };
     const started = startHospital({
       job,
+      openRelay: (url, listener) => openRelay(url, listener, '', path),
       onEvent: (event) => {
         if (event.kind === 'verified' || event.kind === 'contributed') sent++;
         // It would try again for ever; what nobody proved it tries three times.
@@ -125,5 +130,6 @@ async function refusal(
     return `SIMULATED fault ${fault}: ${hospital} met ${falseWords[kind]} and refused it. ${reason}`;
   } finally {
     await server.close();
+    remove();
   }
 }

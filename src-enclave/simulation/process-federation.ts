@@ -1,4 +1,4 @@
-// The federated part of a simulation on real processes: a server and one enclave process for each hospital, over loopback
+// The federated part of a simulation on real processes: a server and one enclave process for each hospital, over local
 // sockets, with simulated evidence. What they tell comes out in one fixed order, whoever was faster: round by round, hospital
 // by hospital; so that a run that was interrupted tells the same as one that was not.
 
@@ -17,7 +17,8 @@ import { decodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
 import { measured } from './measured.ts';
 import type { OrderedTurns } from './ordered-turns.ts';
-import { startServerChild, type ServerChild } from './server-child.ts';
+import { localSocket } from '../host/local-socket.ts';
+import { simulatedServer, startServerChild, type ServerChild } from './server-child.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 
 type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
@@ -82,6 +83,7 @@ export class ProcessFederation {
   readonly #begunAgain = new Set<string>();
   readonly #finished = new Set<string>();
   readonly #delays = new Map<string, { milliseconds: number; messages: number }>();
+  readonly #socket = localSocket();
   #server: ServerChild | null = null;
   #restarting: Promise<void> = Promise.resolve();
   #fault: unknown = null;
@@ -103,7 +105,7 @@ export class ProcessFederation {
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
-      this.#server = await startServerChild(this.study, 0);
+      this.#server = await startServerChild(this.study, this.#socket.path);
       for (const hospital of hospitals) void this.#keepRunning(hospital);
       for (let round = already.rounds + 1; round <= rounds; round++) {
         if (this.study.terms.steps !== undefined) yield* this.#ofSteps(round, already);
@@ -122,10 +124,6 @@ export class ProcessFederation {
     return this.#running.get(hospital);
   }
 
-  get serverUrl(): string {
-    return `ws://127.0.0.1:${expectDefined(this.#server, 'server').port}`;
-  }
-
   note(message: string): void {
     this.#notes.push(message);
     this.#wake?.();
@@ -135,13 +133,12 @@ export class ProcessFederation {
     this.#delays.set(hospital, { milliseconds, messages });
   }
 
-  /** Kills the server and starts it again at the same port. */
+  /** Kills the server and starts it again at the same place. */
   restartServer(): void {
     this.#restarting = this.#restarting
       .then(async () => {
-        const { port } = expectDefined(this.#server, 'server');
         await this.#server?.kill();
-        if (!this.#isOver) this.#server = await startServerChild(this.study, port);
+        if (!this.#isOver) this.#server = await startServerChild(this.study, this.#socket.path);
       })
       .catch((error: unknown) => this.#fail(error));
   }
@@ -271,7 +268,7 @@ export class ProcessFederation {
 
   /** Starts a hospital again when it was killed; whatever else ends it ends the run. */
   async #keepRunning(hospital: string): Promise<void> {
-    const job = this.study.job(hospital, this.serverUrl);
+    const job = this.study.job(hospital, simulatedServer);
     let vainStarts = 0;
     while (!this.#finished.has(hospital) && !this.#isOver) {
       const engine = this.#engine.lend();
@@ -304,7 +301,7 @@ export class ProcessFederation {
   }
 
   #relay(...[hospital, server, listener]: [string, ...Parameters<typeof openRelay>]): Relay {
-    const relay = openRelay(server, listener);
+    const relay = openRelay(server, listener, '', this.#socket.path);
     return {
       ...relay,
       send: async (bytes) => {
@@ -377,5 +374,6 @@ export class ProcessFederation {
     await Promise.all([...this.#running.values()].map(async ({ ended }) => await ended.catch(() => {})));
     await this.#restarting;
     await this.#server?.stop();
+    this.#socket.remove();
   }
 }

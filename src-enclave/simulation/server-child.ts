@@ -1,6 +1,7 @@
 // The server of a simulation: `cloister serve` as a process of its own, which ends with this one.
 
 import { spawn, type ChildProcess } from 'node:child_process';
+import { rm } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
@@ -10,17 +11,21 @@ import { jsonOrNull } from '../base/json.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 
 const program = fileURLToPath(ownModule(import.meta.url, '../cli/main.ts', 'cloister'));
-const listeningSchema = z.looseObject({ kind: z.literal('listening'), port: z.int() });
+const listeningSchema = z.looseObject({ kind: z.literal('listening') });
 const errorSchema = z.looseObject({ kind: z.literal('error'), message: z.string() });
 
 export type ServerChild = {
-  readonly port: number;
   readonly stop: () => Promise<void>;
   readonly kill: () => Promise<void>;
 };
 
-/** @param port 0 for a free one. @throws Failure server-failed. */
-export async function startServerChild(study: SimulatedStudy, port: number): Promise<ServerChild> {
+/** What invitations call it. It listens at a local socket: a simulation has no network. */
+export const simulatedServer = 'ws://localhost';
+
+/** @throws Failure server-failed. */
+export async function startServerChild(study: SimulatedStudy, socket: string): Promise<ServerChild> {
+  // One that was killed has left it.
+  if (process.platform !== 'win32') await rm(socket, { force: true });
   const child = spawn(
     process.execPath,
     [
@@ -36,7 +41,7 @@ export async function startServerChild(study: SimulatedStudy, port: number): Pro
       '--state',
       study.serverState,
       '--listen',
-      `127.0.0.1:${port}`,
+      socket,
       '--evidence',
       'simulated',
     ],
@@ -47,20 +52,18 @@ export async function startServerChild(study: SimulatedStudy, port: number): Pro
     child.on('exit', () => resolve());
     child.on('error', () => resolve());
   });
-  const actualPort = await new Promise<number>((resolve, reject) => {
+  await new Promise<void>((resolve, reject) => {
     const failed = (message: string): void => reject(new Failure('server-failed', message));
     if (child.stdout === null) return failed('The simulated server could not be started.');
     createInterface({ input: child.stdout }).on('line', (text) => {
       const line = jsonOrNull(text);
-      const listening = listeningSchema.safeParse(line);
-      if (listening.success) resolve(listening.data.port);
+      if (listeningSchema.safeParse(line).success) resolve();
       const error = errorSchema.safeParse(line);
       if (error.success) failed(error.data.message);
     });
     void ended.then(() => failed('The simulated server ended before it listened. Run the same command with --resume.'));
   });
   return {
-    port: actualPort,
     stop: async () => await endWith(child, ended, 'SIGTERM'),
     kill: async () => await endWith(child, ended, 'SIGKILL'),
   };

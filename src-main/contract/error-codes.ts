@@ -23,6 +23,7 @@ export const publicCodes = {
   'out-of-memory': 'CL-ENC-106',
   'accelerator-failed': 'CL-ENC-107',
   'accelerator-wrong': 'CL-ENC-108',
+  'not-confined': 'CL-ENC-120',
   'disk-full': 'CL-SYS-101',
   'no-permission': 'CL-SYS-102',
   'library-missing': 'CL-SYS-103',

@@ -14,6 +14,7 @@ import { updateSourceSchema } from '../contract/settings.ts';
 import { reportOnInstallation } from '../services/installation-report.ts';
 import { appFork } from './app-fork.ts';
 import { platformUpdater } from './platform-updater.ts';
+import { guardUtilityProcesses } from './session-guard.ts';
 import { proxyOf, systemFetch } from './system-network.ts';
 
 const exitCodes = { passed: 0, broken: 1, failed: 2 } as const;
@@ -73,6 +74,7 @@ export async function runCheck(args: readonly string[], root: string): Promise<v
     const { server, updates, simulation } = readFlags(args);
     const address = typeof server === 'string' ? readServer(server) : null;
     await app.whenReady();
+    await guardUtilityProcesses();
     const report = await reportOnInstallation({
       shell: {
         fork: appFork(electronFork(utilityProcess)),

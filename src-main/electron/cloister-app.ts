@@ -18,7 +18,7 @@ import { openMainWindow, type MainWindow } from './main-window.ts';
 import { watchMemoryDeaths } from './memory-deaths.ts';
 import { menuBar } from './menu-bar.ts';
 import { awakeWhile, leaveWithSession } from './power.ts';
-import { guardContents } from './session-guard.ts';
+import { guardUtilityProcesses, guardContents } from './session-guard.ts';
 import { wordsFor, type Words } from './words.ts';
 
 /** The services bound their own end; this only holds where they do not keep to it. */
@@ -50,7 +50,9 @@ export class CloisterApp {
 
   /** Call once the app is ready. Throws what openAppServices throws. */
   async open(): Promise<void> {
-    const opening = openAppServices({ shell: this.#shell(), dataRoot: this.#dataRoot });
+    const opening = guardUtilityProcesses().then(() =>
+      openAppServices({ shell: this.#shell(), dataRoot: this.#dataRoot }),
+    );
     serveWindow(() => this.#main?.window ?? null, opening);
     const hasDevTools = !app.isPackaged;
     const main = openMainWindow({

@@ -8,6 +8,12 @@ import { isAllowedDownload, isAllowedNavigation, isAllowedPermission, isAllowedR
 /** The discard port: nothing answers there. */
 const deadEnd = { mode: 'fixed_servers', proxyRules: 'socks5://127.0.0.1:9', proxyBypassRules: '<-loopback>' } as const;
 
+/**
+ * Before an enclave is started. A utility process has no session: what it asks of Chromium's network service goes by the app's own
+ * proxy (Electron's docs/api/app.md, setProxy), which nothing else of ours uses.
+ */
+export const guardUtilityProcesses = async (): Promise<void> => await app.setProxy(deadEnd);
+
 /** Settles when the session has no way out; load nothing before. */
 export async function guardSession(session: Session, hasDevTools: boolean): Promise<void> {
   session.setPermissionRequestHandler((_contents, permission, answer, details) =>

@@ -8,6 +8,7 @@ import { systemClock } from '../../src-enclave/base/clock.ts';
 import { type Check, verdictOf } from '../../src-enclave/host/checkup/check.ts';
 import { checkNetwork, type NetworkCheckId } from '../../src-enclave/host/checkup/network-checks.ts';
 import { readServer } from '../../src-enclave/host/checkup/server-checks.ts';
+import type { Confinement } from '../../src-enclave/protocol/contracts/app-records.ts';
 import type { AppInfo, CheckLine, Isolation, Updates } from '../contract/index.ts';
 import type { Shell } from './shell.ts';
 
@@ -25,15 +26,20 @@ export function appInfo(shell: Shell, startedAtMs: number): AppInfo {
 }
 
 /** @param hasStudies This hospital has agreed to a study: it has a device key in a file. */
-export function isolationOf(shell: Shell, processId: number | null, hasStudies: boolean): Isolation {
+export function isolationOf(
+  shell: Shell,
+  processId: number | null,
+  hasStudies: boolean,
+  found: Confinement | null,
+): Isolation {
   return {
     kind: shell.info.shell === 'electron' ? 'utility-process' : 'child-process',
     processId,
     isSeparateProcess: processId !== null && processId !== process.pid,
-    isSandboxed: false,
+    isSandboxed: found?.areFilesClosed === true,
     isEnvironmentScrubbed: true,
     hasNoConnectionCode: true,
-    isNetworkBlockedByOs: false,
+    isNetworkBlockedByOs: found?.isNetworkClosed === true,
     isMemoryUndumpable: false,
     deviceKey: hasStudies ? 'software' : 'none',
     areFilesUnchanged: null,
@@ -75,7 +81,6 @@ export async function checkupOfMain(
   const options = { timeoutMs, now, proxyOf: shell.proxyOf };
   return [
     { id: 'keystore', verdict: (await shell.secrets.isEncrypted()) ? 'proved' : 'caution', args: {} },
-    { id: 'isolation', verdict: 'caution', args: {} },
     ...(await checkWays(servers, (server) => checkNetwork(server, options))),
   ];
 }

@@ -4,6 +4,7 @@
 import { homedir } from 'node:os';
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
+import { openFileDoor } from '../../src-enclave/host/file-door.ts';
 import {
   createDispatch,
   listenToAll,
@@ -103,6 +104,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   const supervisor = new EnclaveSupervisor({
     shell,
     dataRoot,
+    door: await openFileDoor(dataRoot),
     onOutput: bounded('enclave-output', 'line'),
     onRefused: () => reportRefused('message'),
     onStatus: (status) => {

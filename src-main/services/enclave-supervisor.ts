@@ -3,6 +3,7 @@
 
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
+import type { FileDoor } from '../../src-enclave/host/file-door.ts';
 import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
 import {
   createClient,
@@ -27,6 +28,8 @@ export type Later = (work: () => void, delayMs: number) => () => void;
 type SupervisorOptions = {
   readonly shell: Pick<Shell, 'fork' | 'enclaveModule'>;
   readonly dataRoot: string;
+  /** Without one, a confined enclave has its own files only. */
+  readonly door?: FileDoor | null;
   readonly onOutput: (line: string) => void;
   readonly onStatus: (status: EnclaveStatus) => void;
   readonly onEnded: (exit: EnclaveExit) => void;
@@ -62,7 +65,7 @@ export class EnclaveSupervisor {
     this.#clock = options.clock ?? systemClock;
     this.#later = options.later ?? laterByTimer;
     this.#host = new EnclaveHost({
-      fork: options.shell.fork,
+      fork: options.door?.forking(options.shell.fork) ?? options.shell.fork,
       modulePath: options.shell.enclaveModule,
       dataRoot: options.dataRoot,
       environment: scrubbedEnvironment(process.env),
@@ -137,7 +140,8 @@ export class EnclaveSupervisor {
 
   async #call(name: string, input: unknown): Promise<unknown> {
     await this.#isReady();
-    return await this.#host.bridge.call(name, input);
+    const call = async (given: unknown): Promise<unknown> => await this.#host.bridge.call(name, given);
+    return await (this.#options.door?.carry(input, call) ?? call(input));
   }
 
   async #isReady(): Promise<void> {

@@ -114,7 +114,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         ]);
         return [...ofEnclave, ...ofMain, ...versionLine(parts.updates?.updates ?? null)];
       },
-      isolation: () => isolationOf(shell, supervisor.status.processId, parts.studies.servers().length > 0),
+      isolation: async () => {
+        const found = await enclave.process.confinement().catch(() => null);
+        return isolationOf(shell, supervisor.status.processId, parts.studies.servers().length > 0, found);
+      },
       activity: () => [...activity.entries],
       egress: () => egress.egress,
     },
@@ -344,7 +347,8 @@ async function checkupOfEnclave(enclave: Client<EnclaveContract>): Promise<reado
   try {
     return await enclave.process.checkup();
   } catch {
-    return linesOfEnclave.map((id) => ({ id, verdict: 'not-checked', args: {} }));
+    const unasked = { verdict: 'not-checked', args: {} } as const;
+    return [...linesOfEnclave.map((id) => ({ id, ...unasked })), { id: 'isolation', cause: 'no-process', ...unasked }];
   }
 }
 

@@ -87,6 +87,7 @@ export async function reportOnInstallation(options: ReportOptions): Promise<Inst
           document: async () => String((await provedLineOf('evidence', lines)).args['day']),
           hasKeystore: async () => (await enclave.client.vault.status()).isKeystoreAvailable,
         },
+        confinement: async () => await enclave.client.process.confinement(),
         timeoutMs: answerMs,
         now: systemClock.now,
       })),

@@ -19,12 +19,20 @@ const specifiers = /(?<!\.)\b(?:from|import|require)\s*\(?\s*(['"])([^'"\n]+)\1/
 /** The keystore's loader runs `ldd --version` where it cannot tell otherwise which C library the system has. */
 const allowed: ReadonlySet<string> = new Set(['@napi-rs/keyring child_process']);
 
-/** A shielded run speaks to its accelerator over a socket; the module is loaded when one begins (docs/shielding.md). */
+/** A process tries whether it is confined, and a shielded run speaks to its accelerator over a socket. */
+const tryingConfinement = ['dgram', 'net'].map(
+  (name) => `src-enclave/confinement/own-listener.ts imports node:${name}`,
+);
+const ofBoth = [
+  'src-enclave/client/confined.ts imports electron',
+  ...tryingConfinement,
+  'src-enclave/engine/shielded/accelerator.ts imports node:net',
+];
 const connecting: Readonly<Record<string, readonly string[]>> = {
-  'src-enclave/client/client-enclave.ts': ['src-enclave/engine/shielded/accelerator.ts imports node:net'],
+  'src-enclave/client/client-enclave.ts': ofBoth,
   // HTTP and TLS of a study on Flower run over the relay's pipe; they open no socket (docs/flower.md).
   'src-enclave/client/hospital/hospital-process.ts': [
-    'src-enclave/engine/shielded/accelerator.ts imports node:net',
+    ...ofBoth,
     'src-enclave/flower/http-over-pipe.ts imports node:http',
     'src-enclave/flower/http-over-pipe.ts imports node:tls',
     'src-enclave/host/known-authorities.ts imports node:tls',
@@ -87,7 +95,7 @@ describe.each(graphs)('%s', (process, graph) => {
     const require = createRequire(join(root, 'package.json'));
     const imported = [...graph].flatMap(([file, imports]) => (file === onRequest ? [] : imports));
     expect(imported.filter((name) => name.startsWith('@tensorflow/'))).toEqual([]);
-    const packages = [...new Set(imported)].filter((name) => /^[a-z@]/.test(name) && !name.startsWith('node:'));
+    const packages = [...new Set(imported)].filter((name) => /^(?!node:|electron$)[a-z@]/.test(name));
     const offending: string[] = [];
     for (const name of packages) {
       const entry = entryOf(name, require);

@@ -332,7 +332,7 @@ export const scenarios: readonly Scenario[] = [
         { id: 'memory', verdict: 'proved', args: { freeBytes: 21e9, totalBytes: 24e9 } },
         { id: 'disk', verdict: 'caution', args: { freeBytes: 0.9e9 } },
         { id: 'keystore', verdict: 'caution', args: {} },
-        { id: 'isolation', verdict: 'caution', args: {} },
+        { id: 'isolation', verdict: 'caution', cause: 'network-only', args: {} },
         {
           id: 'proxy',
           verdict: 'proved',

@@ -7,7 +7,10 @@ import { commandConfig } from '../../build/configs.ts';
 
 const [, , folder = ''] = process.argv;
 const staging = `${folder}-${process.pid}`;
-const ofTests = ['small-enclave', 'short-enclave'].map((name) => [name, `tests/support/${name}.ts`]);
+const ofTests = ['small-enclave', 'short-enclave', 'confined-program'].map((name) => [
+  name,
+  `tests/support/${name}.ts`,
+]);
 await build(commandConfig(Object.fromEntries(ofTests), staging));
 try {
   renameSync(staging, folder);

@@ -32,6 +32,7 @@ function folder(): string {
   return known;
 }
 
-type Program = 'cloister' | 'enclave' | 'hospital' | 'accelerator' | 'small-enclave' | 'short-enclave';
+type Program =
+  'cloister' | 'enclave' | 'hospital' | 'accelerator' | 'small-enclave' | 'short-enclave' | 'confined-program';
 
 export const builtProgram = (name: Program): string => join(folder(), `${name}.js`);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
+import { unconfined } from './unconfined.ts';
 import { startEnclave } from '../../src-enclave/client/start-enclave.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
 
@@ -25,6 +26,7 @@ const data = {
 } as const;
 
 await startEnclave({
+  confine: async () => unconfined,
   port,
   dataRoot,
   simulate: async function* (options, signal, pausePoint, datasets, openEngine) {

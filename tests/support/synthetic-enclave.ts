@@ -5,6 +5,7 @@ import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
+import { unconfined } from './unconfined.ts';
 import { startEnclave } from '../../src-enclave/client/start-enclave.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { syntheticRun } from './synthetic-run.ts';
@@ -42,6 +43,7 @@ async function* recorded(folder: string, events: AsyncIterable<RunEvent>): Async
 }
 
 await startEnclave({
+  confine: async () => unconfined,
   port,
   dataRoot,
   simulate: ({ out }, signal, pausePoint) => recorded(out ?? '.', syntheticRun(size, signal, pausePoint)),

@@ -9,7 +9,7 @@ import { readEntries, readLastIndex, type AuditEntry } from '../../ledger/read-c
 import { verifyChain } from '../../ledger/verify-chain.ts';
 import type { Saved } from '../../protocol/contracts/app-records.ts';
 import type { AuditLine, AuditVerdict } from '../../protocol/datasets/data-view.ts';
-import { underFreeName } from '../save-place.ts';
+import { underFreeName } from '../../host/save-place.ts';
 
 const isNothingLogged = (error: unknown): boolean => error instanceof Failure && error.code === 'run-missing';
 

@@ -7,7 +7,7 @@ import type { Saved } from '../../protocol/contracts/app-records.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import { recoveryPage } from '../../report/recovery-page.ts';
 import type { Vault } from '../../storage/vault.ts';
-import { underFreeName } from '../save-place.ts';
+import { underFreeName } from '../../host/save-place.ts';
 
 type SheetParts = {
   readonly vault: Pick<Vault, 'makeRecoveryCode'>;

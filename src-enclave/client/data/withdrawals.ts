@@ -6,7 +6,7 @@ import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.
 import { certificateOf, certificateText, withdraw } from '../../registry/withdrawal.ts';
 import { confirmedCertificates } from '../../registry/withdrawal-confirmation.ts';
 import { effectOf } from '../../registry/withdrawal-effect.ts';
-import { underFreeName } from '../save-place.ts';
+import { underFreeName } from '../../host/save-place.ts';
 import type { DataVault } from './data-vault.ts';
 
 type WithdrawalsOptions = {

@@ -13,6 +13,7 @@ import {
 } from '../../protocol/study/hospital-job.ts';
 import type { FromEnclave, HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { OfficeOrder } from '../../protocol/study/office.ts';
+import { confineHospital } from '../confined.ts';
 import { endOnBug, watchForBugs } from '../end-on-bugs.ts';
 import { openParentPort } from '../../base/enclave-port.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
@@ -98,6 +99,7 @@ async function begin(given: unknown): Promise<void> {
     const job = start.success
       ? await jobOfStudy(start.data)
       : z.union([leavingJobSchema, askingJobSchema, officeJobSchema, hospitalJobSchema]).parse(given);
+    if ('data' in job) await confineHospital(job);
     const surroundings = {
       connect: async (server: string, signal: AbortSignal) => await relay.connect(server, signal),
       emit: (event: HospitalEvent, atMs: number) => {

@@ -10,7 +10,7 @@ import type { PredictionProgress, PredictionSummary } from '../../protocol/resul
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { moveThreshold } from '../../runs/evaluation/move-threshold.ts';
 import { planPrediction, predictFile } from '../../runs/predict/predict-file.ts';
-import { underFreeName } from '../save-place.ts';
+import { underFreeName } from '../../host/save-place.ts';
 import { fileColumns } from './file-columns.ts';
 import { mistakesOf, testRowsOfRun } from './mistakes.ts';
 import { openedModels, type OpenedModelsOptions } from './opened-models.ts';

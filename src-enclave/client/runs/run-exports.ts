@@ -22,7 +22,7 @@ import { openStoredRun, type StoredRun } from '../../runs/folder/stored-run.ts';
 import { evaluateModel } from '../../training/evaluation/evaluation.ts';
 import { adapterCard } from './adapter-card.ts';
 import { optionsOf, type ChoiceSurroundings } from './choice-options.ts';
-import { savingFailure, underFreeName } from '../save-place.ts';
+import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
 import type { RunFiles } from './run-files.ts';
 import type { RunManager } from './run-manager.ts';

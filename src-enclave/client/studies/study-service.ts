@@ -25,7 +25,7 @@ import { eventsOfFolder } from '../../storage/study-events.ts';
 import { evidenceFolder } from '../hospital/hospital-folder.ts';
 import { privacyHere } from '../hospital/round-options.ts';
 import { adapterFolderIn } from '../hospital/while-open.ts';
-import { savingFailure, underFreeName } from '../save-place.ts';
+import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { studyDataHandlers } from './study-data.ts';
 import { ownPrivacy, StudyFolder, studyFolder, type Agreement } from './study-folder.ts';
 import { readStudyRows } from './study-rows.ts';

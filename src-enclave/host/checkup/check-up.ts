@@ -1,7 +1,9 @@
 // The check-up of a hospital's computer: all checks, in the order of the list. It reads no data, sends nothing but one GET
 // /health to a server that was named, and leaves the computer as it was.
 
+import type { Confinement } from '../../protocol/contracts/app-records.ts';
 import type { Check } from './check.ts';
+import { checkConfinement } from './confinement-check.ts';
 import { checkFolder, checkSecondProgram } from './folder-checks.ts';
 import { checkInstallation, type InstallationTests } from './installation-checks.ts';
 import { checkMachine, type EngineTest } from './machine-checks.ts';
@@ -15,6 +17,8 @@ type CheckUpOptions = {
   readonly proxyOf?: ((server: string) => Promise<string>) | null;
   readonly engine: EngineTest;
   readonly installation: InstallationTests;
+  /** What a process found that tried to confine itself. */
+  readonly confinement: () => Promise<Confinement>;
   readonly timeoutMs: number;
   readonly now: () => number;
 };
@@ -27,6 +31,7 @@ export async function checkUp(options: CheckUpOptions): Promise<readonly Check[]
     ...(await checkFolder(folder)),
     ...(await checkMachine(engine)),
     ...(await checkInstallation(installation)),
+    await checkConfinement(options.confinement),
     await checkSecondProgram(folder),
   ];
 }

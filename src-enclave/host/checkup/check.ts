@@ -22,6 +22,7 @@ export const checkIds = [
   'roots',
   'evidence',
   'system-keystore',
+  'isolation',
   'second-program',
   // Made by the installed app's `--check` alone, when they are asked for.
   'updates',

@@ -98,6 +98,12 @@ export const checkCauses = {
     failed: ['behind', 'ahead'],
     'not-checked': [...unasked, 'proxy-unusable', 'not-reached', 'no-time'],
   },
+  isolation: {
+    proved: ['confined'],
+    caution: ['network-only', 'unconfined-off', 'unconfined-system', 'unconfined-library', 'unconfined-kernel'],
+    failed: ['required'],
+    'not-checked': ['broken', 'no-process'],
+  },
 } as const;
 
 type CausesOf<Id extends keyof typeof checkCauses> = (typeof checkCauses)[Id][keyof (typeof checkCauses)[Id]];
@@ -123,12 +129,23 @@ export const checkLineSchema = z.object({
 });
 export type CheckLine = z.infer<typeof checkLineSchema>;
 
+/** What a process found when it tried its own confinement. */
+export const confinementSchema = z.object({
+  isNetworkClosed: z.boolean(),
+  areFilesClosed: z.boolean(),
+  /** Why it could not take both from itself: switched off, another system than Linux, koffi, the kernel. */
+  obstacle: z.enum(['off', 'system', 'library', 'kernel']).nullable(),
+  /** An administrator lets nothing be trained without. */
+  isRequired: z.boolean(),
+});
+export type Confinement = z.infer<typeof confinementSchema>;
+
 /** What is known of the isolation of the client enclave. False means: not proved. */
 export const isolationSchema = z.object({
   kind: z.enum(['utility-process', 'child-process']),
   processId: z.int().nullable(),
   isSeparateProcess: z.boolean(),
-  /** The operating system confines the process (sandbox); false on all platforms today. */
+  /** The process tried, and the operating system refused it a file that is not its own. */
   isSandboxed: z.boolean(),
   /** The environment was scrubbed: only listed variables reach it. */
   isEnvironmentScrubbed: z.boolean(),

@@ -1,9 +1,11 @@
 // What the main process may ask of the client enclave, and what the enclave tells it. The enclave is the one that serves.
-// Main passes file paths that a person chose; the enclave never passes one back.
+// Main passes file paths that a person chose, as `path` to read and as `folder` to save in (host/file-door.ts goes by these names); the
+// enclave never passes one back.
 
 import { z } from 'zod';
 import {
   checkLineSchema,
+  confinementSchema,
   datasetSchema,
   jobSchema,
   modelNameSchema,
@@ -179,6 +181,7 @@ export const enclaveContract = {
   process: {
     /** Answers when the enclave can take calls. */
     hello: invoke(z.void(), z.object({ version: z.string(), processId: z.int() })),
+    confinement: invoke(z.void(), confinementSchema),
     checkup: invoke(z.void(), z.array(checkLineSchema)),
     /** Journals and stops what runs, so that the process can end; resolves when nothing is lost by ending it. */
     prepareToEnd: invoke(z.void(), z.void()),

@@ -16,6 +16,8 @@ import { openPlainEngine, type OpenEngine } from './run-engine.ts';
 type ShieldingParts = {
   /** Starts accelerators on this computer. @throws Failure accelerator-failed. */
   readonly start: (count: number, threads: number) => Promise<Accelerators>;
+  /** Where a process without a network reaches those of other computers. */
+  readonly relayed?: ReadonlyMap<string, string>;
   /** Is told of accelerators that a person named, and of one that was caught. */
   readonly log: Pick<AuditLog, 'append'>;
 };
@@ -32,12 +34,12 @@ export type AcceleratorChoice = {
 
 /** @throws Failure accelerator-failed. */
 export async function openAccelerators(
-  { start, log }: ShieldingParts,
+  { start, log, relayed }: ShieldingParts,
   { threads, masks, named, of }: AcceleratorChoice,
 ): Promise<Accelerators> {
   if (named.length === 0) return await start(masks === 'book' ? 1 : 2, threads);
   await logUsed(log, of, named);
-  return { addresses: named, stop: async () => undefined };
+  return { addresses: named.map((address) => relayed?.get(address) ?? address), stop: async () => undefined };
 }
 
 /** Writes down where accelerators are, before they are used. What cannot be logged is not done: it may be another computer. */

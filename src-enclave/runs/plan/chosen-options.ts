@@ -9,7 +9,7 @@ import { splitBeside } from '../run-data.ts';
 import { newestRun, readRunOptions } from '../folder/run-folder.ts';
 import { flagOf } from '../../protocol/options/option.ts';
 
-const runsFolder = 'runs';
+export const runsFolder = 'runs';
 
 /** Options that say where and how to run, not what; they may differ when a run is continued. */
 const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);

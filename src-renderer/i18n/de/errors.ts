@@ -244,6 +244,10 @@ export const errors: Texts<typeof english> = {
     title: 'Das ist nicht die Passphrase.',
     todo: 'Geben Sie sie erneut ein. Ohne sie kann niemand die gespeicherten Daten lesen.',
   },
+  'not-confined': {
+    title: 'Dieser Computer darf nur in einem abgeschotteten Prozess trainieren; die Abschottung ist nicht gelungen.',
+    todo: 'Starten Sie die Prüfung unter Vertrauen und senden Sie das Ergebnis an Ihre IT.',
+  },
   'not-permitted': {
     title: 'Dieser Datensatz darf für diese Studie nicht verwendet werden.',
     todo: 'Seine Seite unter Daten sagt, welcher Nachweis fehlt oder abgelaufen ist und was sein Datenschutzbudget zulässt; eine Datenverantwortliche kann das ändern. Bis dahin wird nichts aus ihm gelernt.',

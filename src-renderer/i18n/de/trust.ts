@@ -54,18 +54,18 @@ export const trust: Texts<typeof english> = {
       hasNoConnectionCode: {
         title: 'Kein Code für Verbindungen',
         holds:
-          'Er lädt kein Netzwerkmodul außer dem, das mit dem Beschleuniger eines abgeschirmten Laufs spricht. Ein Test geht alles durch, was er lädt; das Betriebssystem erzwingt es nicht.',
+          'Er lädt kein Netzwerkmodul außer für den Beschleuniger eines abgeschirmten Laufs und um seine Abschottung zu erproben. Ein Test geht alles durch, was er lädt.',
         not: 'Es ist nicht gezeigt, dass er kein Netzwerkmodul lädt.',
       },
       isSandboxed: {
-        title: 'Vom Betriebssystem eingeschränkt',
-        holds: 'Das Betriebssystem begrenzt, was der Prozess öffnen darf.',
-        not: 'Der Prozess darf öffnen, was der Benutzer öffnen darf. Eine spätere Version engt das ein.',
+        title: 'Dateien vom Betriebssystem gesperrt',
+        holds: 'Erprobt: Das Betriebssystem verweigert ihm fremde Dateien. Was Sie auswählen, wird ihm gereicht.',
+        not: 'Der Prozess darf öffnen, was der Benutzer öffnen darf.',
       },
       isNetworkBlockedByOs: {
         title: 'Netz vom Betriebssystem gesperrt',
-        holds: 'Das Betriebssystem verweigert dem Prozess jede Verbindung.',
-        not: 'Nur sein eigener Code hält den Prozess davon ab, sich zu verbinden.',
+        holds: 'Erprobt: Das Betriebssystem verweigert ihm Verbindungen, auch innerhalb dieses Computers.',
+        not: 'Es ist nicht gezeigt, dass das Betriebssystem ihm Verbindungen verweigert.',
       },
       isMemoryUndumpable: {
         title: 'Speicher anderen Programmen verschlossen',
@@ -264,16 +264,6 @@ export const trust: Texts<typeof english> = {
         failed: 'Der Schlüsselspeicher des Systems hat den Zugriff verweigert.',
         'not-checked': 'Der Schlüsselspeicher wurde nicht gefragt.',
         fix: 'Cloister findet keinen Schlüsselspeicher des Systems. Unter Linux bitte einen Secret-Service-Dienst (GNOME-Schlüsselbund oder KWallet) für diesen Benutzer einrichten und entsperren.',
-      },
-      isolation: {
-        title: 'Abschirmung',
-        why: 'Die Wand zwischen den Daten und allem anderen.',
-        proved: 'Das Betriebssystem schränkt den isolierten Prozess ein.',
-        caution:
-          'Ein eigener Prozess, aber das Betriebssystem schränkt ihn nicht ein. „Dieser Computer“ zählt auf, was gilt und was nicht.',
-        failed: 'Es gibt keinen isolierten Prozess.',
-        'not-checked': 'Die Abschirmung wurde nicht angesehen.',
-        fix: 'An diesem Computer ist nichts zu ändern: Cloister schränkt seinen isolierten Prozess noch nicht mit Mitteln des Betriebssystems ein. Bitte bis dahin andere Programme von dem Computer fernhalten, der die Daten hat.',
       },
       update: {
         title: 'Version',

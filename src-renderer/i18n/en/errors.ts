@@ -244,6 +244,10 @@ export const errors = defineTexts({
     title: 'That is not the passphrase.',
     todo: 'Enter it again. Without it the stored data cannot be read by anybody.',
   },
+  'not-confined': {
+    title: 'This computer may train only in a confined process, and confinement did not work.',
+    todo: 'Run the check-up under Trust and send it to your help desk.',
+  },
   'not-permitted': {
     title: 'This dataset may not be used for this study.',
     todo: 'Its page under Data says which record is missing or has ended, and what its privacy budget allows; a data steward can change that. Until then nothing is learned from it.',

@@ -47,18 +47,18 @@ export const trust = defineTexts({
       hasNoConnectionCode: {
         title: 'No code for connections',
         holds:
-          'It loads no networking module, but the one that speaks to the accelerator of a shielded run. A test walks all that it loads; the operating system does not enforce it.',
+          'It loads no networking module, but for the accelerator of a shielded run and to try its own confinement. A test walks all that it loads.',
         not: 'It was not shown that it loads no networking module.',
       },
       isSandboxed: {
-        title: 'Confined by the operating system',
-        holds: 'The operating system limits what the process may open.',
-        not: 'The process may open what the user may open. A later version narrows this.',
+        title: 'Files closed by the operating system',
+        holds: 'Tried: the operating system refuses it files that are not its own. What you choose is handed to it.',
+        not: 'The process may open what the user may open.',
       },
       isNetworkBlockedByOs: {
         title: 'Network closed by the operating system',
-        holds: 'The operating system refuses every connection of the process.',
-        not: 'Nothing but its own code keeps the process from connecting.',
+        holds: 'Tried: the operating system refuses it a connection, even within this computer.',
+        not: 'It was not shown that the operating system refuses it a connection.',
       },
       isMemoryUndumpable: {
         title: 'Memory closed to other programs',
@@ -249,16 +249,6 @@ export const trust = defineTexts({
         failed: 'The system’s keystore refused access.',
         'not-checked': 'The keystore was not asked.',
         fix: 'Cloister finds no system keystore. On Linux, please install and unlock a secret service (GNOME Keyring or KWallet) for this user.',
-      },
-      isolation: {
-        title: 'Isolation',
-        why: 'The wall between data and everything else.',
-        proved: 'The operating system confines the isolated process.',
-        caution:
-          'A process of its own, but the operating system does not confine it. “This computer” lists what holds and what does not.',
-        failed: 'There is no isolated process.',
-        'not-checked': 'The isolation was not looked at.',
-        fix: 'Nothing to be changed on this computer: Cloister does not confine its isolated process by means of the operating system yet. Until then, please keep other programs off the computer that holds the data.',
       },
       update: {
         title: 'Version',

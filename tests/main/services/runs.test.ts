@@ -150,7 +150,7 @@ describe('a check-up', () => {
   it('has the lines of the enclave and of main, each once', async () => {
     const { api } = await open();
     const ids = (await api.app.checkup()).map(({ id }) => id);
-    expect(ids).toEqual([...linesOfEnclave, 'keystore', 'isolation', ...linesOfServers]);
+    expect(ids).toEqual([...linesOfEnclave, 'isolation', 'keystore', ...linesOfServers]);
   });
 
   it('without an enclave says what it could not check instead of failing', async () => {

@@ -200,4 +200,37 @@ export const networkChecks = {
       ahead: `Die Uhr dieses Computers geht gegenüber der von {{host}} {{offMs, ms}} vor. ${clockFix}`,
     },
   },
+  isolation: {
+    title: 'Abschottung',
+    why: 'Ein Prozess mit Patientendaten soll weder das Netz noch fremde Dateien erreichen.',
+    proved: { confined: 'Erprobt: Das Betriebssystem verweigert ihm Verbindungen und fremde Dateien.' },
+    caution: {
+      'network-only':
+        'Erprobt: Verbindungen werden verweigert, fremde Dateien nicht. Dieser Kernel hat kein Landlock oder nur dessen erste Version.',
+      'unconfined-off': 'Abgeschaltet: Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
+      'unconfined-system':
+        'Auf diesem System kann sich der Prozess nicht selbst abschotten. Er hat eine Gegenstelle auf diesem Computer erreicht.',
+      'unconfined-library':
+        'Die Bibliothek koffi lässt sich nicht laden. Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
+      'unconfined-kernel': 'Erprobt: Der Prozess kann sich weiterhin verbinden.',
+    },
+    failed: {
+      required:
+        'Dieser Computer darf nur abgeschottet trainieren, und das ist nicht gelungen. Es wird nicht trainiert.',
+    },
+    'not-checked': { broken: unasked.broken, 'no-process': 'Es läuft kein isolierter Prozess.' },
+    fix: {
+      'network-only':
+        'Bitte verwenden Sie Linux 5.19 oder neuer, mit landlock in der Liste der Sicherheitsmodule (lsm=).',
+      'unconfined-off':
+        'Bitte entfernen Sie „off“ aus /etc/cloister/confinement oder die Variable CLOISTER_CONFINEMENT.',
+      'unconfined-system':
+        'Bitte sperren Sie den isolierten Prozess in der Firewall, wie in docs/deploying.md beschrieben.',
+      'unconfined-library':
+        'Bitte installieren Sie Cloister neu und prüfen Sie, ob ein Sicherheitsprogramm seine nativen Dateien zurückhält.',
+      'unconfined-kernel': 'Bitte verwenden Sie Linux 5.19 oder neuer, mit seccomp-Filtern und Landlock.',
+      required:
+        'Die Abschottung braucht Linux 5.19 oder neuer mit seccomp-Filtern und Landlock. Bitte stellen Sie das bereit oder heben Sie die Vorgabe auf (docs/deploying.md).',
+    },
+  },
 };

@@ -1,4 +1,4 @@
-// Lines of the check-up on the way to the servers of studies: proxy, server, TLS, clock. Under each verdict stand its causes,
+// Lines of the check-up on the network: proxy, server, TLS, clock, confinement. Under each verdict stand its causes,
 // by the names of `checkCauses`; what is to be done stands under `fix` by the same names. {{host}} is the server, {{code}}
 // what the system or TLS calls the fault, {{status}} a number of HTTP.
 
@@ -185,6 +185,33 @@ export const networkChecks = {
     fix: {
       behind: `This computer’s clock is {{offMs, ms}} behind that of {{host}}. ${clockFix}`,
       ahead: `This computer’s clock is {{offMs, ms}} ahead of that of {{host}}. ${clockFix}`,
+    },
+  },
+  isolation: {
+    title: 'Confinement',
+    why: 'A process that holds records should be able to reach neither the network nor other files.',
+    proved: { confined: 'Tried: the operating system refuses it a connection, and files that are not its own.' },
+    caution: {
+      'network-only':
+        'Tried: a connection is refused, other files are not. This kernel has no Landlock, or its first version.',
+      'unconfined-off': 'Switched off: the process can connect, and open what you can open.',
+      'unconfined-system': 'On this system the process cannot confine itself. It reached a listener on this computer.',
+      'unconfined-library': 'The library koffi does not load, so the process can connect, and open what you can open.',
+      'unconfined-kernel': 'Tried: the process can still connect.',
+    },
+    failed: {
+      required: 'This computer is set to train only when confined, and that did not work. Nothing is trained.',
+    },
+    'not-checked': { broken: unasked.broken, 'no-process': 'No isolated process is running.' },
+    fix: {
+      'network-only': 'Please use Linux 5.19 or newer, with landlock in its list of security modules (lsm=).',
+      'unconfined-off': 'Please remove “off” from /etc/cloister/confinement, or the variable CLOISTER_CONFINEMENT.',
+      'unconfined-system': 'Please block the isolated process in the firewall, as docs/deploying.md says.',
+      'unconfined-library':
+        'Please install Cloister again, and check whether a security program holds back its native files.',
+      'unconfined-kernel': 'Please use Linux 5.19 or newer, with seccomp filters and Landlock switched on.',
+      required:
+        'Confinement needs Linux 5.19 or newer with seccomp filters and Landlock. Please provide that, or lift the rule (docs/deploying.md).',
     },
   },
 };

@@ -1,0 +1,84 @@
+// Takes from this process, and from what it starts, all files but some, for good. Layouts, rights and versions: landlock(7)
+// and linux/landlock.h.
+
+import { closeSync, fstatSync, openSync } from 'node:fs';
+import { onEveryPoolThread } from './pool-threads.ts';
+import { fixedMemory, type Libc } from './libc.ts';
+
+/** Each with all that lies under it. What is not there is passed over. */
+export type Places = {
+  readonly reads?: readonly string[];
+  readonly own?: readonly string[];
+  /** Folders in which it may put and replace files, and read none. */
+  readonly addsTo?: readonly string[];
+  /** Folders in which it may remove empty folders. */
+  readonly tidies?: readonly string[];
+};
+
+const right = {
+  execute: 1 << 0,
+  writeFile: 1 << 1,
+  readFile: 1 << 2,
+  readFolder: 1 << 3,
+  removeFolder: 1 << 4,
+  removeFile: 1 << 5,
+  makeFolder: 1 << 7,
+  makeFile: 1 << 8,
+  makeSocket: 1 << 9,
+  move: 1 << 13,
+  truncate: 1 << 14,
+} as const;
+const ofFiles = right.execute | right.writeFile | right.readFile | right.truncate;
+const adding = right.writeFile | right.truncate | right.makeFile | right.removeFile | right.move | right.readFolder;
+/** Nowhere may it make links or devices, and it runs nothing that it could have written. */
+const rightsOf: Readonly<Record<keyof Places, number>> = {
+  reads: right.readFile | right.readFolder | right.execute,
+  own: adding | right.readFile | right.makeFolder | right.removeFolder | right.makeSocket,
+  addsTo: adding,
+  tidies: right.removeFolder,
+};
+const [asksVersion, pathBeneath, onAllThreads, pathOnly] = [1, 1, 1 << 3, 0o10_000_000];
+
+/** @throws where the kernel has no Landlock. */
+export const landlockVersion = ({ call }: Libc): number => call('landlock_create_ruleset', 0, 0, asksVersion);
+
+/** After `closeNetwork`, which has given up new privileges for all threads. @throws where the kernel cannot. */
+export async function closeFiles(libc: Libc, places: Places, version = landlockVersion(libc)): Promise<void> {
+  // The first lets no file move to another folder, not even between its own.
+  if (version < 2) throw new RangeError('Landlock is too old');
+  const known = (version < 3 ? right.truncate : 2 * right.truncate) - 1;
+  const attributes = fixedMemory(12);
+  attributes.writeUInt32LE(known);
+  const rules = libc.call('landlock_create_ruleset', attributes, 8);
+  try {
+    for (const kind of ['reads', 'own', 'addsTo', 'tidies'] as const)
+      for (const path of places[kind] ?? []) {
+        const place = openOrNull(path);
+        if (place === null) continue;
+        const rights = rightsOf[kind] & known & (fstatSync(place).isDirectory() ? known : ofFiles);
+        attributes.writeUInt32LE(rights);
+        attributes.writeInt32LE(place, 8);
+        try {
+          libc.call('landlock_add_rule', rules, pathBeneath, attributes);
+        } catch {
+          // A pipe takes no rule and needs none; anything else stays closed.
+        }
+        closeSync(place);
+      }
+    if (version < 8)
+      await onEveryPoolThread(libc, async () => {
+        if ((await libc.callInPool('landlock_restrict_self', rules)) < 0) throw new RangeError('a thread refused');
+      });
+    libc.call('landlock_restrict_self', rules, version < 8 ? 0 : onAllThreads);
+  } finally {
+    closeSync(rules);
+  }
+}
+
+function openOrNull(path: string): number | null {
+  try {
+    return openSync(path, pathOnly);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,47 @@
+// Takes the network from all threads of this process, and from what it starts, for good: a seccomp filter under which only
+// Unix sockets can be made. Layouts and constants: seccomp(2), linux/filter.h, linux/audit.h.
+
+import { fixedMemory, type Libc } from './libc.ts';
+
+const [load, ifEqual, ifAtLeast, answer] = [0x20, 0x15, 0x35, 0x06];
+/** Where struct seccomp_data has them; of the argument, its lower half. */
+const [callAt, architectureAt, firstArgumentAt] = [0, 4, 16];
+const allow = 0x7fff_0000;
+/** SECCOMP_RET_ERRNO with EACCES. */
+const refuse = 0x0005_000d;
+const architecture = process.arch === 'arm64' ? 0xc000_00b7 : 0xc000_003e;
+/** The x32 ABI has the same calls under other numbers. */
+const x32Bit = 0x4000_0000;
+export const unixFamily = 1;
+const [setNoNewPrivileges, setFilter, onAllThreads] = [38, 1, 1];
+
+type Instruction = readonly [code: number, value: number, skipIfTrue?: number, skipIfFalse?: number];
+
+/** @throws where the kernel has no seccomp filters. */
+export function closeNetwork({ call, numberOf, addressOf }: Libc): void {
+  const program: readonly Instruction[] = [
+    [load, architectureAt],
+    [ifEqual, architecture, 0, 7],
+    [load, callAt],
+    [ifAtLeast, x32Bit, 5, 0],
+    // Its rings make sockets without the call.
+    [ifEqual, numberOf('io_uring_setup'), 4, 0],
+    [ifEqual, numberOf('socket'), 0, 2],
+    [load, firstArgumentAt],
+    [ifEqual, unixFamily, 0, 1],
+    [answer, allow],
+    [answer, refuse],
+  ];
+  // struct sock_fprog, and behind it what it points to.
+  const memory = fixedMemory(16 + 8 * program.length);
+  memory.writeUInt16LE(program.length, 0);
+  memory.writeBigUInt64LE(addressOf(memory) + 16n, 8);
+  for (const [index, [code, value, skipIfTrue = 0, skipIfFalse = 0]] of program.entries()) {
+    const at = 16 + 8 * index;
+    memory.writeUInt16LE(code, at);
+    memory.set([skipIfTrue, skipIfFalse], at + 2);
+    memory.writeUInt32LE(value, at + 4);
+  }
+  call('prctl', setNoNewPrivileges, 1);
+  if (call('seccomp', setFilter, onAllThreads, memory) !== 0) throw new RangeError('a thread refused the filter');
+}

@@ -1,0 +1,71 @@
+// What a process does before it reads a record: it gives up the network and the files that are not its own, and tries whether
+// they are gone (docs/decisions/0023-a-process-confines-itself.md).
+
+import { readFileSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Failure, hasCode } from '../base/failure.ts';
+import type { Confinement } from '../protocol/contracts/app-records.ts';
+import { closeFiles, type Places } from './close-files.ts';
+import { closeNetwork } from './close-network.ts';
+import { hasLibc, openLibc } from './libc.ts';
+import { listenOnLoopback, type OtherWay } from './own-listener.ts';
+import { programPlaces, withLinked } from './places.ts';
+
+const ruleFile =
+  process.platform === 'win32'
+    ? join(process.env['ProgramData'] ?? String.raw`C:\ProgramData`, 'Cloister', 'confinement')
+    : '/etc/cloister/confinement';
+
+/** `required`, `off`, or anything else for "where the system can". The administrator's file comes before the environment. */
+function confinementRule(): string {
+  try {
+    return readFileSync(ruleFile, 'utf8').trim().toLowerCase();
+  } catch (error) {
+    // One that is there and cannot be read was meant to say something.
+    if (!hasCode(error, 'ENOENT', 'ENOTDIR')) return 'required';
+    return process.env['CLOISTER_CONFINEMENT'] ?? '';
+  }
+}
+
+async function close(places: Places): Promise<Confinement['obstacle']> {
+  if (!hasLibc) return 'system';
+  const libc = await openLibc().catch(() => null);
+  if (libc === null) return 'library';
+  const program = programPlaces();
+  const reads = [...program.reads, ...(places.reads ?? []).flatMap(withLinked)];
+  const own = [...program.own, ...(places.own ?? []).flatMap(withLinked)];
+  try {
+    closeNetwork(libc);
+    await closeFiles(libc, { ...places, reads, own });
+    return null;
+  } catch {
+    return 'kernel';
+  }
+}
+
+/** Never throws: what could not be closed is in the answer. @param otherWay To the network, beside Node's sockets. */
+export async function confine(places: Places, otherWay?: OtherWay): Promise<Confinement> {
+  const rule = confinementRule();
+  const listener = await listenOnLoopback();
+  const obstacle = rule === 'off' ? 'off' : await close(places);
+  return {
+    isNetworkClosed: (await listener?.isUnreachable(otherWay)) ?? false,
+    // On the pool, which is the last to be confined.
+    areFilesClosed: await readdir('/').then(
+      () => false,
+      (error: unknown) => hasCode(error, 'EACCES'),
+    ),
+    obstacle,
+    isRequired: rule === 'required',
+  };
+}
+
+/** @throws Failure not-confined. */
+export function expectConfined({ isRequired, obstacle, isNetworkClosed }: Confinement): void {
+  if (!isRequired || (obstacle === null && isNetworkClosed)) return;
+  throw new Failure(
+    'not-confined',
+    'This computer is set to train only in a process that the operating system confines, and that did not work. Run the check-up (cloister doctor) and send it to your help desk.',
+  );
+}

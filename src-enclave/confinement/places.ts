@@ -1,0 +1,78 @@
+// Which files a confined process keeps: those that any of ours needs to run, and those that its order names.
+
+import { lstatSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { assetPath } from '../base/assets.ts';
+import { jsonOrNull } from '../base/json.ts';
+
+/** Programs, libraries and settings of the system. */
+const system = '/usr /lib /lib64 /bin /etc /opt /nix/store /snap /proc /sys /run/opengl-driver'.split(' ');
+const devices = /^(null|zero|u?random|tty|dri|kfd|dxg|nvidia.*)$/;
+const libraryVariables = ['LD_LIBRARY_PATH', 'CLOISTER_TFJS_NODE', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
+/** Of a run, a trial, a study or an adapter: they say where its rows and its model are. */
+const pathKeys: ReadonlySet<string> = new Set(['path', 'data', 'labelTable', 'model', 'base_model_name_or_path']);
+const largestDescription = 4_000_000;
+
+const ancestorsOf = (path: string): readonly string[] =>
+  dirname(path) === path ? [path] : [path, ...ancestorsOf(dirname(path))];
+
+export const isUnder = (path: string, isPlace: (folder: string) => boolean): boolean => ancestorsOf(path).some(isPlace);
+
+function orElse<T>(otherwise: T, look: () => T): T {
+  try {
+    return look();
+  } catch {
+    return otherwise;
+  }
+}
+
+const statOf = (path: string): Stats | undefined => orElse(undefined, () => statSync(path, { throwIfNoEntry: false }));
+export const entriesOf = (folder: string): readonly string[] =>
+  orElse([], () => readdirSync(folder)).map((name) => join(folder, name));
+
+/** The system, this installation with its packages, Node or Electron, and the drivers that a person has named. */
+export function programPlaces(): { readonly reads: readonly string[]; readonly own: readonly string[] } {
+  const root = dirname(assetPath());
+  const packages = ancestorsOf(root).map((folder) => join(folder, 'node_modules'));
+  const named = libraryVariables.flatMap((name) => process.env[name]?.split(delimiter) ?? []).filter(Boolean);
+  return {
+    reads: [
+      ...system,
+      ...packages,
+      // Not the root itself: people keep runs and rows in a checkout.
+      ...['assets', 'bin', 'dist', 'src-enclave', 'package.json'].map((name) => join(root, name)),
+      import.meta.dirname,
+      dirname(process.execPath),
+      ...named.map((path) => (statOf(path)?.isFile() === true ? dirname(path) : path)),
+    ],
+    own: [
+      ...entriesOf('/dev').filter((path) => devices.test(path.slice('/dev/'.length))),
+      ...[process.env['NODE_COMPILE_CACHE'] ?? []].flat(),
+    ],
+  };
+}
+
+/** Where a path really is, and where the links in it lead: a model in the hub's cache is a folder of links. */
+export function withLinked(path: string): readonly string[] {
+  const links = entriesOf(path).filter((entry) => orElse(false, () => lstatSync(entry).isSymbolicLink()));
+  return [path, ...links].map((one) => orElse(resolve(one), () => realpathSync(one)));
+}
+
+export function textsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return value === '' ? [] : [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+}
+
+function pathsIn(value: unknown): readonly string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, member]) =>
+    typeof member === 'string' && pathKeys.has(key) ? textsIn(member) : pathsIn(member),
+  );
+}
+
+/** The paths that JSON files of ours name, such as a run's options.json. */
+export function pathsNamedIn(files: readonly string[]): readonly string[] {
+  return files
+    .filter((file) => file.endsWith('.json') && (statOf(file)?.size ?? Infinity) <= largestDescription)
+    .flatMap((file) => pathsIn(jsonOrNull(orElse('', () => readFileSync(file, 'utf8')))));
+}

@@ -1,0 +1,118 @@
+// The app's enclave is confined before anybody has chosen a file. Where the system refuses it one to read, it asks the process
+// that started it (host/file-door.ts), which opens what a person has chosen and nothing else. That is put behind Node's own
+// functions, because libraries open files by their path too.
+
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { basename, join, resolve } from 'node:path';
+import { Failure, hasCode } from '../base/failure.ts';
+import { unixFamily } from './close-network.ts';
+import { notChosen, receiveDescriptor } from './descriptors.ts';
+import { fixedMemory, openLibc, systemError, type Libc } from './libc.ts';
+
+const [stream, closeOnExec] = [1, 0o2_000_000];
+const { O_WRONLY, O_RDWR, O_CREAT, O_TRUNC } = fs.constants;
+
+const onlyReads = (flags: unknown): boolean =>
+  typeof flags === 'number'
+    ? (flags & (O_WRONLY | O_RDWR | O_CREAT | O_TRUNC)) === 0
+    : typeof flags !== 'string' || flags === 'r';
+
+function connected(libc: Libc, door: string): number {
+  const socket = libc.call('socket', unixFamily, stream | closeOnExec, 0);
+  // struct sockaddr_un
+  const address = fixedMemory(110);
+  address.writeUInt16LE(unixFamily);
+  address.write(door, 2, 107);
+  libc.call('connect', socket, address, address.length);
+  return socket;
+}
+
+/** getdents64(2): each record has its length at byte 16 and its name from byte 19. */
+function namesIn(libc: Libc, folder: number): string[] {
+  const names: string[] = [];
+  const records = fixedMemory(65_536);
+  for (let filled = 0; (filled = libc.call('getdents64', folder, records, records.length)) > 0;)
+    for (let at = 0; at < filled; at += records.readUInt16LE(at + 16))
+      names.push(records.toString('utf8', at + 19, records.indexOf(0, at + 19)));
+  return names.filter((name) => name !== '.' && name !== '..');
+}
+
+type Fallback = (path: string, second: unknown) => unknown;
+
+/** Where `owner[name]` is refused a path to read, `fallback` answers. */
+function behind(owner: object, name: string, fallback: Fallback): void {
+  const plain: (...args: readonly unknown[]) => unknown = Reflect.get(owner, name);
+  const withFallback = (...args: readonly unknown[]): unknown => {
+    const [path, second] = args;
+    const otherwise = (error: unknown): unknown => {
+      const isRead = !name.startsWith('open') || onlyReads(second);
+      if (typeof path !== 'string' || !isRead || !hasCode(error, 'EACCES')) throw error;
+      return fallback(path, second);
+    };
+    const told = args.at(-1);
+    if (typeof told === 'function')
+      return plain(...args.slice(0, -1), (error: unknown, value: unknown) => {
+        let answer = [error, value];
+        try {
+          if (error !== null) answer = [null, otherwise(error)];
+        } catch (refusal) {
+          answer = [refusal];
+        }
+        told(...answer);
+      });
+    try {
+      const result = plain(...args);
+      return result instanceof Promise ? result.catch(otherwise) : result;
+    } catch (error) {
+      return otherwise(error);
+    }
+  };
+  Reflect.set(owner, name, Object.defineProperties(withFallback, Object.getOwnPropertyDescriptors(plain)));
+}
+
+/** For the main thread, from now on. @param door Path of the socket. @throws where nobody listens there. */
+export async function readThroughDoor(door: string): Promise<void> {
+  const libc = await openLibc();
+  const socket = connected(libc, door);
+  const open = (path: string): number => {
+    fs.writeSync(socket, `${resolve(path)}\0`);
+    const handed = receiveDescriptor(libc, socket);
+    if ('descriptor' in handed) return handed.descriptor;
+    if (handed.errno !== notChosen) throw systemError(handed.errno, 'open');
+    throw new Failure(
+      'no-permission',
+      `Only files that were chosen in the app are read. Choose ${basename(path)} again.`,
+    );
+  };
+  const using = <T>(path: string, use: (descriptor: number) => T): T => {
+    const descriptor = open(path);
+    try {
+      return use(descriptor);
+    } finally {
+      fs.closeSync(descriptor);
+    }
+  };
+  const read: Fallback = (path, options) => using(path, (file) => Reflect.apply(fs.readFileSync, fs, [file, options]));
+  const list: Fallback = (path, options) => {
+    const names = using(path, (folder) => namesIn(libc, folder)).sort();
+    if (Reflect.get(Object(options), 'withFileTypes') !== true) return names;
+    return names.map((name) => Object.assign(fs.lstatSync(join(path, name)), { name, parentPath: path }));
+  };
+  // Node makes no FileHandle of a descriptor: it takes the place of another.
+  const handle: Fallback = async (path) => {
+    const other = await fs.promises.open('/dev/null');
+    try {
+      using(path, (file) => libc.call('dup3', file, other.fd, closeOnExec));
+      return other;
+    } catch (error) {
+      await other.close();
+      throw error;
+    }
+  };
+  for (const [name, fallback] of Object.entries({ open, openSync: open, readFileSync: read, readdirSync: list }))
+    behind(fs, name, fallback);
+  for (const [name, fallback] of Object.entries({ open: handle, readFile: read, readdir: list }))
+    behind(fs.promises, name, fallback);
+  syncBuiltinESMExports();
+}

@@ -1,0 +1,21 @@
+// Whether the operating system confines a process that holds records: what one found when it tried.
+
+import type { CheckLine, Confinement } from '../../protocol/contracts/app-records.ts';
+import { makeCheck, worded, type Check } from './check.ts';
+
+export function confinementLine({ isNetworkClosed, areFilesClosed, obstacle, isRequired }: Confinement): CheckLine {
+  const id = 'isolation';
+  if (isNetworkClosed && areFilesClosed) return { id, verdict: 'proved', cause: 'confined', args: {} };
+  if (isRequired) return { id, verdict: 'failed', cause: 'required', args: {} };
+  const cause = obstacle === 'kernel' && isNetworkClosed ? 'network-only' : (obstacle ?? 'kernel');
+  return { id, verdict: 'caution', cause: cause === 'network-only' ? cause : `unconfined-${cause}`, args: {} };
+}
+
+const { texts, finding } = worded('isolation');
+
+export async function checkConfinement(tried: () => Promise<Confinement>): Promise<Check> {
+  return await makeCheck(texts, async () => {
+    const { verdict, cause = 'broken' } = confinementLine(await tried());
+    return finding(verdict === 'proved' ? 'ok' : verdict, cause, {});
+  });
+}

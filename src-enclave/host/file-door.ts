@@ -1,0 +1,102 @@
+// The one way between the confined enclave and a person's files. What was chosen is opened here for reading and handed over, unread;
+// what the enclave saves, it writes in its own folder, and this moves it to the one that was chosen.
+
+import { closeSync, constants, openSync, realpathSync } from 'node:fs';
+import { createServer, type Socket } from 'node:net';
+import { join, resolve } from 'node:path';
+import { z } from 'zod';
+import { writeFileAtomically } from '../base/atomic-file.ts';
+import { dataFolders } from '../base/data-root.ts';
+import { sha256Hex } from '../base/digest.ts';
+import { jsonOrNull } from '../base/json.ts';
+import { readTextIfThere } from '../base/read-if-there.ts';
+import { notChosen, sendDescriptor, type Handed } from '../confinement/descriptors.ts';
+import { hasLibc, openLibc } from '../confinement/libc.ts';
+import { entriesOf, isUnder, pathsNamedIn, withLinked } from '../confinement/places.ts';
+import type { Fork } from './enclave-process.ts';
+import { localSocket } from './local-socket.ts';
+import { throughOutbox } from './outbox.ts';
+
+export type FileDoor = {
+  /** Gives each enclave that it starts a socket to ask at. */
+  readonly forking: (fork: Fork) => Fork;
+  /** Makes a call of the enclave's contract: its `path` may be read from now on, and its `folder` gets what it saves. */
+  readonly carry: (input: unknown, call: (input: unknown) => Promise<unknown>) => Promise<unknown>;
+};
+
+/** An import that was left goes on with its file after the next start. */
+const mostRemembered = 500;
+const rememberedSchema = z.array(z.string()).catch([]);
+
+/** Null where no process is confined. */
+export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
+  const libc = hasLibc ? await openLibc().catch(() => null) : null;
+  if (libc === null) return null;
+  const folders = dataFolders(dataRoot);
+  // By their hashes: the name of a file may say something of a person.
+  const listFile = join(folders.app, 'chosen-files.json');
+  const remembered = new Set(
+    rememberedSchema.parse(jsonOrNull((await readTextIfThere(listFile).catch(() => '')) ?? '')),
+  );
+  const descriptions = [folders.runs, folders.studies].flatMap(entriesOf).flatMap(entriesOf);
+  const stored = new Set(pathsNamedIn([join(dataRoot, 'pads.json'), ...descriptions]).flatMap(withLinked));
+
+  const opened = (path: string): Handed => {
+    try {
+      const real = realpathSync(path);
+      if (!isUnder(real, (place) => stored.has(place) || remembered.has(sha256Hex(place)))) return { errno: notChosen };
+      return { descriptor: openSync(real, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK) };
+    } catch (error) {
+      return { errno: -Number(Reflect.get(Object(error), 'errno')) || notChosen };
+    }
+  };
+  const serve = (socket: Socket): void => {
+    // Node has no public name for it.
+    const own = Number(Reflect.get(Object(Reflect.get(socket, '_handle')), 'fd'));
+    let asked = '';
+    socket.setEncoding('utf8').on('error', () => {});
+    socket.unref().on('data', (more: string) => {
+      asked += more;
+      if (!asked.endsWith('\0')) return;
+      const handed = opened(asked.slice(0, -1));
+      asked = '';
+      try {
+        sendDescriptor(libc, own, handed);
+      } catch {
+        socket.destroy();
+      }
+      if ('descriptor' in handed) closeSync(handed.descriptor);
+    });
+  };
+  const remember = async (path: string): Promise<void> => {
+    const fresh = withLinked(path)
+      .map(sha256Hex)
+      .filter((hash) => !remembered.has(hash));
+    if (fresh.length === 0) return;
+    for (const hash of fresh) remembered.add(hash);
+    // Without the list, a file is chosen again after the next start.
+    await writeFileAtomically(listFile, JSON.stringify([...remembered].slice(-mostRemembered)), 0o600).catch(() => {});
+  };
+  const isOwn = (path: string): boolean => isUnder(resolve(path), (place) => place === resolve(dataRoot));
+
+  return {
+    forking: (fork) => (options) => {
+      const door = localSocket();
+      const shut = (): void => {
+        server.close();
+        door.remove();
+      };
+      const server = createServer(serve).once('connection', shut).on('error', shut).listen(door.path).unref();
+      const child = fork({ ...options, environment: { ...options.environment, CLOISTER_FILE_DOOR: door.path } });
+      child.onExit(shut);
+      return child;
+    },
+    carry: async (input, call) => {
+      const { path, folder }: Readonly<Record<string, unknown>> = Object(input);
+      if (typeof path === 'string' && !isOwn(path)) await remember(path);
+      if (typeof folder !== 'string' || isOwn(folder)) return await call(input);
+      const outbox = join(folders.exports, 'outbox', sha256Hex(folder).slice(0, 16));
+      return await throughOutbox(outbox, folder, async () => await call({ ...Object(input), folder: outbox }));
+    },
+  };
+}

@@ -1,0 +1,64 @@
+// Saving for an enclave that may write only in its own folder.
+
+import { lstatSync } from 'node:fs';
+import { cp, mkdir, rm, rmdir, stat } from 'node:fs/promises';
+import { extname, join } from 'node:path';
+import { z } from 'zod';
+import { hasCode } from '../base/failure.ts';
+import { rename } from '../base/rename.ts';
+import { savedSchema, type Saved } from '../protocol/contracts/app-records.ts';
+import { savingFailure, underFreeName } from './save-place.ts';
+
+const plainName = z.string().regex(/^(?!\.\.?$)[^/]+$/);
+const savedHere = savedSchema.extend({ fileName: plainName });
+/** What a call saved is its answer, or stands in it. */
+const replySchema = z.object({
+  ok: z.literal(true),
+  value: z.union([savedHere, z.looseObject({ saved: savedHere })]),
+});
+
+/** Never over what is there, and not in part. */
+async function move(from: string, to: string): Promise<void> {
+  if (lstatSync(to, { throwIfNoEntry: false })) throw Object.assign(new Error('taken'), { code: 'EEXIST' });
+  await rename(from, to).catch(async (error: unknown) => {
+    if (!hasCode(error, 'EXDEV')) throw error;
+    await cp(from, to, { recursive: true }).catch(async (copying: unknown) => {
+      await rm(to, { recursive: true, force: true });
+      throw copying;
+    });
+  });
+}
+
+async function delivered(saved: Saved, outbox: string, folder: string): Promise<Saved> {
+  const from = join(outbox, saved.fileName);
+  try {
+    const extension = (await stat(from)).isDirectory() ? '' : extname(from);
+    const name = saved.fileName.slice(0, saved.fileName.length - extension.length);
+    const place = await underFreeName(folder, [name, extension], async (to) => await move(from, to));
+    return { ...place, checkedAccuracy: saved.checkedAccuracy };
+  } finally {
+    await rm(from, { recursive: true, force: true });
+  }
+}
+
+/**
+ * What is unfinished stays in `outbox`, where the same call goes on with it.
+ * @param call Saves into `outbox`, and gives the reply of the wire. @throws Failure as saving does.
+ */
+export async function throughOutbox(outbox: string, folder: string, call: () => Promise<unknown>): Promise<unknown> {
+  try {
+    await stat(folder);
+    await mkdir(outbox, { recursive: true, mode: 0o700 });
+  } catch (error) {
+    throw savingFailure(error);
+  }
+  try {
+    const reply = await call();
+    const value = replySchema.safeParse(reply).data?.value;
+    if (value === undefined) return reply;
+    if ('saved' in value) return { ok: true, value: { ...value, saved: await delivered(value.saved, outbox, folder) } };
+    return { ok: true, value: await delivered(value, outbox, folder) };
+  } finally {
+    await rmdir(outbox).catch(() => {});
+  }
+}
