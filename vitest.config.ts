@@ -27,6 +27,7 @@ const patient = {
 /** Whole studies and runs: most of them on processes of their own, and disturbed. */
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
+  'tests/confinement/*.test.ts',
   'tests/cli/{end-to-end-*,whole-*,data-commands,predict,samples}.test.ts',
   'tests/client/{enclave-process,enclave-runs}.test.ts',
   'tests/main/browser-shell/program.test.ts',

@@ -146,7 +146,8 @@ export function signedPolicy(policy: PolicyBody, signers: readonly KeyObject[]):
   return `${JSON.stringify(fileSchema.parse({ schema: 1, policy, signatures }), null, 2)}\n`;
 }
 
-function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
+/** @throws PolicyFileError. */
+export function readPolicyFile(bytes: Uint8Array): z.infer<typeof fileSchema> {
   try {
     if (bytes.length > largestFileBytes) throw new RangeError('a policy is far smaller');
     return fileSchema.parse(parseJsonBytes(bytes));

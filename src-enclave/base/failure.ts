@@ -65,6 +65,7 @@ export const failureCodes = [
   'run-nothing-to-export',
   'server-failed',
   'server-unreachable',
+  'software-not-approved',
   'state-newer',
   'study-invalid',
   'study-too-small',

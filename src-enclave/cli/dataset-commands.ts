@@ -15,6 +15,7 @@ type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 /** @throws Failure dataset-missing, vault-locked, passphrase-wrong. */
 export async function runDatasetCommand(action: DatasetAction, name: string, asked: Asked): Promise<ExitCode> {
   const { context, print } = asked;
+  if (action === 'verify') await context.confine?.({ named: asked.given });
   return await withHospital(asked, {}, async (data) => {
     const { datasets, records, log } = data;
     switch (action) {

@@ -1,7 +1,6 @@
 // cloister join: a hospital takes part in a study. This process is the relay: it owns the socket and sees sealed messages; the
 // enclave process that it starts reads the data. The terms are approved by their hash before anything is read.
 
-import { createInterface } from 'node:readline/promises';
 import { readFileSync } from 'node:fs';
 import { join as joinPath } from 'node:path';
 import { z } from 'zod';
@@ -28,6 +27,8 @@ import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './take-part.ts';
 import { optionalText, readOr } from './given-flags.ts';
+import { agreeToSoftware, describeSoftware } from './join-software.ts';
+import { typesHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 
@@ -48,7 +49,8 @@ function reattestMs(given: GivenFlags): number {
 }
 
 /** @throws Failure not-approved unless a person agrees to exactly these terms. */
-async function approve(checked: CheckedInvitation, { given, isJson, say }: Asked): Promise<string> {
+async function approve(checked: CheckedInvitation, folder: string, asked: Asked): Promise<string> {
+  const { given, say } = asked;
   const { invitation, officeKey, termsHash } = checked;
   const approved = optionalText(given, 'approve');
   if (approved === termsHash) return termsHash;
@@ -60,24 +62,18 @@ async function approve(checked: CheckedInvitation, { given, isJson, say }: Asked
   say([
     ...describeTerms(invitation.terms),
     `You       ${invitation.hospital}, at ${invitation.server}; the invitation ends ${invitation.expiresAt.slice(0, 10)}`,
+    ...(await describeSoftware(folder, checked)),
     `Signed by ${officeKey}`,
     `Hash      ${termsHash}`,
   ]);
-  if (isJson || !process.stdin.isTTY)
-    throw new Failure(
-      'not-approved',
-      `Nothing was read or sent. To agree to these terms, run the command again with --approve ${termsHash}`,
-    );
-  const ask = createInterface({ input: process.stdin, output: process.stdout });
-  try {
-    const answer = await ask.question(
-      'Compare the key with what the office told you. Type the first 8 digits of the hash to agree: ',
-    );
-    if (answer.trim().toLowerCase() === termsHash.slice(0, 8)) return termsHash;
-  } finally {
-    ask.close();
-  }
-  throw new Failure('not-approved', 'The terms were not approved. Nothing was read or sent.');
+  const isTyped = await typesHash(termsHash, 'Compare the key with what the office told you.', asked);
+  if (isTyped === true) return termsHash;
+  throw new Failure(
+    'not-approved',
+    isTyped === null
+      ? `Nothing was read or sent. To agree to these terms, run the command again with --approve ${termsHash}`
+      : 'The terms were not approved. Nothing was read or sent.',
+  );
 }
 
 /** What an earlier start of the same command said of its own connections is no news. */
@@ -215,7 +211,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const { checked, terms, link } = joinedStudy(file, given, context);
   const { termsHash } = checked;
   const { hospital } = checked.invitation;
-  const approved = await approve(checked, asked);
+  const approved = await approve(checked, link.folder, asked);
   const evidence = given['alone'] === true ? {} : await hospitalEvidence(terms, given);
   const { task, labels, split } = terms.recipe;
   const ownFlags = Object.fromEntries(
@@ -272,6 +268,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     evaluatesShared: true,
     keepsRounds: false,
   };
+  if (!isComparing) await agreeToSoftware(link.folder, checked, asked);
   if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
   let [up, down] = [0, 0];
   let last: Extract<HospitalEvent, { kind: 'finished' }> | null = null;

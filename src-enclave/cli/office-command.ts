@@ -41,7 +41,8 @@ const done: Readonly<Record<OfficeOrder['kind'], string>> = {
   resume: 'The study goes on.',
   end: 'The study has ended. Its result is the adapter of the last complete round: fewer rounds than the terms say, nothing else changes.',
   free: 'The place is free. Invitations that were made before are void: make a new one with cloister invite.',
-  policy: 'Hospitals get the new policy from the server. Nobody has to be invited again.',
+  policy:
+    'Hospitals get the new policy from the server. Nobody has to be invited again; other software needs the approval of each.',
 };
 
 /** @throws Failure. */

@@ -46,7 +46,7 @@ export const serveFlags: readonly FlagGroup[] = [
     'The server:',
     studyFlag,
     policyFlag,
-    ['--listen <host:port>', 'where hospitals connect'],
+    ['--listen <host:port>', 'where hospitals connect; or the path of a Unix socket'],
     ['--state <dir>', 'what must survive a restart; made if it is not there'],
     ['--evidence <provider>', 'tsm (SEV-SNP, TDX), tpm, nsm (AWS Nitro) or simulated'],
     collateralFlag,
@@ -65,7 +65,12 @@ const serverFlag: Flag = ['--server <url>', 'where the server is now, if it has 
 const { task: _task, labels: _labels, sample: _sample, ...ownRows } = dataOptions;
 
 export const joinFlags: readonly FlagGroup[] = [
-  ['The agreement:', ['--approve <hash>', 'agree to the terms with this hash', 'asked'], officeKeyFlag],
+  [
+    'The agreement:',
+    ['--approve <hash>', 'agree to the terms with this hash', 'asked'],
+    ['--approve-software <hash>', 'agree to other software on the server than before', 'asked'],
+    officeKeyFlag,
+  ],
   [
     dataHeading,
     ...flagsOf(ownRows),

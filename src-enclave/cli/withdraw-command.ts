@@ -31,6 +31,8 @@ export async function runWithdrawal(asked: Asked): Promise<ExitCode> {
   const prompter = isSure ? null : terminalPrompter(asked);
   if (!isSure && prompter === null)
     throw new Failure('option-invalid', 'A withdrawal cannot be taken back. Give --yes to do it.');
+  // Only the network: runs that have to be cleared lie anywhere.
+  await context.confine?.({ named: null, own: ['/'] });
   return await withHospital(asked, {}, async (data) => {
     const request = await bestOf(requests, data);
     const isStrict = given['requireMatch'] === true;

@@ -77,6 +77,10 @@ export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActi
         const ids = { ...(dataset === undefined ? {} : { dataset }), ...(padBook === null ? {} : { pad: padBook }) };
         await note('study.joined', 'study', id, { ids, hashes: { terms: termsHash } });
       }),
+      approveSoftware: thenNoted(
+        studies.approveSoftware,
+        async ({ id, digest }) => await note('software.approved', 'study', id, { hashes: { software: digest } }),
+      ),
       setPaused: thenNoted(
         studies.setPaused,
         async ({ id, isPaused }) => await note(isPaused ? 'study.paused' : 'study.resumed', 'study', id),

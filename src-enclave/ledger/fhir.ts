@@ -66,6 +66,7 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'model.added': ['import', 'C'],
   'model.removed': ['activity', 'D'],
   'study.joined': ['network', 'C'],
+  'software.approved': ['network', 'U'],
   'study.paused': ['network', 'U'],
   'study.resumed': ['network', 'U'],
   'study.left': ['network', 'D'],

@@ -56,6 +56,8 @@ export const studyCalls = {
   resume: invoke(study, z.void()),
   /** Goes on with one that a withdrawal stopped, without the rows that were taken out. */
   goOnWithout: invoke(study, z.void()),
+  /** Goes on with one whose office accepts other software. `digest`: of what the person was shown. */
+  approveSoftware: invoke(study.extend({ digest: z.string().max(64) }), z.void()),
   leave: invoke(study, z.void()),
   /** Of an invitation that was not taken, or a study that was left. */
   remove: invoke(study, z.void()),

@@ -239,6 +239,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         await enclave.studies.goOnWithout({ id });
         await studies.resume(id);
       },
+      approveSoftware: async (asked) => {
+        await enclave.studies.approveSoftware(asked);
+        await studies.resume(asked.id);
+      },
       leave: ({ id }) => studies.leave(id),
       remove: ({ id }) => studies.remove(id),
       checkServer: ({ id }) => studies.checkServer(id),

@@ -308,6 +308,7 @@ export function appDouble(state: AppState): AppDouble & {
       pause: () => {},
       resume: () => {},
       goOnWithout: () => {},
+      approveSoftware: () => {},
       leave: () => {},
       remove: ({ id }) => {
         state.studies = state.studies.filter((view) => view.id !== id);

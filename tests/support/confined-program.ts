@@ -8,7 +8,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { confineEnclave } from '../../src-enclave/client/confined.ts';
-import { openParentPort } from '../../src-enclave/client/enclave-port.ts';
+import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
 import { closeFiles } from '../../src-enclave/confinement/close-files.ts';
 import { closeNetwork } from '../../src-enclave/confinement/close-network.ts';
 import { fixedMemory, openLibc } from '../../src-enclave/confinement/libc.ts';

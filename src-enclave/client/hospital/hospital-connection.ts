@@ -40,6 +40,8 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly lastPolicyVersion: number;
   /** Takes a newer policy from the server where this office has signed it; left out: the invitation's alone counts. */
   readonly renewal?: { readonly officeKey: string; readonly keep: (text: string) => Promise<void> };
+  /** Before each connection, with the policy in force. */
+  readonly expectApproved?: (policy: string) => Promise<void>;
   readonly onChecked?: (seen: SeenEvidence) => Promise<void>;
   readonly onVerifiedAgain?: (proved: Proved) => Promise<void>;
   readonly onWaiting?: (note: WaitNote) => void;
@@ -195,6 +197,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
     const { invitation, connect, clock, lastPolicyVersion, openPad, reattestEveryMs } = this.#options;
     const { onChecked = async () => {}, onVerifiedAgain = async () => {} } = this.#options;
     const policy = this.#policy;
+    await this.#options.expectApproved?.(policy);
     const check = serverCheck({ ...invitation, policy }, lastPolicyVersion, clock, onChecked);
     const enrolmentSecret = new Uint8Array(Buffer.from(invitation.enrolmentSecret, 'base64'));
     const { pipe, clockSkewMs, prove } = await connect(invitation.server, signal);

@@ -5,14 +5,13 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject 
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { describePolicy } from '../../attestation/policy-file.ts';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { asFailure, Failure, whileDoing, orFail } from '../../base/failure.ts';
 import { takeFolder, type FolderLock } from '../../base/folder-lock.ts';
 import { openJournal, type Journal } from '../../base/journal.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import type { CheckedInvitation } from '../../channel/invitation.ts';
-import { readRenewal } from '../../channel/policy-renewal.ts';
+import { newestPolicy, renewalFile } from '../../runs/study-software.ts';
 import { maskStyleSchema, type MaskStyle } from '../../protocol/datasets/masking.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { SeenEvidence } from './server-check.ts';
@@ -34,9 +33,6 @@ type StudyRecord = z.infer<typeof recordSchema>;
 
 /** Of the server: what was seen last. */
 export const evidenceFolder = 'server-evidence';
-
-/** The newest policy that the office has sent through the server. */
-const renewalFile = 'policy-renewal.json';
 
 export type DeviceKey = { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
 
@@ -137,11 +133,8 @@ export class HospitalFolder {
     return this.#record.policyVersion;
   }
 
-  /** A newer policy than the invitation's, which the office has signed since; null: none. */
-  renewedPolicy({ terms, policy }: Pick<InvitationBody, 'terms' | 'policy'>): string | null {
-    const text = this.#renewal === null ? null : readRenewal(Buffer.from(this.#renewal), terms.id, this.officeKey);
-    if (text === null) return null;
-    return describePolicy(Buffer.from(text)).version > describePolicy(Buffer.from(policy)).version ? text : null;
+  policy(invitation: InvitationBody): string {
+    return newestPolicy({ invitation, officeKey: this.officeKey }, this.#renewal);
   }
 
   async keepRenewal(text: string): Promise<void> {

@@ -39,6 +39,8 @@ export async function tellLeaving(
     await removeParts(states);
     const connection = new HospitalConnection<never, void>({
       ...hospitalLink(invitation, job, folder, connect),
+      // Nobody has to approve software in order to leave it.
+      expectApproved: async () => {},
       takePart: job.takesBack === true ? (transport, ended) => takeBack(transport, termsHash, ended) : leave,
     });
     for await (const event of connection.run(signal))

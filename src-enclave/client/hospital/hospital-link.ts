@@ -10,6 +10,7 @@ import type { LeavingJob } from '../../protocol/study/hospital-job.ts';
 import { padUseOf } from '../../protocol/study/pad-use.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import { formatBytes, formatCount } from '../../report/format.ts';
+import { expectSoftwareApproved } from '../../runs/study-software.ts';
 import type { FlowerLink } from './flower-link.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Connect, HospitalConnectionEvent, HospitalConnectionOptions } from './hospital-connection.ts';
@@ -33,9 +34,10 @@ export function hospitalLink(
       ...invitation,
       // Whoever is there has to prove itself, so its address need not be signed.
       server: server ?? invitation.server,
-      policy: folder.renewedPolicy(invitation) ?? invitation.policy,
+      policy: folder.policy(invitation),
     },
     renewal: { officeKey: folder.officeKey, keep: async (text) => await folder.keepRenewal(text) },
+    expectApproved: async (policy) => await expectSoftwareApproved(folder.path, policy),
     device: folder.device,
     connect,
     openPad: isPadded && padFolder !== null ? async () => await PadBook.open(padFolder) : null,

@@ -21,6 +21,7 @@ import type { PolicySummary, StudyRecord } from '../../protocol/study/study-reco
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../runs/compute/shielded-engine.ts';
+import { approveSoftware, softwareOfStudy } from '../../runs/study-software.ts';
 import { eventsOfFolder } from '../../storage/study-events.ts';
 import { evidenceFolder } from '../hospital/hospital-folder.ts';
 import { privacyHere } from '../hospital/round-options.ts';
@@ -59,7 +60,11 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
   const recordOf = async (id: string): Promise<StudyRecord> => {
     const folder = new StudyFolder(dataRoot, id);
     const checked = await folder.invitation();
-    return toRecord(id, checked, await folder.agreement(), await folder.leftAtMs());
+    const software = await softwareOfStudy(folder.path, checked);
+    return {
+      ...toRecord(id, checked, await folder.agreement(), await folder.leftAtMs()),
+      ...(software && { software }),
+    };
   };
   const agreed = async (id: string): Promise<{ folder: StudyFolder; agreement: Agreement }> => {
     const folder = new StudyFolder(dataRoot, id);
@@ -165,6 +170,10 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
       const chosen = data !== null && 'path' in data ? tableOf(data) : data;
       const rows = await readStudyRows(terms, termsHash, { data: chosen, labelMap, epsilon }, openDataset);
+      // With the terms, the first time. Later software has an approval of its own.
+      const { software, agreement } = await recordOf(id);
+      if (agreement === null && software?.isApproved === true)
+        await handlers.approveSoftware({ id, digest: software.digest });
       try {
         await folder.keepAgreement({
           schema: 1,
@@ -183,6 +192,11 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
         throw asFailure(error, 'keeping the agreement', 'agree again');
       }
       return await recordOf(id);
+    },
+
+    async approveSoftware({ id, digest }) {
+      const folder = new StudyFolder(dataRoot, id);
+      await approveSoftware(folder.path, await folder.invitation(), digest);
     },
 
     async setPaused({ id, isPaused }) {

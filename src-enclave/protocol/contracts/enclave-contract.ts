@@ -241,6 +241,8 @@ export const enclaveContract = {
       }),
       studyRecordSchema,
     ),
+    /** `digest`: of the software that a person was shown. */
+    approveSoftware: invoke(study.extend({ digest: z.string() }), z.void()),
     setPaused: invoke(z.object({ id: studyIdSchema, isPaused: z.boolean() }), studyRecordSchema),
     /** What computes the frozen layers when the study's process starts next; null: that process. */
     setAccelerator: invoke(study.extend({ accelerator: studyAcceleratorSchema.nullable() }), studyRecordSchema),

@@ -32,6 +32,7 @@ export const auditActions = [
   'model.added',
   'model.removed',
   'study.joined',
+  'software.approved',
   'study.paused',
   'study.resumed',
   'study.left',

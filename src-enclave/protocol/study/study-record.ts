@@ -48,6 +48,19 @@ const policySummarySchema = z.object({
 });
 export type PolicySummary = z.infer<typeof policySummarySchema>;
 
+/** Which software the policy in force accepts on the server. */
+const studySoftwareSchema = z.object({
+  /** `isOwn`: this computer has the same files. */
+  releases: z.array(z.object({ version: z.string(), digest: z.string(), isOwn: z.boolean() })),
+  hasUnnamed: z.boolean(),
+  isSimulated: z.boolean(),
+  /** What an approval names. */
+  digest: z.string(),
+  /** False: it is other software than this hospital has approved. */
+  isApproved: z.boolean(),
+});
+export type StudySoftware = z.infer<typeof studySoftwareSchema>;
+
 /** A registered dataset, and the study among the records under which it may be used. */
 export const studyDatasetSchema = z.strictObject({ dataset: datasetNameSchema, study: recordIdSchema });
 
@@ -75,6 +88,8 @@ export const studyRecordSchema = z.object({
   invitedUntil: z.string(),
   /** Null where it cannot be read: the check of the server says why. */
   policy: policySummarySchema.nullable(),
+  /** Left out on Flower, and where the policy cannot be read. */
+  software: studySoftwareSchema.optional(),
   agreement: z
     .object({
       atMs: timeMs,

@@ -363,10 +363,18 @@ export class StudyRuns {
     study.failure = this.#options.describe(error);
     if (study.failure.code === 'accelerator-wrong')
       void this.#options.enclave.noteAccelerator({ id: study.record.id, isWrong: true }).catch(() => {});
+    if (study.failure.code === 'software-not-approved') void this.#reread(study).catch(() => {});
     // It goes on by itself when a person has unlocked it.
     if (study.failure.code === 'vault-locked') return;
     this.#options.onActivity('study-failed', study.record.terms.title, 'failed', study.failure.code);
     this.#options.onNeedsAttention('run-needs-attention');
+  }
+
+  /** Its process has fetched another policy. */
+  async #reread(study: Study): Promise<void> {
+    const { studies } = await this.#options.enclave.list();
+    study.record = studies.find(({ id }) => id === study.record.id) ?? study.record;
+    this.#changed(study);
   }
 
   #changed(study: Study): void {

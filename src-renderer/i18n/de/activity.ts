@@ -150,6 +150,7 @@ export const activity: Texts<typeof english> = {
       'records-withdrawn': 'Personen oder Daten herausgenommen',
       'certificate-issued': 'Bescheinigung ausgestellt',
       'study-joined': 'Studie beigetreten',
+      'software-approved': 'Andere Software eines Servers freigegeben',
       'study-paused': 'Studie pausiert',
       'evidence-checked': 'Server geprüft',
       'accelerator-used': 'Beschleuniger eines anderen Prozesses benutzt',

@@ -244,6 +244,10 @@ export const errors: Texts<typeof english> = {
     title: 'Das ist nicht die Passphrase.',
     todo: 'Geben Sie sie erneut ein. Ohne sie kann niemand die gespeicherten Daten lesen.',
   },
+  'software-not-approved': {
+    title: 'Die Studienleitung lässt jetzt andere Software auf dem Server zu.',
+    todo: 'An sie wurde nichts gesendet. Die Studie läuft hier weiter, sobald Sie diese Software freigeben.',
+  },
   'not-confined': {
     title: 'Dieser Computer darf nur in einem abgeschotteten Prozess trainieren; die Abschottung ist nicht gelungen.',
     todo: 'Starten Sie die Prüfung unter Vertrauen und senden Sie das Ergebnis an Ihre IT.',

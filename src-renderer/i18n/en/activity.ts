@@ -148,6 +148,7 @@ export const activity = defineTexts({
       'records-withdrawn': 'People or data withdrawn',
       'certificate-issued': 'Certificate issued',
       'study-joined': 'Study joined',
+      'software-approved': 'Other software of a server approved',
       'study-paused': 'Study paused',
       'evidence-checked': 'Server checked',
       'accelerator-used': 'Accelerator of another process used',

@@ -244,6 +244,10 @@ export const errors = defineTexts({
     title: 'That is not the passphrase.',
     todo: 'Enter it again. Without it the stored data cannot be read by anybody.',
   },
+  'software-not-approved': {
+    title: 'The study office now accepts other software on the server.',
+    todo: 'Nothing was sent to it. The study goes on here once you approve that software.',
+  },
   'not-confined': {
     title: 'This computer may train only in a confined process, and confinement did not work.',
     todo: 'Run the check-up under Trust and send it to your help desk.',

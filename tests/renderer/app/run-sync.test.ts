@@ -89,6 +89,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       pause: nothing,
       resume: nothing,
       goOnWithout: nothing,
+      approveSoftware: nothing,
       leave: nothing,
       remove: nothing,
       checkServer: nothing,

@@ -10,6 +10,7 @@ import { notes } from './notes.ts';
 import { terms } from './terms.ts';
 import { finding, verdict, remarks } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
+import { software } from './software.ts';
 import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
@@ -40,6 +41,7 @@ export const de: Texts<Catalogue> = {
   recovery,
   refusals,
   remarks,
+  software,
   sourceKinds,
   table,
   terms,

@@ -1,0 +1,44 @@
+// A hospital approves the software of a study's server with the terms, and again whenever the office accepts other software.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { dataFolders } from '../base/data-root.ts';
+import { Failure } from '../base/failure.ts';
+import type { CheckedInvitation } from '../channel/invitation.ts';
+import { openAuditLog } from '../ledger/audit-log.ts';
+import { saySoftware } from '../protocol/words/software-words.ts';
+import { approveSoftware, softwareOfStudy } from '../runs/study-software.ts';
+import type { Asked } from './asked.ts';
+import { optionalText } from './given-flags.ts';
+import { typesHash } from './types-hash.ts';
+
+/** Beside the terms. */
+export async function describeSoftware(folder: string, checked: CheckedInvitation): Promise<readonly string[]> {
+  const software = await softwareOfStudy(folder, checked);
+  return software === null ? [] : [`Software  ${saySoftware(software, 'en')}`];
+}
+
+/** Once the terms are approved. @throws Failure software-not-approved. */
+export async function agreeToSoftware(folder: string, checked: CheckedInvitation, asked: Asked): Promise<void> {
+  const software = await softwareOfStudy(folder, checked);
+  if (software === null) return;
+  const { digest, isApproved } = software;
+  const hasBegun = existsSync(join(folder, 'study.json'));
+  if (isApproved) return hasBegun ? undefined : await approveSoftware(folder, checked, digest);
+  if (optionalText(asked.given, 'approveSoftware') !== digest) {
+    const accepted = `The study office now accepts other software on the server. ${saySoftware(software, 'en')}`;
+    if (!(await typesHash(digest, `${accepted}\nIts hash is ${digest}.`, asked)))
+      throw new Failure(
+        'software-not-approved',
+        `${accepted} Nothing was sent to it. To agree, run the command again with --approve-software ${digest}`,
+      );
+  }
+  await openAuditLog(dataFolders(asked.context.dataRoot).ledger, asked.context.nowMs).append({
+    action: 'software.approved',
+    role: 'researcher',
+    outcome: 'done',
+    study: checked.invitation.terms.id,
+    hashes: { software: digest },
+  });
+  await approveSoftware(folder, checked, digest);
+}

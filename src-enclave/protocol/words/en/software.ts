@@ -1,0 +1,8 @@
+// Which software the server of a study may run.
+
+export const software = {
+  own: 'Cloister {{version}} ({{digest}}): the release on this computer.',
+  other: 'Cloister {{version}} ({{digest}}): not the release on this computer.',
+  unnamed: 'Software of which the policy names no release. Ask the study office what it is.',
+  simulated: 'Any: a simulated server proves nothing.',
+} as const;
