@@ -3,6 +3,7 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { dataFolders } from '../base/data-root.ts';
+import { readInvitation } from '../channel/invitation.ts';
 import { confine, expectConfined } from '../confinement/confine.ts';
 import type { OtherWay } from '../confinement/own-listener.ts';
 import { textsIn } from '../confinement/places.ts';
@@ -31,11 +32,13 @@ export async function confineEnclave(dataRoot: string): Promise<Confinement> {
 }
 
 /** @throws Failure not-confined. */
-export async function confineHospital({ folder, storeRoot, padFolder, data }: HospitalJob): Promise<void> {
+export async function confineHospital({ invitation, folder, storeRoot, padFolder, data }: HospitalJob): Promise<void> {
+  // Its name may be the path of a folder.
+  const { model } = readInvitation(Buffer.from(invitation)).invitation.terms;
   await keepTemporaryFilesIn(folder);
   await mkdir(storeRoot, { recursive: true, mode: 0o700 }).catch(() => {});
   // Of the stored data it is given the key of one file.
   const stored = data.dataset === null ? null : dataFolders(dirname(storeRoot)).vault;
-  const reads = textsIn([data.data, data.labelTable, data.split?.kind === 'file' ? data.split.path : null, stored]);
+  const reads = textsIn([model.name, data.data, data.labelTable, data.split?.kind === 'file' ? data.split.path : null, stored]);
   expectConfined(await confine({ reads, own: textsIn([folder, storeRoot, padFolder]) }, throughElectron));
 }

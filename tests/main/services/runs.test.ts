@@ -161,6 +161,7 @@ describe('a check-up', () => {
     process.kill((await api.enclave.status()).processId ?? 0, 'SIGKILL');
     expect((await lines).filter(({ verdict }) => verdict === 'not-checked').map(({ id }) => id)).toEqual([
       ...linesOfEnclave,
+      'isolation',
       ...linesOfServers,
     ]);
   });
