@@ -1,7 +1,7 @@
 // Which files a confined process keeps: those that any of ours needs to run, and those that its order names.
 
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { assetPath } from '../base/assets.ts';
 import { jsonOrNull } from '../base/json.ts';
 
@@ -9,7 +9,8 @@ import { jsonOrNull } from '../base/json.ts';
 const system = '/usr /lib /lib64 /bin /etc /opt /nix/store /snap /proc /sys /run/opengl-driver'.split(' ');
 const devices = /^(null|zero|u?random|tty|dri|kfd|dxg|nvidia.*)$/;
 const libraryVariables = ['LD_LIBRARY_PATH', 'CLOISTER_TFJS_NODE', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
-/** Of a run, a trial, a study or an adapter: they say where its rows and its model are. */
+/** Of a run, a trial, a study, an adapter and the pad books: they say where rows, models and books are. */
+const descriptionName = /^(options|plan|app-run|agreement|adapter_config|pads)\.json$/;
 const pathKeys: ReadonlySet<string> = new Set(['path', 'data', 'labelTable', 'model', 'base_model_name_or_path']);
 const largestDescription = 4_000_000;
 
@@ -73,6 +74,6 @@ function pathsIn(value: unknown): readonly string[] {
 /** The paths that JSON files of ours name, such as a run's options.json. */
 export function pathsNamedIn(files: readonly string[]): readonly string[] {
   return files
-    .filter((file) => file.endsWith('.json') && (statOf(file)?.size ?? Infinity) <= largestDescription)
+    .filter((file) => descriptionName.test(basename(file)) && (statOf(file)?.size ?? Infinity) <= largestDescription)
     .flatMap((file) => pathsIn(jsonOrNull(orElse('', () => readFileSync(file, 'utf8')))));
 }

@@ -1,9 +1,9 @@
 // The one way between the confined enclave and a person's files. What was chosen is opened here for reading and handed over, unread;
 // what the enclave saves, it writes in its own folder, and this moves it to the one that was chosen.
 
-import { closeSync, constants, openSync, realpathSync } from 'node:fs';
+import { closeSync, constants, existsSync, openSync, realpathSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { join, resolve } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { dataFolders } from '../base/data-root.ts';
@@ -20,6 +20,8 @@ import { throughOutbox } from './outbox.ts';
 export type FileDoor = {
   /** Gives each enclave that it starts a socket to ask at. */
   readonly forking: (fork: Fork) => Fork;
+  /** Terms may name their model by a path; where a model lies there, it may be read. */
+  readonly admitModel: (name: string) => Promise<void>;
   /** Makes a call of the enclave's contract: its `path` may be read from now on, and its `folder` gets what it saves. */
   readonly carry: (input: unknown, call: (input: unknown) => Promise<unknown>) => Promise<unknown>;
 };
@@ -90,6 +92,9 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
       const child = fork({ ...options, environment: { ...options.environment, CLOISTER_FILE_DOOR: door.path } });
       child.onExit(shut);
       return child;
+    },
+    admitModel: async (name) => {
+      if (isAbsolute(name) && existsSync(name.endsWith('.gguf') ? name : join(name, 'config.json'))) await remember(name);
     },
     carry: async (input, call) => {
       const { path, folder }: Readonly<Record<string, unknown>> = Object(input);

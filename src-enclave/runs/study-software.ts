@@ -77,6 +77,6 @@ export async function expectSoftwareApproved(folder: string, policy: string): Pr
   if (isAllowed) return;
   throw new Failure(
     'software-not-approved',
-    'The study office now accepts other software on the server than this hospital approved. Nothing was sent to it. Join again with the same command to see what has changed.',
+    'The study office now accepts other software on the server than this hospital approved. Nothing was sent to it. Give the same command again to see it.',
   );
 }

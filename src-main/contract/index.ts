@@ -35,6 +35,7 @@ export {
   writes,
 } from '../../src-enclave/protocol/tasks/index.ts';
 export * from '../../src-enclave/protocol/results/tried-models.ts';
+export { saySoftware } from '../../src-enclave/protocol/words/software-words.ts';
 export { sayPredicted } from '../../src-enclave/protocol/words/prediction-words.ts';
 export { tableFormats, type FileColumns, type TableFormat } from '../../src-enclave/protocol/results/predictions.ts';
 export * from '../../src-enclave/protocol/datasets/records.ts';

@@ -13,6 +13,7 @@ import {
 } from '../../src-enclave/protocol/contracts/contract.ts';
 import { enclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import { causeOf, type RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
+import type { StudyRecord } from '../../src-enclave/protocol/study/study-record.ts';
 import { productVersion } from '../../src-enclave/base/assets.ts';
 import {
   appContract,
@@ -101,10 +102,11 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     return described;
   };
 
+  const door = await openFileDoor(dataRoot);
   const supervisor = new EnclaveSupervisor({
     shell,
     dataRoot,
-    door: await openFileDoor(dataRoot),
+    door,
     onOutput: bounded('enclave-output', 'line'),
     onRefused: () => reportRefused('message'),
     onStatus: (status) => {
@@ -146,10 +148,21 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
     onChanged: (state) => emit('models.predictionChanged', state),
   });
 
+  const withItsModel = async (study: StudyRecord): Promise<StudyRecord> => {
+    await door?.admitModel(study.terms.model.name);
+    return study;
+  };
   const studies = new StudyRuns({
     shell,
     dataRoot,
-    enclave: supervisor.client.studies,
+    enclave: {
+      ...supervisor.client.studies,
+      open: async (file) => await withItsModel(await supervisor.client.studies.open(file)),
+      list: async () => {
+        const found = await supervisor.client.studies.list();
+        return { ...found, studies: await Promise.all(found.studies.map(withItsModel)) };
+      },
+    },
     onChanged: (view) => emit('studies.changed', view),
     onRemoved: (id) => emit('studies.removed', { id }),
     onActivity: (kind, object, outcome, code) => activity.add(kind, object, outcome, code),

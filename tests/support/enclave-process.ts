@@ -38,7 +38,8 @@ export function startEnclaveProcess(
 ): EnclaveUnderTest {
   const { NODE_COMPILE_CACHE } = process.env;
   const child = fork(module, ['--data-root', dataRoot, ...args], {
-    env: { NODE_COMPILE_CACHE },
+    // Nobody here hands it the files that a test chooses: tests/confinement has main's door.
+    env: { NODE_COMPILE_CACHE, CLOISTER_CONFINEMENT: 'off' },
     silent: true,
     serialization: 'json',
   });

@@ -118,6 +118,15 @@ export const studyScenarios: readonly Scenario[] = [
     state: () => withDatasets({ ...stopped, agreement, failure: { code: 'not-permitted', detail: 'Not usable.' } }),
   },
   {
+    name: 'study-other-software',
+    place: `#/studies/${id}`,
+    state: () => {
+      const releases = [{ version: '0.2.0', digest: '5c'.repeat(32), isOwn: false }];
+      const software = { releases, hasUnnamed: false, isSimulated: false, digest: 'e1'.repeat(32), isApproved: false };
+      return withDatasets({ ...stopped, agreement, software, failure: { code: 'software-not-approved', detail: 'Stopped.' } });
+    },
+  },
+  {
     name: 'study-withdrawn',
     place: `#/studies/${id}`,
     state: () => withDatasets({ ...stopped, agreement, failure: { code: 'people-withdrawn', detail: 'Stopped.' } }),

@@ -1,7 +1,7 @@
 // What a study means for a hospital, in a few sentences for whoever has to decide. The terms themselves are behind a click.
 
 import type { ReactElement } from 'react';
-import { isSecure, labelMeanings, trainsWords, type StudyView } from '../../../src-main/contract/index.ts';
+import { isSecure, labelMeanings, saySoftware, trainsWords, type StudyView } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -11,9 +11,9 @@ import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 /** More would push the agreement off the screen. */
 const meaningsShown = 8;
 
-export function PlainTerms({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'> }): ReactElement {
-  const { t, format } = useTexts();
-  const { terms, hidingEpsilon: epsilon } = study;
+export function PlainTerms({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | 'software'> }): ReactElement {
+  const { t, format, language } = useTexts();
+  const { terms, hidingEpsilon: epsilon, software } = study;
   const { recipe, steps, hospitals, isSimulated, flower } = terms;
   const meanings = labelMeanings(terms);
   const leaves = ((): string => {
@@ -34,6 +34,7 @@ export function PlainTerms({ study }: { readonly study: Pick<StudyView, 'terms' 
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
     // The banner says it of a simulated one.
     ...(isSimulated ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
+    ...(isSimulated || software === undefined ? [] : [t('studies.software.runs', { software: saySoftware(software, language) })]),
     t('studies.plain.leave'),
   ];
   const answers = format.list(recipe.labels.map((label) => t('studies.agree.answer', { label })));

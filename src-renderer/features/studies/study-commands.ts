@@ -46,6 +46,10 @@ export async function resumeStudy(id: string): Promise<void> {
   await attempt(api.studies.resume({ id }));
 }
 
+export async function approveSoftware(id: string, digest: string): Promise<void> {
+  await attempt(api.studies.approveSoftware({ id, digest }));
+}
+
 export async function goOnWithout(id: string): Promise<void> {
   await attempt(api.studies.goOnWithout({ id }));
 }

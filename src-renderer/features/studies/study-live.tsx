@@ -30,6 +30,7 @@ import { WrittenCard } from '../runs/written-card.tsx';
 import { useChartView } from '../runs/use-chart-view.ts';
 import { ServerRefused } from '../trust/server-refused.tsx';
 import { JoiningCard } from './joining-card.tsx';
+import { OtherSoftware } from './other-software.tsx';
 import { StatesLine } from './states-line.tsx';
 import { StudyStatusLine } from './study-status-line.tsx';
 import { goOnWithout, resumeStudy } from './study-commands.ts';
@@ -47,6 +48,8 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
         <ServerRefused study={study} />
       ) : state === 'failed' && failure?.code === 'not-permitted' ? (
         <NotPermitted study={study} failure={failure} facts={facts} />
+      ) : state === 'failed' && failure?.code === 'software-not-approved' ? (
+        <OtherSoftware study={study} failure={failure} facts={facts} />
       ) : state === 'failed' && failure?.code === 'people-withdrawn' ? (
         <FailurePanel
           failure={failure}

@@ -213,6 +213,11 @@ export const studies: Texts<typeof english> = {
     title: 'Die Freigabe erneuern',
     text: 'Fügen Sie das neue Votum und eine Freigabe dazu hinzu. Versuchen Sie es dann erneut: Die Studie geht weiter, wo sie steht.',
   },
+  software: {
+    runs: 'Auf dem Server: {{software}}',
+    title: 'Die jetzt zugelassene Software freigeben',
+    button: 'Freigeben und fortsetzen',
+  },
   withdrawn: {
     title: 'Ohne diese Zeilen weitermachen',
     text: 'Die Studie sagt, dass ein Widerruf dieses Krankenhaus anhält. Die Zeilen werden nicht mehr geladen; die bisherigen Runden haben daraus gelernt und werden nicht zurückgenommen.',

@@ -204,6 +204,11 @@ export const studies = defineTexts({
     title: 'Renew the permission',
     text: 'Add the new approval, and a consent under it. Then try again: the study goes on from where it stands.',
   },
+  software: {
+    runs: 'On the server: {{software}}',
+    title: 'Approve what it accepts now',
+    button: 'Approve and go on',
+  },
   withdrawn: {
     title: 'Go on without their rows',
     text: 'The study says that a withdrawal stops this hospital. Their rows are no longer read; the rounds so far have learned from them and are not taken back.',

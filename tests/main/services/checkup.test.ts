@@ -45,7 +45,7 @@ describe('without a server', () => {
     setProxies({ HTTPS_PROXY: 'http://anna:s3cret@127.0.0.1:1' });
     const { lines } = await checkup(addresses);
     expect(lines.map(({ id }) => id)).toEqual(['keystore', ...networkIds]);
-    expect(lines.slice(2)).toEqual(networkIds.map((id) => ({ id, verdict: 'not-checked', cause, args: {} })));
+    expect(lines.slice(1)).toEqual(networkIds.map((id) => ({ id, verdict: 'not-checked', cause, args: {} })));
   });
 });
 
