@@ -39,6 +39,12 @@ export async function confineHospital({ invitation, folder, storeRoot, padFolder
   await mkdir(storeRoot, { recursive: true, mode: 0o700 }).catch(() => {});
   // Of the stored data it is given the key of one file.
   const stored = data.dataset === null ? null : dataFolders(dirname(storeRoot)).vault;
-  const reads = textsIn([model.name, data.data, data.labelTable, data.split?.kind === 'file' ? data.split.path : null, stored]);
+  const reads = textsIn([
+    model.name,
+    data.data,
+    data.labelTable,
+    data.split?.kind === 'file' ? data.split.path : null,
+    stored,
+  ]);
   expectConfined(await confine({ reads, own: textsIn([folder, storeRoot, padFolder]) }, throughElectron));
 }

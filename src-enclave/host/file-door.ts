@@ -94,7 +94,8 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
       return child;
     },
     admitModel: async (name) => {
-      if (isAbsolute(name) && existsSync(name.endsWith('.gguf') ? name : join(name, 'config.json'))) await remember(name);
+      if (isAbsolute(name) && existsSync(name.endsWith('.gguf') ? name : join(name, 'config.json')))
+        await remember(name);
     },
     carry: async (input, call) => {
       const { path, folder }: Readonly<Record<string, unknown>> = Object(input);

@@ -29,7 +29,15 @@ describe('the enclave process', () => {
 
   it('checks the computer it is on', async () => {
     const lines = await enclave.client.process.checkup();
-    expect(lines.map(({ id }) => id)).toEqual(['engine', 'disk', 'memory', 'processor', 'roots', 'evidence', 'isolation']);
+    expect(lines.map(({ id }) => id)).toEqual([
+      'engine',
+      'disk',
+      'memory',
+      'processor',
+      'roots',
+      'evidence',
+      'isolation',
+    ]);
     expect(lines[0]).toMatchObject({ id: 'engine', verdict: 'proved' });
   });
 

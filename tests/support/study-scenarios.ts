@@ -123,7 +123,12 @@ export const studyScenarios: readonly Scenario[] = [
     state: () => {
       const releases = [{ version: '0.2.0', digest: '5c'.repeat(32), isOwn: false }];
       const software = { releases, hasUnnamed: false, isSimulated: false, digest: 'e1'.repeat(32), isApproved: false };
-      return withDatasets({ ...stopped, agreement, software, failure: { code: 'software-not-approved', detail: 'Stopped.' } });
+      return withDatasets({
+        ...stopped,
+        agreement,
+        software,
+        failure: { code: 'software-not-approved', detail: 'Stopped.' },
+      });
     },
   },
   {

@@ -37,6 +37,11 @@ export function OtherSoftware(props: {
     button: { label: t('studies.withdrawn.leaveButton'), onPress: () => go({ kind: 'study', id, tab: 'leave' }) },
   };
   return (
-    <FailurePanel failure={props.failure} atMs={progress.phaseSinceMs} facts={props.facts} actions={[...approving, leaving]} />
+    <FailurePanel
+      failure={props.failure}
+      atMs={progress.phaseSinceMs}
+      facts={props.facts}
+      actions={[...approving, leaving]}
+    />
   );
 }

@@ -11,7 +11,11 @@ import { canWorkOutOthers } from '../privacy/who-sees.tsx';
 /** More would push the agreement off the screen. */
 const meaningsShown = 8;
 
-export function PlainTerms({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | 'software'> }): ReactElement {
+export function PlainTerms({
+  study,
+}: {
+  readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | 'software'>;
+}): ReactElement {
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon, software } = study;
   const { recipe, steps, hospitals, isSimulated, flower } = terms;
@@ -34,7 +38,9 @@ export function PlainTerms({ study }: { readonly study: Pick<StudyView, 'terms' 
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
     // The banner says it of a simulated one.
     ...(isSimulated ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
-    ...(isSimulated || software === undefined ? [] : [t('studies.software.runs', { software: saySoftware(software, language) })]),
+    ...(isSimulated || software === undefined
+      ? []
+      : [t('studies.software.runs', { software: saySoftware(software, language) })]),
     t('studies.plain.leave'),
   ];
   const answers = format.list(recipe.labels.map((label) => t('studies.agree.answer', { label })));
