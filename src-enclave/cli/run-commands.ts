@@ -27,7 +27,7 @@ const runCommand =
     return await withDatasets(asked, async ({ flags, machine, open }) => {
       const all = await withEarlierFlags(flags, context.storeRoot);
       const options = await parsed(all, () => parse(all, machine));
-      await context.confine?.(await placesOf(options));
+      await context.confine?.(await placesOf(options, asked.given));
       return await runToEnd(
         {
           command,
@@ -48,13 +48,13 @@ export const runCommands = {
 };
 
 /** Of a run that goes on, what it began with. Where that cannot be read, the run says why. */
-async function placesOf(given: RunOptions): Promise<CommandPlaces> {
-  if (!('resume' in given)) return { named: given };
+async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPlaces> {
+  if (!('resume' in given)) return { named: [given, flags] };
   const { chosenOptions, runsFolder } = await import('../runs/plan/chosen-options.ts');
   const chosen = given.resume.kind === 'no' ? null : await chosenOptions(given).catch(() => null);
   const options = chosen?.options ?? given;
   const folder = chosen?.resumed ?? (given.resume.kind === 'folder' ? given.resume.path : given.out) ?? runsFolder;
-  return { named: options, own: [folder], accelerators: options.accelerator };
+  return { named: [options, flags], own: [folder], accelerators: options.accelerator };
 }
 
 /** Who named a file and not its columns is told which they look like. */

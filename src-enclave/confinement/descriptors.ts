@@ -25,7 +25,10 @@ function message({ addressOf }: Libc, hasDescriptor: boolean): Buffer {
 /** Said in place of an error's number: nobody has chosen that file. */
 export const notChosen = 255;
 
+/** An open file, or why there is none; 0: none was asked for, and it is done. */
 export type Handed = { readonly descriptor: number } | { readonly errno: number };
+/** The first word of a question at the door; a path and a zero byte follow. */
+export type Wish = 'read' | 'remove' | 'mark';
 
 export function sendDescriptor(libc: Libc, socket: number, handed: Handed): void {
   const memory = message(libc, 'descriptor' in handed);
@@ -40,7 +43,7 @@ export function sendDescriptor(libc: Libc, socket: number, handed: Handed): void
 /** Waits for it. */
 export function receiveDescriptor(libc: Libc, socket: number): Handed {
   const memory = message(libc, true);
-  libc.call('recvmsg', socket, memory, closeOnExec);
+  if (libc.call('recvmsg', socket, memory, closeOnExec) === 0) return { errno: notChosen };
   const hasOne = memory.readInt32LE(controlAt + 12) === rights;
-  return hasOne ? { descriptor: memory.readInt32LE(descriptorAt) } : { errno: memory[saidAt] || notChosen };
+  return hasOne ? { descriptor: memory.readInt32LE(descriptorAt) } : { errno: memory.readUInt8(saidAt) };
 }

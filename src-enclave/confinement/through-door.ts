@@ -7,7 +7,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { basename, join, resolve } from 'node:path';
 import { Failure, hasCode } from '../base/failure.ts';
 import { unixFamily } from './close-network.ts';
-import { notChosen, receiveDescriptor } from './descriptors.ts';
+import { notChosen, receiveDescriptor, type Handed, type Wish } from './descriptors.ts';
 import { fixedMemory, openLibc, systemError, type Libc } from './libc.ts';
 
 const [stream, closeOnExec] = [1, 0o2_000_000];
@@ -71,13 +71,28 @@ function behind(owner: object, name: string, fallback: Fallback): void {
   Reflect.set(owner, name, Object.defineProperties(withFallback, Object.getOwnPropertyDescriptors(plain)));
 }
 
+let ask: ((wish: Wish, path: string) => Handed) | undefined;
+
+/**
+ * For a withdrawal, which clears hidden states in runs wherever they lie: removes them, or leaves an empty file among them.
+ * @param refusal What the system said to this process. @throws that, where no door does it.
+ */
+export function orAtDoor(refusal: unknown, wish: 'remove' | 'mark', path: string): void {
+  const handed = hasCode(refusal, 'EACCES', 'no-permission') ? ask?.(wish, path) : undefined;
+  if (handed === undefined || !('errno' in handed) || handed.errno !== 0) throw refusal;
+}
+
 /** For the main thread, from now on. @param door Path of the socket. @throws where nobody listens there. */
 export async function readThroughDoor(door: string): Promise<void> {
   const libc = await openLibc();
   const socket = connected(libc, door);
+  const asked = (wish: Wish, path: string): Handed => {
+    fs.writeSync(socket, `${wish} ${resolve(path)}\0`);
+    return receiveDescriptor(libc, socket);
+  };
+  ask = asked;
   const open = (path: string): number => {
-    fs.writeSync(socket, `${resolve(path)}\0`);
-    const handed = receiveDescriptor(libc, socket);
+    const handed = asked('read', path);
     if ('descriptor' in handed) return handed.descriptor;
     if (handed.errno !== notChosen) throw systemError(handed.errno, 'open');
     throw new Failure(

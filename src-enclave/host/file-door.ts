@@ -1,9 +1,9 @@
 // The one way between the confined enclave and a person's files. What was chosen is opened here for reading and handed over, unread;
 // what the enclave saves, it writes in its own folder, and this moves it to the one that was chosen.
 
-import { closeSync, constants, existsSync, openSync, realpathSync } from 'node:fs';
+import { closeSync, constants, existsSync, openSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { dataFolders } from '../base/data-root.ts';
@@ -14,6 +14,7 @@ import { notChosen, sendDescriptor, type Handed } from '../confinement/descripto
 import { hasLibc, openLibc } from '../confinement/libc.ts';
 import { entriesOf, isUnder, pathsNamedIn, withLinked } from '../confinement/places.ts';
 import type { Fork } from './enclave-process.ts';
+import { isOfHiddenStates, isTraceOfRun } from './foreign-runs.ts';
 import { localSocket } from './local-socket.ts';
 import { throughOutbox } from './outbox.ts';
 
@@ -22,7 +23,7 @@ export type FileDoor = {
   readonly forking: (fork: Fork) => Fork;
   /** Terms may name their model by a path; where a model lies there, it may be read. */
   readonly admitModel: (name: string) => Promise<void>;
-  /** Makes a call of the enclave's contract: its `path` may be read from now on, and its `folder` gets what it saves. */
+  /** Makes a call of the enclave's contract: its `path` or `data.path` may be read from now on, and its `folder` gets what it saves. */
   readonly carry: (input: unknown, call: (input: unknown) => Promise<unknown>) => Promise<unknown>;
 };
 
@@ -43,11 +44,23 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
   const descriptions = [folders.runs, folders.studies].flatMap(entriesOf).flatMap(entriesOf);
   const stored = new Set(pathsNamedIn([join(dataRoot, 'pads.json'), ...descriptions]).flatMap(withLinked));
 
-  const opened = (path: string): Handed => {
-    try {
+  const isChosen = (place: string): boolean => stored.has(place) || remembered.has(sha256Hex(place));
+  const granted = (wish: string, path: string): Handed => {
+    if (wish === 'read') {
       const real = realpathSync(path);
-      if (!isUnder(real, (place) => stored.has(place) || remembered.has(sha256Hex(place)))) return { errno: notChosen };
+      if (!isUnder(real, isChosen) && !isTraceOfRun(real)) return { errno: notChosen };
       return { descriptor: openSync(real, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK) };
+    }
+    const real = join(realpathSync(dirname(path)), basename(path));
+    if (!isOfHiddenStates(real)) return { errno: notChosen };
+    if (wish === 'remove') rmSync(real, { recursive: true, force: true });
+    else writeFileSync(real, '', { mode: 0o600, flush: true });
+    return { errno: 0 };
+  };
+  const answerTo = (question: string): Handed => {
+    const [wish = '', ...path] = question.split(' ');
+    try {
+      return granted(wish, resolve(path.join(' ')));
     } catch (error) {
       return { errno: -Number(Reflect.get(Object(error), 'errno')) || notChosen };
     }
@@ -60,7 +73,7 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
     socket.unref().on('data', (more: string) => {
       asked += more;
       if (!asked.endsWith('\0')) return;
-      const handed = opened(asked.slice(0, -1));
+      const handed = answerTo(asked.slice(0, -1));
       asked = '';
       try {
         sendDescriptor(libc, own, handed);
@@ -98,7 +111,7 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
         await remember(name);
     },
     carry: async (input, call) => {
-      const { path, folder }: Readonly<Record<string, unknown>> = Object(input);
+      const { data, path = Object(data).path, folder }: Readonly<Record<string, unknown>> = Object(input);
       if (typeof path === 'string' && !isOwn(path)) await remember(path);
       if (typeof folder !== 'string' || isOwn(folder)) return await call(input);
       const outbox = join(folders.exports, 'outbox', sha256Hex(folder).slice(0, 16));

@@ -2,12 +2,11 @@
 // states of its rows are anywhere. A certificate rests on these, not on what a run was told to do.
 
 import { existsSync } from 'node:fs';
-import { readdir, rm } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeFileAtomically } from '../base/atomic-file.ts';
 import { hasCode } from '../base/failure.ts';
 import { isFolderTaken } from '../base/folder-lock.ts';
-import { areVoided, hiddenStatesFolder, maybeAtServer, removeParts, statesFiles } from '../storage/sent-states.ts';
+import { areVoided, hiddenStatesFolder, markVoided, maybeAtServer, removeOfStates, removeParts } from '../storage/sent-states.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 
@@ -34,7 +33,7 @@ export function areStatesDeleted(use: UsePlace): boolean {
 /** Rows behind its hidden states were withdrawn. A program that is at work deletes them itself. */
 export async function voidStates(use: UsePlace): Promise<void> {
   const states = statesOf(use);
-  if (states !== null && maybeAtServer(states)) await writeFileAtomically(join(states, statesFiles.voided), '', 0o600);
+  if (states !== null && maybeAtServer(states)) await markVoided(states);
   if (await isAtWork(use)) return;
   await (states === null ? removeStates(use) : removeParts(states));
 }
@@ -45,7 +44,7 @@ export async function removeStates({ folder }: UsePlace): Promise<void> {
   const federation = join(folder, 'federation');
   const parties = existsSync(federation) ? await readdir(federation, { withFileTypes: true }) : [];
   const holders = [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
-  for (const holder of holders) await rm(join(holder, hiddenStatesFolder), { recursive: true, force: true });
+  for (const holder of holders) await removeOfStates(join(holder, hiddenStatesFolder));
 }
 
 /** Writes down the rounds that a part in a study has told of. Returns whether the study may have gone on since. */

@@ -4,6 +4,8 @@
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeFileAtomically } from '../base/atomic-file.ts';
+import { orAtDoor } from '../confinement/through-door.ts';
 
 export const hiddenStatesFolder = 'hidden-states';
 
@@ -24,8 +26,17 @@ export const maybeAtServer = (states: string): boolean =>
 export const areVoided = (states: string): boolean =>
   maybeAtServer(states) && existsSync(join(states, statesFiles.voided));
 
+export async function removeOfStates(path: string): Promise<void> {
+  await rm(path, { recursive: true, force: true }).catch((error: unknown) => orAtDoor(error, 'remove', path));
+}
+
+export async function markVoided(states: string): Promise<void> {
+  const path = join(states, statesFiles.voided);
+  await writeFileAtomically(path, '', 0o600).catch((error: unknown) => orAtDoor(error, 'mark', path));
+}
+
 /** Leaves what says that the server may have them. */
 export async function removeParts(states: string): Promise<void> {
   for (const name of existsSync(states) ? await readdir(states) : [])
-    if (name.includes(statesFiles.partSuffix)) await rm(join(states, name), { force: true });
+    if (name.includes(statesFiles.partSuffix)) await removeOfStates(join(states, name));
 }

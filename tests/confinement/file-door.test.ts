@@ -7,8 +7,11 @@ import { hasLibc } from '../../src-enclave/confinement/libc.ts';
 import { openFileDoor, type FileDoor } from '../../src-enclave/host/file-door.ts';
 import { nodeFork } from '../../src-enclave/host/node-fork.ts';
 import { trialReadingSchema } from '../../src-enclave/protocol/results/trial.ts';
+import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
 import { EnclaveSupervisor } from '../../src-main/services/enclave-supervisor.ts';
 import { builtProgram } from '../support/built-programs.ts';
+import { writeSmallData } from '../support/cli-data.ts';
+import { importFile, openStewardData, passphrase, pilotApproval, pilotStudy, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const reading = trialReadingSchema.parse({});
@@ -51,6 +54,32 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     const { client } = await enclaveIn(home, (door) => ({ ...door, carry: async (input, call) => await call(input) }));
     expect((await client.trials.look({ path: table, reading })).rows.rows).toHaveLength(2);
     await expect(client.trials.look({ path: other, reading })).rejects.toThrow('Choose other.csv again');
+  });
+
+  it('lets a withdrawal clear the runs of the command line, wherever they lie', async () => {
+    const [home, outside] = [temporaryFolder(), temporaryFolder()];
+    writeSmallData(outside, { train: 96, validation: 8, test: 8 });
+    const steward = await openStewardData(home);
+    steward.records.add({ ...pilotStudy, onWithdrawal: 'stop' }, Date.now());
+    steward.records.add(pilotApproval, Date.now());
+    await importFile(steward, join(outside, 'data.csv'), questionAnswers());
+    const files = { train: ['options.json', 'metrics.jsonl'], join: ['study.json', 'events.jsonl'] };
+    for (const kind of ['train', 'join'] as const) {
+      const folder = join(outside, kind);
+      mkdirSync(join(folder, 'hidden-states'), { recursive: true });
+      for (const name of [...files[kind], 'hidden-states/0.part']) writeFileSync(join(folder, name), '');
+      const used = await datasetAccess(steward, () => Date.now())({ dataset: 'questions', study: 'pilot', kind });
+      await used.begin({ run: kind, folder, isResumed: false });
+    }
+    steward.close();
+
+    const { client } = await enclaveIn(home);
+    await client.vault.unlock({ passphrase });
+    await client.withdrawals.withdraw({ request: { scope: 'dataset', dataset: 'questions' }, hospital: 'Ash' });
+    expect(readdirSync(join(outside, 'train')).sort()).toEqual(files.train.toSorted());
+    expect(readdirSync(join(outside, 'join', 'hidden-states'))).toEqual(['voided']);
+    // The other waits for its server's word.
+    expect((await client.withdrawals.list())[0]?.certificate.fromNowOn.runsStopping).toEqual(['join']);
   });
 
   it('moves what is saved into the chosen folder, never over what is there', async () => {

@@ -28,6 +28,7 @@ const args: Partial<Record<CheckLine['id'], CheckLine['args']>> = {
   server: { host, proxy: 'http://proxy.example:3128', version: '0.1.0', status: 404, code: 'ECONNRESET' },
   tls: { host, signer: 'Ash Hospital Border', code: 'CERT_HAS_EXPIRED' },
   clock: { host, offMs: 4000, limitMs: 60_000, code: 'EIO' },
+  isolation: { code: 'EIO' },
   engine: { engine: 'onnxruntime-node 1.30.0' },
   disk: { freeBytes: 1.4e9 },
   memory: { freeBytes: 21e9, totalBytes: 24e9 },
