@@ -6,7 +6,14 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '../base/failure.ts';
 import { isFolderTaken } from '../base/folder-lock.ts';
-import { areVoided, hiddenStatesFolder, markVoided, maybeAtServer, removeOfStates, removeParts } from '../storage/sent-states.ts';
+import {
+  areVoided,
+  hiddenStatesFolder,
+  markVoided,
+  maybeAtServer,
+  removeOfStates,
+  removeParts,
+} from '../storage/sent-states.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 

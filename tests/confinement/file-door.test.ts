@@ -11,10 +11,18 @@ import { datasetAccess } from '../../src-enclave/registry/dataset-access.ts';
 import { EnclaveSupervisor } from '../../src-main/services/enclave-supervisor.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { writeSmallData } from '../support/cli-data.ts';
-import { importFile, openStewardData, passphrase, pilotApproval, pilotStudy, questionAnswers } from '../support/steward.ts';
+import {
+  importFile,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+} from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const reading = trialReadingSchema.parse({});
+const termsHash = 'a1'.repeat(32);
 
 async function enclaveIn(dataRoot: string, change = (door: FileDoor): FileDoor => door): Promise<EnclaveSupervisor> {
   mkdirSync(join(dataRoot, 'app'), { recursive: true });
@@ -60,7 +68,7 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     const [home, outside] = [temporaryFolder(), temporaryFolder()];
     writeSmallData(outside, { train: 96, validation: 8, test: 8 });
     const steward = await openStewardData(home);
-    steward.records.add({ ...pilotStudy, onWithdrawal: 'stop' }, Date.now());
+    steward.records.add({ ...pilotStudy, termsHash, onWithdrawal: 'stop' }, Date.now());
     steward.records.add(pilotApproval, Date.now());
     await importFile(steward, join(outside, 'data.csv'), questionAnswers());
     const files = { train: ['options.json', 'metrics.jsonl'], join: ['study.json', 'events.jsonl'] };
@@ -68,7 +76,12 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
       const folder = join(outside, kind);
       mkdirSync(join(folder, 'hidden-states'), { recursive: true });
       for (const name of [...files[kind], 'hidden-states/0.part']) writeFileSync(join(folder, name), '');
-      const used = await datasetAccess(steward, () => Date.now())({ dataset: 'questions', study: 'pilot', kind });
+      const used = await datasetAccess(steward, () => Date.now())({
+        dataset: 'questions',
+        study: 'pilot',
+        kind,
+        termsHash,
+      });
       await used.begin({ run: kind, folder, isResumed: false });
     }
     steward.close();
