@@ -80,7 +80,7 @@ function expectSameTime(signedMs: number, serverMs: number): void {
   if (!(ahead >= mostSecondsAhead || -ahead >= mostSecondsBehind)) return;
   throw new Failure(
     'enrolment-refused',
-    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s, which bears ${mostSecondsAhead} ahead and ${mostSecondsBehind} behind. Set the clock that is wrong, and join again.`,
+    `This computer’s clock is about ${Math.abs(ahead)} seconds ${ahead > 0 ? 'ahead of' : 'behind'} the SuperLink’s, which allows ${mostSecondsAhead} seconds ahead and ${mostSecondsBehind} behind. Set the clock that is wrong, and join again.`,
   );
 }
 

@@ -78,9 +78,9 @@ export class FlowerTransport implements Transport {
   }
 
   async #answerResult({ taken }: FlowerMessage): Promise<void> {
-    const { examples, loss, accuracy } = this.#judged ?? { examples: 0, loss: 0, accuracy: 0 };
+    const { examples, loss, accuracy } = this.#judged ?? { examples: 0, loss: 0 };
     this.#judged = null;
-    const metrics = { 'num-examples': examples, loss, accuracy: accuracy ?? 0 };
+    const metrics = { 'num-examples': examples, loss, ...(accuracy !== undefined && { accuracy }) };
     await this.#node.answer(taken, { metrics });
   }
 

@@ -28,6 +28,9 @@ type Line = {
   dueMs: number;
   /** Null: it has answered. */
   patienceMs: number | null;
+  /** It has answered since it was last sent frames. */
+  hasAnswered: boolean;
+  isOnline: boolean;
 };
 
 type FlowerStepsOptions = {
@@ -76,10 +79,12 @@ export class FlowerSteps {
     this.rounds.take((coordinator) => coordinator.tick());
     const nowMs = this.#options.clock.now();
     if (this.rounds.isFinished) this.#finishedAtMs ??= nowMs;
+    for (const [node, line] of this.#lines) line.isOnline = online.includes(node);
     return online.flatMap((node) => {
       const line = this.#lineOf(node);
       const frames = line.patienceMs === null ? this.#nextFrames(line) : [];
-      if (frames.length === 0 && (nowMs < line.dueMs || this.#isTold(line))) return [];
+      if (frames.length === 0 && nowMs < line.dueMs) return [];
+      line.hasAnswered &&= frames.length === 0;
       line.patienceMs = Math.min(longestPatienceMs, 2 * (line.patienceMs ?? firstPatienceMs / 2));
       line.dueMs = nowMs + line.patienceMs;
       return [{ node, frames }];
@@ -96,13 +101,14 @@ export class FlowerSteps {
     return told.length >= members.length || clock.now() - this.#finishedAtMs > patienceMs;
   }
 
-  #isTold({ hospital, waiting, patienceMs }: Line): boolean {
-    return this.rounds.isFinished && hospital !== null && waiting.length === 0 && patienceMs === null;
+  /** An answer alone may be to another message than the last, which was lost: a hospital that has the result also goes offline. */
+  #isTold({ hospital, waiting, hasAnswered, isOnline }: Line): boolean {
+    return hospital !== null && waiting.length === 0 && hasAnswered && !isOnline;
   }
 
   #take({ node, frames }: Carried, online: readonly string[]): void {
     const line = this.#lineOf(node);
-    line.patienceMs = null;
+    [line.patienceMs, line.hasAnswered] = [null, true];
     line.dueMs = this.#options.clock.now() + idleMs;
     for (const frame of frames) {
       const hospital = frame.length < 1024 ? joining(frame) : null;
@@ -132,7 +138,14 @@ export class FlowerSteps {
   }
 
   #lineOf(node: string): Line {
-    const line = this.#lines.get(node) ?? { hospital: null, waiting: [], dueMs: 0, patienceMs: null };
+    const line = this.#lines.get(node) ?? {
+      hospital: null,
+      waiting: [],
+      dueMs: 0,
+      patienceMs: null,
+      hasAnswered: false,
+      isOnline: true,
+    };
     this.#lines.set(node, line);
     return line;
   }

@@ -27,6 +27,7 @@ import { FlowerSteps } from '../../src-enclave/studies/flower-steps.ts';
 import { fakeClock, toyAdapter } from '../federation/toy-federation.ts';
 import { invited } from '../secagg/step-views.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
+import { decodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
 import { cut, SuperLinkInMemory } from '../support/super-link.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -81,7 +82,7 @@ async function takePart(id: string, link: SuperLinkInMemory, folder: string): Pr
   }
 }
 
-it('end with the adapter of the own server, though an answer is cut and the app is started again', async () => {
+it('end with the adapter of the own server, though an answer is cut, the app is started again and the last message is lost', async () => {
   const folder = temporaryFolder();
   const [database, ownDatabase] = [StudyDatabase.open(join(folder, 'app')), StudyDatabase.open(join(folder, 'own'))];
   const opening = { terms, initialAdapter, folder, policyVersion: 0, clock: systemClock };
@@ -89,11 +90,12 @@ it('end with the adapter of the own server, though an answer is cut and the app 
   for await (const _ of runFederation({ coordinator: own, participants: terms.hospitals.map(hospitalOf) }));
 
   const links = new Map(terms.hospitals.map((id) => [id, new SuperLinkInMemory(app, bundle)]));
-  const results = Promise.all([...links].map(([id, link]) => takePart(id, link, folder)));
+  const ended = new Set<string>();
+  const results = Promise.all([...links].map(([id, link]) => takePart(id, link, folder).finally(() => ended.add(id))));
   const clock = fakeClock();
   let [steps, run] = [new FlowerSteps({ terms, initialAdapter, folder, database, clock }), '7'];
   let asked: { node: string; id: string }[] = [];
-  let isLost = false;
+  let [isLost, isLastLost] = [false, false];
   while (!steps.isOver) {
     await pause(10);
     clock.advance(500);
@@ -108,10 +110,19 @@ it('end with the adapter of the own server, though an answer is cut and the app 
       return answer ? [{ node, id, frames: framesOf(readAsked(answer.contents, answer.id).arrays) ?? [] }] : [];
     });
     asked = asked.filter(({ id }) => !answers.some((answer) => answer.id === id));
-    const online = [...links].flatMap(([node, link]) => (link.nodeId === '' ? [] : [node]));
+    const online = [...links].flatMap(([node, link]) => (link.nodeId === '' || ended.has(node) ? [] : [node]));
     for (const { node, frames } of steps.exchange(online, answers)) {
       const link = links.get(node);
       if (link === undefined) continue;
+      if (!isLastLost && frames.some((frame) => decodeFrame(frame).message.kind === 'finished')) {
+        isLastLost = true;
+        link.fault = (call) => {
+          if (call !== 'pull-messages') return;
+          link.fault = () => {};
+          cut();
+        };
+        continue;
+      }
       asked.push({ node, id: link.ask('train', arraysOf(frames), {}, run) });
       if (isLost || stepping?.step !== 2) continue;
       isLost = true;
@@ -123,7 +134,7 @@ it('end with the adapter of the own server, though an answer is cut and the app 
     }
   }
   expect((await results).map(adapterHash)).toEqual(terms.hospitals.map(() => own.state.adapterHash));
-  expect([isLost, run]).toEqual([true, '6']);
+  expect([isLost, isLastLost, run]).toEqual([true, true, '6']);
   for (const open of [steps.rounds, database, ownDatabase]) open.close();
 });
 

@@ -33,6 +33,11 @@ def _number(value: Any) -> float:
     return float(value)
 
 
+def _was_tested(reply: Message) -> bool:
+    """A refusal passes too, for FedAvg to log."""
+    return reply.has_error() or any(_number(one[WEIGHT]) > 0 for one in reply.content.metric_records.values())
+
+
 class CloisterAveraging(FedAvg):
     """Weighted mean of adapters. Waits for every hospital in round 1, then for as many as the terms ask for."""
 
@@ -78,6 +83,10 @@ class CloisterAveraging(FedAvg):
             }
             self._study.save(arrays, self._out / f"round-{server_round}")
         return arrays, metrics
+
+    def aggregate_evaluate(self, server_round: int, replies: Iterable[Message]) -> MetricRecord | None:
+        """FedAvg wants the same figures of all, and a hospital without held-out rows has no accuracy."""
+        return super().aggregate_evaluate(server_round, [reply for reply in replies if _was_tested(reply)])
 
     def configure_evaluate(
         self, server_round: int, arrays: ArrayRecord, config: ConfigRecord, grid: Grid

@@ -74,6 +74,13 @@ def test_hospitals_without_held_out_rows_do_not_count() -> None:
     assert len(mean_over_rows(records[:1], "num-examples")) == 0
 
 
+def test_a_hospital_without_held_out_rows_needs_no_accuracy(study_folder: Path, tmp_path: Path) -> None:
+    tested, untested = reply(8, 0.5), reply(0, 0.0, node=2)
+    tested.content.metric_records["metrics"]["accuracy"] = 0.75
+    metrics = CloisterAveraging(read_study(str(study_folder)), tmp_path / "out").aggregate_evaluate(1, [untested, tested])
+    assert metrics is not None and metrics["accuracy"] == 0.75
+
+
 def test_a_folder_that_is_no_study_is_named(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError, match="cloister study --flower"):
         read_study(str(tmp_path))
