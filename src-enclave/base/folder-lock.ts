@@ -60,7 +60,7 @@ function processFacts(processId: number): { readonly state: string; readonly sta
 }
 
 /** Whether a process of this id runs; ids are used again, so it may be another than the one that was meant. */
-export function isProcessAlive(processId: number): boolean {
+function isProcessAlive(processId: number): boolean {
   try {
     process.kill(processId, 0);
   } catch (error) {

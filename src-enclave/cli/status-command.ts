@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { orFail } from '../base/failure.ts';
-import { isProcessAlive } from '../base/folder-lock.ts';
+import { isFolderTaken } from '../base/folder-lock.ts';
 import { statusFileName, statusFileSchema } from '../protocol/contracts/status-file.ts';
 import { plural } from '../report/format.ts';
 import type { Asked } from './asked.ts';
@@ -22,9 +22,10 @@ function readStatus(state: string): Status {
 }
 
 /** @throws Failure run-missing, run-invalid. */
-export function showStatus(state: string, { print }: Pick<Asked, 'print'>): void {
+export async function showStatus(state: string, { print }: Pick<Asked, 'print'>): Promise<void> {
   const status = readStatus(state);
-  const running = isProcessAlive(status.processId);
+  // Not by the process id in the status: ids are used again.
+  const running = await isFolderTaken(state);
   const command = status.role === 'server' ? 'cloister serve' : 'cloister join';
   const sentence =
     running || status.isFinished

@@ -120,6 +120,6 @@ export const studyCommands: readonly CommandText[] = [
     description: 'Says whom a server or a hospital waits for, since when, and what happens at the deadline.',
     flags: [output],
     examples: statusExamples,
-    run: async (asked, state = '') => (await import('./status-command.ts')).showStatus(state, asked),
+    run: async (asked, state = '') => await (await import('./status-command.ts')).showStatus(state, asked),
   },
 ];

@@ -20,7 +20,7 @@ function describeNow({ decision: { finding }, test }: Moved): readonly string[] 
   const why = movedToFind === undefined ? 'as training chose it' : `to find ${movedToFind} of 100 cases`;
   const point = movedToFind === undefined ? undefined : pointToFind(points, cases, movedToFind);
   return [
-    `The finding is given from a probability of ${formatPercent(threshold)} on, ${why}.`,
+    `The finding is given at a probability of ${formatPercent(threshold)} or more, ${why}.`,
     ...(point === undefined
       ? []
       : [`On the held-out rows, which it is chosen on: ${sayCases({ ...point, cases }, 'en')}.`]),

@@ -17,6 +17,7 @@ import { bytesOf } from '../model/weights/float-buffer.ts';
 import { secretDraws } from '../privacy/noise.ts';
 import { mostHeadRows, type StudyTerms } from '../protocol/study/study.ts';
 import { fewestInSum } from '../protocol/wire/aggregation-rule.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
 import { fewestRowsInSum, type Member, type Membership, type StepSum } from '../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../secagg/step-masks.ts';
@@ -65,7 +66,7 @@ export function maskingOf(
   }: Pick<StudyTerms, 'aggregation' | 'hospitals' | 'minimumHospitals'>,
   { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: SharedNoise | null },
 ): MaskingOptions | undefined {
-  if (aggregation === 'fedavg' || aggregation.secure !== true) return undefined;
+  if (!isSecure(aggregation)) return undefined;
   return {
     membership: expectDefined(membership, 'membership'),
     hospitals,

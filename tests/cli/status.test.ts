@@ -6,11 +6,12 @@ import { expect, it } from 'vitest';
 import { describeCompared } from '../../src-enclave/cli/compare-alone.ts';
 import { describeLeft } from '../../src-enclave/cli/egress-command.ts';
 import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
+import { takeFolder } from '../../src-enclave/base/folder-lock.ts';
 import { showStatus } from '../../src-enclave/cli/status-command.ts';
 import { statusFileName, statusFileText } from '../../src-enclave/protocol/contracts/status-file.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it('a hospital that has left is no hospital that is not connected', () => {
+it('a hospital that has left is no hospital that is not connected', async () => {
   const folder = temporaryFolder();
   const at = '2026-12-22T23:48:31.991Z';
   const cedar = { hospital: 'cedar', isConnected: false, lastHeard: at, progress: { round: 1, step: 8, steps: 8 } };
@@ -21,11 +22,15 @@ it('a hospital that has left is no hospital that is not connected', () => {
   const status = { role: 'server', sentence: 'Round 1 of 2.', isFinished: false, hospitals } as const;
   writeFileSync(join(folder, statusFileName), statusFileText(process.pid, new Date(at), status));
   let said: readonly string[] = [];
-  showStatus(folder, {
-    print: (_, lines) => {
-      said = Array.isArray(lines) ? lines : [];
-    },
-  });
+  const print = (_: unknown, lines: unknown): void => {
+    said = Array.isArray(lines) ? lines : [];
+  };
+  // A process of that id runs, but it is not the server.
+  await showStatus(folder, { print });
+  expect(said).toEqual([expect.stringMatching(/^Not running/)]);
+  const lock = await takeFolder(folder, 'in use');
+  await showStatus(folder, { print });
+  lock.release();
   expect(said).toEqual([
     'Round 1 of 2.',
     `  cedar: has left the study, last heard ${at}`,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decisionSchema, findingLabel } from '../../src-enclave/protocol/results/decision.ts';
+import { decisionSchema, findingLabel, pointToFind } from '../../src-enclave/protocol/results/decision.ts';
 import { decide, fitDecision, softmax } from '../../src-enclave/tasks/single-label/decision.ts';
 import { scoredRows } from '../support/scored-rows.ts';
 
@@ -22,6 +22,16 @@ describe('findingLabel', () => {
 });
 
 describe('fitDecision', () => {
+  it.each([1, 2, 3])(
+    'offers no higher threshold for 95 of 100 cases where that spares no false alarm (seed %i)',
+    (seed) => {
+      const { logits, truth } = scoredRows({ cases: 40, others: 200, apart: 12, seed });
+      const { points = [], fitted = 0 } = fitDecision(logits, truth, labels)?.finding ?? {};
+      expect(pointToFind(points, 40, 95)).toMatchObject({ found: 40, falseAlarms: 0 });
+      expect(pointToFind(points, 40, 95)?.threshold).toBeLessThanOrEqual(fitted);
+    },
+  );
+
   it('recovers the true log-odds of a rare finding from logits that are shifted and too large', () => {
     // Unit normals 2 apart, one row in ten a case: the log-odds are 2x - 2 + ln(1/9).
     const { logits, truth } = scoredRows({ cases: 400, others: 3600, apart: 2, seed: 1, logit: (x) => 5 * x - 30 });

@@ -15,13 +15,17 @@ export const fewestToFind = 50;
 export const toFindSchema = z.int().min(fewestToFind).max(100);
 export const usualToFind: readonly number[] = [50, 60, 70, 80, 90, 95, 99, 100];
 
-/** Of points with falling thresholds, the first that finds so many of 100 cases. */
-export function pointToFind<Point extends Pick<OperatingPoint, 'found'>>(
+/**
+ * Of points with falling thresholds, the lowest that finds so many of 100 cases with the fewest false alarms: a higher one would miss
+ * cases and spare no alarm.
+ */
+export function pointToFind<Point extends Pick<OperatingPoint, 'found' | 'falseAlarms'>>(
   points: readonly Point[],
   cases: number,
   find: number,
 ): Point | undefined {
-  return points.find(({ found }) => 100 * found >= find * cases);
+  const enough = points.filter(({ found }) => 100 * found >= find * cases);
+  return enough.findLast(({ falseAlarms }) => falseAlarms === enough[0]?.falseAlarms);
 }
 
 export const decisionSchema = z.object({

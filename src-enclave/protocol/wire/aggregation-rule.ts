@@ -36,7 +36,8 @@ export const aggregationSchema = z.union([z.literal('fedavg'), aggregationRuleSc
 export type Aggregation = z.infer<typeof aggregationSchema>;
 
 /** The server learns sums only. */
-export const isSecure = (aggregation: Aggregation): boolean => aggregation !== 'fedavg' && aggregation.secure === true;
+export const isSecure = (aggregation: Aggregation): aggregation is AggregationRule & { readonly secure: true } =>
+  aggregation !== 'fedavg' && aggregation.secure === true;
 
 /** Honest hospitals stay within 1.2 times what is usual, and within twice where their batches are of other sizes. */
 const defaultClip = 2;

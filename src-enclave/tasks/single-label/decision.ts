@@ -112,8 +112,8 @@ function bestCut(rows: readonly Scored[], cases: number): number {
   return best.cut;
 }
 
-/** For each share of the cases, in hundredths, the threshold that finds them: halfway to the next row below. */
-function operatingPoints(rows: readonly Scored[], cases: number): OperatingPoint[] {
+/** For each share of the cases, in hundredths, the threshold that finds them: halfway to the next row below, or the fitted one where that is lower in the same gap. */
+function operatingPoints(rows: readonly Scored[], cases: number, fitted: number): OperatingPoint[] {
   const sorted = rows.toSorted((a, b) => b.score - a.score);
   const points: OperatingPoint[] = [];
   let [found, reached] = [0, 0];
@@ -123,7 +123,12 @@ function operatingPoints(rows: readonly Scored[], cases: number): OperatingPoint
     const hundredths = Math.floor((100 * found) / cases);
     if (next === score || hundredths === reached || hundredths < fewestToFind) continue;
     reached = hundredths;
-    points.push({ threshold: sigmoid((score + next) / 2), found, falseAlarms: index + 1 - found });
+    const halfway = sigmoid((score + next) / 2);
+    points.push({
+      threshold: fitted > sigmoid(next) ? Math.min(halfway, fitted) : halfway,
+      found,
+      falseAlarms: index + 1 - found,
+    });
   }
   return points;
 }
@@ -159,6 +164,6 @@ export function fitDecision(
   );
   // Of a model that ranks no better than chance, the best F1 is that of raising the alarm for all.
   const threshold = isRare && (area ?? 0) > 0.5 ? sigmoid(bestCut(calibrated, cases)) : 0.5;
-  const points = operatingPoints(calibrated, cases);
+  const points = operatingPoints(calibrated, cases, threshold);
   return { ...common, scale, finding: { label, shift, threshold, fitted: threshold, cases, points } };
 }
