@@ -92,7 +92,8 @@ type PolicyFileCode =
   'policy-malformed' | 'policy-not-signed' | 'policy-not-yet-valid' | 'policy-expired' | 'policy-older';
 
 const sentences: Readonly<Record<PolicyFileCode, string>> = {
-  'policy-malformed': 'This is no attestation policy, or one of another version of Cloister. Ask for the file again.',
+  'policy-malformed':
+    'This is not an attestation policy, or one of another version of Cloister. Ask for the file again.',
   'policy-not-signed': 'Too few of the trusted keys have signed this policy. It was not used. Ask for the signed file.',
   'policy-not-yet-valid': 'This policy is not valid yet. Check the clock of this computer.',
   'policy-expired': 'This policy has expired. Ask whoever made it for a new one.',

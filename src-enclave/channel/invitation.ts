@@ -118,7 +118,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
   try {
     json = parseJsonBytes(bytes);
   } catch (error) {
-    throw refused('This file is no study invitation, or it is incomplete.', error);
+    throw refused('This file is not a study invitation, or it is incomplete.', error);
   }
   const parsed = invitationFileSchema.safeParse(json);
   if (parsed.error?.issues.every(({ code }) => code === 'unrecognized_keys'))
@@ -127,7 +127,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
       'This invitation has terms that this version of Cloister does not know. Update Cloister and open it again.',
       { cause: parsed.error },
     );
-  if (!parsed.success) throw refused('This file is no study invitation of this version of Cloister.', parsed.error);
+  if (!parsed.success) throw refused('This file is not a study invitation of this version of Cloister.', parsed.error);
   const { invitation, signature } = parsed.data;
   const key = Buffer.from(signature.key, 'base64');
   const isSigned = verify(
@@ -138,7 +138,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
   );
   if (!isSigned) throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed.`);
   if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
-    throw refused('This invitation was signed by another office than the one you named.');
+    throw refused('This invitation was signed by an office other than the one you named.');
   if (!invitation.terms.hospitals.includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
     throw refused('This invitation is for a hospital that is not part of its study.');
   return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };

@@ -181,11 +181,11 @@ function faultSentence({ index, reason }: BrokenChain): string {
     case 'inserted':
       return `${entry} was inserted, or put there a second time.`;
     case 'bad-signature':
-      return `${entry} is not signed by the key of this log: entries since the signature before were written anew.`;
+      return `${entry} is not signed by the key of this log: entries since the signature before were rewritten.`;
     case 'older-than-deposited':
       return `${entry} is missing: the log ends before the deposited head. Its end was cut, or an older copy was put back.`;
     case 'other-chain':
-      return 'This is another log than the one whose head was deposited: it was begun anew.';
+      return 'This is not the log whose head was deposited: it was started again.';
     default:
       return assertNever(reason);
   }

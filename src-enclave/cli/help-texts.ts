@@ -62,7 +62,7 @@ Examples:
   $ cloister generate "What helps against gout?" --adapter runs/answers
   $ cloister generate "What helps against gout?" --adapter runs/answers --temperature 0.7 --top-p 0.9 --seed 3
 
-What it writes is no medical advice.
+What it writes is not medical advice.
 `;
 
 export const modelExamples = `
@@ -109,7 +109,7 @@ Examples:
 export const auditExamples = `
 Examples:
   $ cloister audit verify
-      whether the log of this computer is whole; names the first entry that is not
+      whether the log of this computer is intact; names the first entry that is not
   $ cloister audit head --out /media/stick/head.json
       a signed head, to be kept elsewhere
   $ cloister audit verify --head /media/stick/head.json
@@ -121,7 +121,7 @@ Examples:
       removes whole files of the log that are older; a signed entry says which
 
 Exit codes:
-  0    the log is whole
+  0    the log is intact
   2    bad input: there is no log, or a flag or a file cannot be used
   3    the log is broken
 `;

@@ -56,7 +56,7 @@ function describeModels(models: readonly ModelSummary[]): readonly string[] {
   return alignColumns([['name', 'family', 'parameters', 'weights', 'size', 'origin'], ...rows]);
 }
 
-const MORE_MODELS = 'For other languages than English, and for written answers: cloister model suggest';
+const MORE_MODELS = 'For languages other than English, and for written answers: cloister model suggest';
 
 function describeSuggestions(): readonly string[] {
   const rows = suggestedModels.map((model) => [

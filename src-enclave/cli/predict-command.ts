@@ -25,7 +25,7 @@ const real = (path: string): string =>
 /** @throws Failure option-invalid. */
 function expectApart(data: string, out: string): void {
   if (`${real(resolve(out))}${sep}`.startsWith(`${real(resolve(data))}${sep}`))
-    throw new Failure('option-invalid', '--out is the data itself, or lies in its folder. Name a file elsewhere.');
+    throw new Failure('option-invalid', '--out is the data itself, or is inside its folder. Name a file elsewhere.');
 }
 
 const nothingAnswered = (summary: PredictionSummary): Failure =>

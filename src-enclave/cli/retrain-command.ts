@@ -1,5 +1,5 @@
 // cloister consent retrain: the runs that had learned from withdrawn rows, trained again from their beginning without them. The
-// certificate of the withdrawal is signed anew when each has ended.
+// certificate of the withdrawal is signed again when each has ended.
 
 import { datasetAccess } from '../registry/dataset-access.ts';
 import { certificateOf, runsToRetrain } from '../registry/withdrawal.ts';

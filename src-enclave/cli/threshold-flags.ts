@@ -6,7 +6,7 @@ export const thresholdFlags: readonly FlagGroup[] = [
   [
     'The threshold:',
     ['--adapter <folder>', 'folder of a run or of an adapter'],
-    ['--find <n>', 'move it to find so many of 100 cases, 50 to 100'],
+    ['--find <n>', 'move it to find n of 100 cases, 50 to 100'],
     ['--reset', 'back to the one that training chose'],
   ],
   output,

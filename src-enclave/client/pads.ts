@@ -110,7 +110,7 @@ export function openPads(root: string): Pads {
         }
         await find(id);
         throw unusable(
-          'This pad book lies in the pads folder of the data folder, and is listed as long as it does. Move its folder elsewhere.',
+          'This pad book is in the pads folder of the data folder, and is listed as long as it does. Move its folder elsewhere.',
         );
       }),
 

@@ -49,7 +49,7 @@ function parseRatio(text: string): Ratio {
   if (shares.length > 3 || shares.some((share) => !(share >= 0)) || !(train > 0) || !Number.isFinite(total))
     throw new Failure(
       'option-invalid',
-      `The split "${text}" is no ratio. Write 80/10/10 (train, validation, test), 80/20 or 0.8, or name a split file.`,
+      `The split "${text}" is not a ratio. Write 80/10/10 (train, validation, test), 80/20 or 0.8, or name a split file.`,
     );
   return { kind: 'ratio', train: train / total, validation: third === null ? 0 : second / total };
 }

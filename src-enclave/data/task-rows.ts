@@ -112,7 +112,7 @@ export async function readRows(
   if (withoutText + withoutLabel > 0 && draw.seen === 0) {
     const why =
       withoutText > 0 && withoutLabel > 0
-        ? `text and label never stand in the same row: "${columns.first}" is empty in ${count(withoutText)} rows, and "${columns.outcome}" in the other ${count(withoutLabel)}`
+        ? `text and label never occur in the same row: "${columns.first}" is empty in ${count(withoutText)} rows, and "${columns.outcome}" in the other ${count(withoutLabel)}`
         : `${withoutLabel > 0 ? `"${columns.outcome}"` : `"${columns.first}"${hasAnswers ? ` or "${columns.outcome}"` : ''}`} is empty in all rows`;
     throw new Failure(
       'data-empty',

@@ -76,7 +76,7 @@ export async function writeFiles(
   } catch (error) {
     for (const path of made) await rm(path, { recursive: true, force: true });
     if (hasCode(error, 'ENOTDIR', 'EEXIST'))
-      throw new Failure('option-invalid', `${basename(parent)} is no folder. Name another place.`, { cause: error });
+      throw new Failure('option-invalid', `${basename(parent)} is not a folder. Name another place.`, { cause: error });
     if (hasCode(error, 'EFBIG'))
       throw new Failure('disk-full', 'This disk takes no file of that size; nothing was kept. Choose another disk.', {
         cause: error,

@@ -114,7 +114,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
   } catch (error) {
     lock?.release();
     if (hasCode(error, 'EEXIST', 'ENOTDIR'))
-      throw new Failure('option-invalid', `${folder} is no folder. Give another one.`, { cause: error });
+      throw new Failure('option-invalid', `${folder} is not a folder. Give another one.`, { cause: error });
     throw asLogFailure(error);
   }
 }

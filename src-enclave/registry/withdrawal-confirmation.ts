@@ -1,5 +1,5 @@
 // A certificate says "stopped" and "deleted" only of what has been seen to be so. What was open when it was signed is looked at again
-// whenever certificates are read, and it is signed anew with what has been confirmed, and with the models that have come of it since.
+// whenever certificates are read, and it is signed again with what has been confirmed, and with the models that have come of it since.
 
 import { isDeepStrictEqual } from 'node:util';
 import { unconfirmedOf, type Certificate, type SignedCertificate } from '../protocol/datasets/records.ts';

@@ -117,7 +117,7 @@ export async function openAdapter(
   if (loaded.sidecar && loaded.sidecar.baseModelSha256 !== checkpoint.sha256()) {
     throw new Failure(
       'adapter-mismatch',
-      `The adapter was trained on other weights than those of ${checkpoint.name}. Give the base model it was trained on with --model.`,
+      `The adapter was trained on weights other than those of ${checkpoint.name}. Give the base model it was trained on with --model.`,
     );
   }
   return { ...loaded, checkpoint: { ...checkpoint, weights: withChangedTensors(checkpoint.weights, loaded.changed) } };

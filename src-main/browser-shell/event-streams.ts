@@ -1,5 +1,5 @@
 // The notifications of the services as server-sent events, one JSON `{name, payload}` a message, to every open page. Holds
-// little for a page that reads too slowly: it is cut off, connects again by itself and reads everything anew.
+// little for a page that reads too slowly: it is cut off, connects again by itself and reads everything again.
 
 import type { ServerResponse } from 'node:http';
 import type { AppServices } from '../services/app-services.ts';

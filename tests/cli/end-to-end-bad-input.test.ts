@@ -100,7 +100,7 @@ describe('an adapter that does not belong is refused:', () => {
     weights.writeUInt8(weights.readUInt8(weights.length - 1) ^ 1, weights.length - 1);
     writeFileSync(path, weights);
     const end = await run('evaluate', ...good, '--adapter', 'calm', '--model', 'retrained');
-    expect(refusalOf(end, 'adapter-mismatch')).toMatch(/trained on other weights/);
+    expect(refusalOf(end, 'adapter-mismatch')).toMatch(/trained on weights other than/);
   });
 
   it('to another task', async () => {

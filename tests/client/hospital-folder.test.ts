@@ -26,7 +26,7 @@ it('takes no second invitation that another key has signed', async () => {
   await opened(first);
   await expect(opened(second)).rejects.toMatchObject({
     code: 'not-approved',
-    message: expect.stringContaining('another key'),
+    message: expect.stringContaining('a key other than'),
   });
   await opened(first);
 });

@@ -213,7 +213,7 @@ describe('loadDataset refuses', () => {
     ['a task without label', { label: undefined }, /--label/],
     ['a generation without answer', { task: 'generation', pair: undefined }, /--answer/],
     ['a label named twice', { labels: ['true', 'false', 'true'] }, /names one twice/],
-    ['a split that is no ratio', { split: '0/1' }, /is no ratio/],
+    ['a split that is no ratio', { split: '0/1' }, /is not a ratio/],
   ])('%s', async (_, changes, message) => {
     const loading = load(changes);
     await expect(loading).rejects.toMatchObject({ code: 'option-invalid' });

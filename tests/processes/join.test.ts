@@ -203,7 +203,7 @@ describe('cloister join', () => {
 
   it.each([
     ['that is not there', 'nowhere', /cannot be read/],
-    ['that is no invitation', 'data.csv', /no study invitation/],
+    ['that is no invitation', 'data.csv', /not a study invitation/],
   ])('refuses a file %s', async (_, name, message) => {
     expect(errorOf(await here(['join', join(folder, name)]))).toEqual(refusal('invitation-invalid', message));
   });
@@ -211,7 +211,7 @@ describe('cloister join', () => {
   it('refuses an invitation of another office than the one named', async () => {
     const { file } = invitationFile('office', 'ash', 1);
     expect(errorOf(await here(['join', file, '--office-key', 'b'.repeat(64)]))).toEqual(
-      refusal('invitation-invalid', /another office/),
+      refusal('invitation-invalid', /an office other than/),
     );
   });
 
@@ -291,7 +291,7 @@ describe('cloister serve', () => {
   it.each<[string, readonly string[], string, RegExp]>([
     ['an address that is none', ['--listen', 'everywhere'], 'option-invalid', /HOST:PORT/],
     ['hardware evidence for a simulated study', ['--evidence', 'tsm'], 'option-invalid', /This study is simulated/],
-    ['a policy that is none', ['--policy', 'data.csv'], 'policy-refused', /no attestation policy/],
+    ['a policy that is none', ['--policy', 'data.csv'], 'policy-refused', /not an attestation policy/],
     ['a study that is none', ['--study', 'data.csv'], 'study-invalid', /cloister study/],
     ['half of a TLS pair', ['--tls-cert', 'cert.pem'], 'option-invalid', /belong together/],
   ])('refuses %s', async (_, more, code, message) => {

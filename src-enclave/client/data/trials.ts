@@ -101,7 +101,8 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
     },
     import: async ({ id }) => {
       const { trial } = runs().expectIdle(id);
-      if (trial === undefined) throw new Failure('option-invalid', 'This run is no trial. Import its file under Data.');
+      if (trial === undefined)
+        throw new Failure('option-invalid', 'This run is not a trial. Import its file under Data.');
       const path = trialSource(runFolder(id), trial);
       const given = { answers: answersOf(trial, await sourceFacts(path, readAs(trial.choice.reading))), trial: id };
       if (trial.path !== null) return await beginImport(path, { ...given, isOwned: false });

@@ -102,7 +102,7 @@ export class HospitalFolder {
       if (record.officeKey !== undefined && record.officeKey !== officeKey)
         throw new Failure(
           'not-approved',
-          'This invitation is signed by another key than the one that this hospital joined with. Ask the study office by phone whether the key is its own; if it is, use a new folder.',
+          'This invitation is signed by a key other than the one that this hospital joined with. Ask the study office by phone whether the key is its own; if it is, use a new folder.',
         );
       const device = await deviceKey(path);
       const training = await openJournal(path, 'training');

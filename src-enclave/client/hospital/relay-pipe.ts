@@ -23,7 +23,7 @@ type EnclaveEnd = {
 const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
   'policy-mismatch': [
     'policy-refused',
-    'The server says that it goes by another attestation policy than this invitation. Ask the study office for a new invitation.',
+    'The server says that it follows a different attestation policy than this invitation. Ask the study office for a new invitation.',
   ],
   'version-unsupported': [
     'channel-refused',

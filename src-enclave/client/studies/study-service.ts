@@ -155,7 +155,7 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
       if (termsHash !== offered)
-        throw new Failure('not-approved', 'These are other terms than those that were read. Read them again.');
+        throw new Failure('not-approved', 'These are not the terms that were read. Read them again.');
       if ((await folder.leftAtMs()) !== null)
         throw new Failure('not-approved', 'This hospital has left the study. Ask the office for a new invitation.');
       if ((await folder.agreement()) === null && Date.parse(invitation.expiresAt) < nowMs())
@@ -297,7 +297,7 @@ const recordSchema = z.looseObject({ message: z.string(), policy: z.string() });
 function evidenceOfRecord(record: Buffer) {
   return orFail(
     'study-invalid',
-    'What was kept of the server’s evidence is damaged. It is kept anew when the study connects again.',
+    'What was kept of the server’s evidence is damaged. It is saved again when the study connects again.',
     () => {
       const { message, policy } = recordSchema.parse(JSON.parse(record.toString('utf8')));
       return { ...decodeEvidence(Buffer.from(message, 'base64')), policy };

@@ -138,7 +138,7 @@ function messageOf(entry: unknown): Message | string {
   const role = roles.get(speaker);
   if (role === undefined) return 'a message has no role among system, user (human) and assistant (gpt).';
   const content = contentOf(member(entry, 'content') ?? member(entry, 'value'));
-  if (content === null) return 'a message has content that is no text. Images and sounds are not read.';
+  if (content === null) return 'a message has content that is not text. Images and sounds are not read.';
   return { role, content, ...(role === 'assistant' && member(entry, 'weight') === 0 && { isContext: true }) };
 }
 

@@ -75,7 +75,7 @@ export class DocumentReader {
     // Memory may have been taken by something else in this process: then the second time is another.
     const last = answer === 'memory' ? await this.#ask(request) : answer;
     return typeof last === 'string'
-      ? { wrong: `${name} takes more time or memory than any letter. It was closed. Open it and save it anew.` }
+      ? { wrong: `${name} takes more time or memory than any letter. It was closed. Open it and save it again.` }
       : last;
   }
 

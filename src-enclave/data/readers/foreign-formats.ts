@@ -91,7 +91,7 @@ export async function refuseForeign(file: SourceFile, head: Buffer): Promise<voi
     throw invalid(`${file.name} is XML or HTML. Export as CSV, JSON Lines or FHIR NDJSON and choose that file.`);
   if (isBinary(head))
     throw invalid(
-      `${file.name} is no text: it holds many NUL bytes. Choose a text export (CSV, JSON Lines, NDJSON) or Parquet.`,
+      `${file.name} is not text: it holds many NUL bytes. Choose a text export (CSV, JSON Lines, NDJSON) or Parquet.`,
     );
 }
 

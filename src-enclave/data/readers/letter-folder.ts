@@ -42,7 +42,7 @@ export const onlyOtherXml = (folder: string, count: number): Failure =>
       'Which part of such XML is the text is not known. Export the texts as a table, or each as a text file.',
   );
 
-/** On those of `files` that are no letters. An ending is named where it is a usual one: people put names after dots too. */
+/** On those of `files` that are not letters. An ending is named where it is a usual one: people put names after dots too. */
 export function otherFilesNote(files: readonly string[], withoutXml: readonly string[]): readonly SourceNote[] {
   const letters = new Set(withoutXml.filter(isLetter));
   const others = files.filter((path) => !letters.has(path));

@@ -214,7 +214,7 @@ function joined(
       lines.text,
       texts.map((text, at) => (at === 0 ? text : seam(texts[at - 1] ?? '', text, lines) + text)).join(''),
     );
-    log.note('lines-joined', 1, `Their numbers stand in ${lines.line}.`);
+    log.note('lines-joined', 1, `Their numbers are in ${lines.line}.`);
   }
   if (byNumber.some(([number], at) => number !== lines.firstLine + at) && !Number.isFinite(sampleBytes))
     log.note('lines-missing');

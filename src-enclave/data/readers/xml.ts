@@ -72,7 +72,7 @@ export class XmlReader {
 }
 
 export const damagedDocument = (file: string): Failure =>
-  invalid(`${file} is damaged: what it holds is no whole document. Copy it again, or open it and save it anew.`);
+  invalid(`${file} is damaged: what it holds is not a complete document. Copy it again, or open it and save it again.`);
 
 const local = (name: string): string => name.slice(name.indexOf(':') + 1);
 

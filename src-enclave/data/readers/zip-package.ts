@@ -121,5 +121,5 @@ export class ZipPackage {
 
 const bomb = (name: string): Failure =>
   invalid(
-    `${name} unpacks to far more than any document holds. It was closed. If you trust it, open it and save it anew.`,
+    `${name} unpacks to far more than any document holds. It was closed. If you trust it, open it and save it again.`,
   );

@@ -158,7 +158,7 @@ async function lookAtKeystore(folder: string) {
     ? "only the rights of this user's folder protect them"
     : 'only file permissions (0600: this user alone) protect them';
   return caution(
-    `No system keystore is used: keys lie in files of the state folder, and ${how}. Administrators, and whoever gets the disk or a backup, can read them.`,
+    `No system keystore is used: keys are kept in files of the state folder, and ${how}. Administrators, and whoever gets the disk or a backup, can read them.`,
     'Please encrypt the disk of this computer, leave the Cloister folder out of backups that others can read, and keep accounts of administrators on it few.',
   );
 }

@@ -9,7 +9,7 @@ import { type Check, makeCheck, type Finding, noServerNamed, worded } from './ch
 
 const { texts, finding } = worded(
   'proxy',
-  'The command line goes by HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY in its environment; it does not read the settings of the system or a PAC file.',
+  'The command line uses HTTPS_PROXY, HTTP_PROXY, ALL_PROXY and NO_PROXY in its environment; it does not read the settings of the system or a PAC file.',
 );
 
 type Variable = { readonly name: string; readonly value: string };

@@ -196,7 +196,7 @@ export const certificateSchema = z.strictObject({
     contentErased: z.boolean(),
     /** Confirmed: no program is at them, and no server has their hidden states. */
     runsStopped: z.array(z.string()),
-    /** Told to stop, and not confirmed yet. The certificate is signed anew when they are. */
+    /** Told to stop, and not confirmed yet. The certificate is signed again when they are. */
     runsStopping: z.array(z.string()).exactOptional(),
     /** Split studies whose server had hidden states of the rows; `isDeleted` once it has said so. */
     hiddenStates: z.array(z.strictObject({ run: z.string(), isDeleted: z.boolean() })).exactOptional(),

@@ -137,7 +137,7 @@ export const commandOptions = {
         default: 'en',
       }),
       resume: toggle('go on with a table that was stopped; the same file comes of it'),
-      overwrite: toggle('replace the file once the new table is whole'),
+      overwrite: toggle('replace the file once the new table is complete'),
     },
   },
 } as const;

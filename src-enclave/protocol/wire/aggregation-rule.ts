@@ -97,7 +97,7 @@ export function aggregationProblem(aggregation: Aggregation, setting: Aggregatio
   }
   const fewest = fewestContributions(aggregation);
   return setting.contributions < fewest
-    ? `needs at least ${fewest} hospitals in every round for ${rule}, to bear ${aggregation.hostile ?? 1} that may be hostile`
+    ? `needs at least ${fewest} hospitals in every round for ${rule}, to tolerate ${aggregation.hostile ?? 1} that may be hostile`
     : null;
 }
 

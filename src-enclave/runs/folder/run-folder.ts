@@ -183,7 +183,7 @@ function changed(path: string, what: string): Failure {
   );
 }
 
-/** A file is masked anew at every start, by the identifiers check of that day. */
+/** A file is masked again at every start, by the identifiers check of that day. */
 const hasOtherCheck = (saved: RunPlan, { data }: RunPlan): boolean =>
   data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
 

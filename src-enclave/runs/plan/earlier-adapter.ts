@@ -57,7 +57,7 @@ export function beginFrom(
   const mismatch = (what: string): Failure =>
     new Failure('adapter-mismatch', `Training cannot begin from ${from}: ${what}.`);
   if (earlier.sidecar !== null && earlier.sidecar.baseModelSha256 !== checkpoint.sha256())
-    throw mismatch(`it was trained on other weights than those of ${checkpoint.name}. Leave out --model`);
+    throw mismatch(`it was trained on weights other than those of ${checkpoint.name}. Leave out --model`);
   if (earlier.changed.size > 0 || earlier.definition.sparseRows !== null)
     throw mismatch('it changes weights of its base model. Export it merged, and train on that model');
   const other = 'Leave out --adapter, --rank, --alpha, --targets and --cut: they are taken from it';

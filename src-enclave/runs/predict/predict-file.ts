@@ -149,7 +149,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
       throwIfCancelled(signal);
     }
     if (rows !== survey.rows || characters !== survey.characters)
-      throw new Failure('data-invalid', `${basename(job.path)} changed while it was read. Begin anew.`);
+      throw new Failure('data-invalid', `${basename(job.path)} changed while it was read. Start again.`);
     await table.finish();
     return counted;
   } finally {

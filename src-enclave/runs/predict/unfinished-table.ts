@@ -52,13 +52,13 @@ export function expectFreePlace({ path, resumes, overwrites }: TablePlace): void
   if (found !== undefined)
     throw new Failure('run-exists', `${path} is there already. Name another file, or replace it with --overwrite.`);
   if (!resumes && existsSync(stateFile(path)))
-    throw new Failure('run-exists', `${path} was begun earlier. Go on with --resume, or begin anew with --overwrite.`);
+    throw new Failure('run-exists', `${path} was begun earlier. Go on with --resume, or start again with --overwrite.`);
 }
 
 async function earlierState(path: string, job: string, lines: string): Promise<z.infer<typeof stateSchema> | null> {
   const text = await readTextIfThere(stateFile(path));
   if (text === null) return null;
-  const remedy = 'Name another file, or begin anew with --overwrite and without --resume.';
+  const remedy = 'Name another file, or start again with --overwrite and without --resume.';
   const damaged = `${unfinishedFolder(path)} is damaged. ${remedy}`;
   const state = orFail('run-exists', damaged, () => stateSchema.parse(JSON.parse(text)));
   if (state.job !== job)

@@ -57,7 +57,7 @@ export async function nsmProvider(
       if (kindOfEvidence(evidence) !== 'aws-nitro')
         throw new Failure(
           'server-failed',
-          'The helper for /dev/nsm wrote something that is no attestation document. It must write the bytes of the document, and nothing else.',
+          'The helper for /dev/nsm wrote something that is not an attestation document. It must write the bytes of the document, and nothing else.',
         );
       return { kind: 'aws-nitro', evidence, collateral: [] };
     },

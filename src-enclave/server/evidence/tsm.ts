@@ -114,7 +114,7 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
   } catch (error) {
     throw new Failure(
       'option-invalid',
-      `${tsmFolder} is not there: this is no confidential guest, its kernel is older than 6.7, or configfs is not mounted. Mount configfs, or choose another provider with --evidence.`,
+      `${tsmFolder} is not there: this is not a confidential guest, its kernel is older than 6.7, or configfs is not mounted. Mount configfs, or choose another provider with --evidence.`,
       { cause: error },
     );
   }
@@ -124,7 +124,7 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
   } catch (error) {
     throw new Failure(
       'option-invalid',
-      `No report can be asked for in ${tsmFolder}: this is no confidential guest, or the server's user has not the right to. docs/evidence-providers.md says which right it needs.`,
+      `No report can be asked for in ${tsmFolder}: this is not a confidential guest, or the server's user has not the right to. docs/evidence-providers.md says which right it needs.`,
       { cause: error },
     );
   }

@@ -74,7 +74,7 @@ export const errors: Texts<typeof english> = {
   },
   'library-missing': {
     title: 'Eine Bibliothek, die Cloister braucht, lässt sich nicht laden.',
-    todo: 'Bitten Sie unter Windows Ihre IT um die Visual C++-Laufzeit von Microsoft. Installieren Sie sonst Cloister neu.',
+    todo: 'Bitten Sie unter Windows Ihre IT um die Visual-C++-Laufzeitbibliothek von Microsoft. Installieren Sie sonst Cloister neu.',
   },
   'accelerator-failed': {
     title: 'Der Beschleuniger ist stehen geblieben oder ließ sich nicht starten.',

@@ -40,7 +40,7 @@ export const office: Texts<typeof english> = {
     diskFull:
       'Der Server kann nicht speichern. Wer ihn betreibt, muss Platz schaffen; die Krankenhäuser warten, und nichts geht verloren.',
     since: 'Seit {{time}}.',
-    goesOn: 'Frist {{time}}: Dann geht es ohne die fehlenden weiter, wenn mindestens {{minimum}} da sind.',
+    goesOn: 'Frist {{time}}: Dann geht es ohne die Fehlenden weiter, wenn mindestens {{minimum}} da sind.',
     noDeadline: 'Es gibt keine Frist.',
     retries: 'Cloister versucht es automatisch erneut.',
   },
@@ -114,11 +114,11 @@ export const office: Texts<typeof english> = {
     hospital: '{{hospital}}; dort unter „Studien“ zu öffnen',
     operator: 'Den Betreiber des Servers {{server}}. Sein Befehl: cloister serve {{file}}',
     operatorAttested:
-      'Den Betreiber des Servers {{server}}, in einer vertraulichen Maschine, die die Richtlinie zulässt. Sein Befehl: cloister serve {{file}} --evidence tsm (nsm bei AWS Nitro)',
+      'Den Betreiber des Servers {{server}}, in einer Confidential VM, die die Richtlinie zulässt. Sein Befehl: cloister serve {{file}} --evidence tsm (nsm bei AWS Nitro)',
     key: 'Die Krankenhäuser gleichen den Schlüssel der Studienleitung mit Ihnen ab, etwa telefonisch:',
     save: 'Speichern …',
     saveAll: 'Alle speichern …',
-    takePart: 'Das sind wir: teilnehmen',
+    takePart: 'Selbst teilnehmen',
   },
   server: {
     start: 'Auf diesem Computer betreiben',

@@ -102,7 +102,7 @@ export const studies: Texts<typeof english> = {
     key: 'Schlüssel der Studienleitung',
   },
   agree: {
-    moreNoise: 'Personen mit mehr Rauschen verbergen',
+    moreNoise: 'Personen durch mehr Rauschen schützen',
     noModel:
       'Diese Studie braucht das Modell {{model}} (SHA-256 {{hash}}). Fügen Sie es unter diesem Namen hinzu und kehren Sie dann zurück.',
     title: 'Zustimmen und Daten hinzufügen',
@@ -230,7 +230,7 @@ export const studies: Texts<typeof english> = {
     waitsFor: 'Warten auf {{names}}.',
     waitsForMany: 'Warten auf {{names}} sowie {{others}} weitere.',
     waitsUntil:
-      'Frist {{deadline}}: Dann geht es ohne die fehlenden weiter, wenn mindestens {{minimum}} Krankenhäuser da sind.',
+      'Frist {{deadline}}: Dann geht es ohne die Fehlenden weiter, wenn mindestens {{minimum}} Krankenhäuser da sind.',
     waitsOn: 'Es gibt keine Frist.',
     invited: 'Eingeladen. Sie haben noch nicht zugestimmt; gesendet wurde nichts.',
     invitedNext: 'Die Einladung endet {{until}}.',

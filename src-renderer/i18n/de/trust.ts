@@ -59,12 +59,12 @@ export const trust: Texts<typeof english> = {
       },
       isSandboxed: {
         title: 'Dateien vom Betriebssystem gesperrt',
-        holds: 'Erprobt: Das Betriebssystem verweigert ihm fremde Dateien. Was Sie auswählen, wird ihm gereicht.',
+        holds: 'Getestet: Das Betriebssystem verweigert ihm fremde Dateien. Was Sie auswählen, wird ihm übergeben.',
         not: 'Der Prozess darf öffnen, was der Benutzer öffnen darf.',
       },
       isNetworkBlockedByOs: {
         title: 'Netz vom Betriebssystem gesperrt',
-        holds: 'Erprobt: Das Betriebssystem verweigert ihm Verbindungen, auch innerhalb dieses Computers.',
+        holds: 'Getestet: Das Betriebssystem verweigert ihm Verbindungen, auch innerhalb dieses Computers.',
         not: 'Es ist nicht gezeigt, dass das Betriebssystem ihm Verbindungen verweigert.',
       },
       isMemoryUndumpable: {

@@ -121,7 +121,7 @@ export const office = defineTexts({
     start: 'Run it on this computer',
     stop: 'Stop the server',
     here: 'It runs on this computer while Cloister is open. Hospitals wait while it is closed; nothing is lost.',
-    portTaken: 'Another program has its port. Close that program, then run the server again.',
+    portTaken: 'Another program is using its port. Close that program, then run the server again.',
     failed: 'The server is not running.',
   },
   facts: {

@@ -52,12 +52,12 @@ export const trust = defineTexts({
       },
       isSandboxed: {
         title: 'Files closed by the operating system',
-        holds: 'Tried: the operating system refuses it files that are not its own. What you choose is handed to it.',
+        holds: 'Tested: the operating system refuses it files that are not its own. What you choose is handed to it.',
         not: 'The process may open what the user may open.',
       },
       isNetworkBlockedByOs: {
         title: 'Network closed by the operating system',
-        holds: 'Tried: the operating system refuses it a connection, even within this computer.',
+        holds: 'Tested: the operating system refuses it a connection, even within this computer.',
         not: 'It was not shown that the operating system refuses it a connection.',
       },
       isMemoryUndumpable: {

@@ -197,7 +197,7 @@ describe('an export of REDCap', () => {
     );
     expect(await pairs(path, 'note', 'ward')).toEqual(['Knee swollen: ortho', 'Knee better: ortho', 'Cough: lung']);
     expect(await pairs(path, 'letter', 'ward')).toEqual(['Went home: ortho', 'Stayed on: lung']);
-    await expect(pairs(path, 'note', 'drug')).rejects.toThrow(/text and label never stand in the same row/);
+    await expect(pairs(path, 'note', 'drug')).rejects.toThrow(/text and label never occur in the same row/);
   });
 
   it('gives later events what only the first asks, and nothing that each asks anew', async () => {

@@ -99,7 +99,7 @@ export const json: readonly Case[] = [
     make: file('a.jsonl', lines({ messages: [{ role: 'user', content: [{ type: 'image_url', image_url: secret }] }] })),
     options: { onRowError: 'stop' },
     code: invalid,
-    message: /content that is no text/,
+    message: /content that is not text/,
   },
   {
     name: 'a tool call',

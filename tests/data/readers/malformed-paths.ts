@@ -213,7 +213,7 @@ export const formats: readonly Case[] = [
     name: 'bytes of a program',
     make: file('a.csv', Buffer.alloc(500, 'ab\0\0\0\u0001', 'latin1')),
     code: invalid,
-    message: /is no text: it holds many NUL bytes/,
+    message: /is not text: it holds many NUL bytes/,
   },
   {
     name: 'gzip in gzip',

@@ -27,8 +27,8 @@ test('a utility process and its workers are refused a socket and a file outside'
     expect(await tried('off')).toMatchObject({ here: allWork, inWorker: allWork });
 
     await page.evaluate(() => (window.location.hash = '#/trust/computer'));
-    await expect(page.getByText('Tried: the operating system refuses it a connection')).toBeVisible();
-    await expect(page.getByText('Tried: the operating system refuses it files')).toBeVisible();
+    await expect(page.getByText('Tested: the operating system refuses it a connection')).toBeVisible();
+    await expect(page.getByText('Tested: the operating system refuses it files')).toBeVisible();
 
     // Without the dead end that main sets, the process finds the way through Chromium and says so.
     await electron?.electron.evaluate(async ({ app }) => await app.setProxy({ mode: 'direct' }));

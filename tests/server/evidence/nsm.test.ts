@@ -71,8 +71,8 @@ describe('the helper for /dev/nsm', () => {
     ['says nothing', '', /gave no document/],
     ['says too much', 'process.stdout.write(Buffer.alloc(65537, 0x84));', /gave no document/],
     ['complains too much', "process.stderr.write('x'.repeat(1 << 20)); process.stdout.write(document);", /no document/],
-    ['writes base64', "process.stdout.write(document.toString('base64'));", /no attestation document/],
-    ['writes another kind', 'process.stdout.write(\'{"a": 1}\'.padEnd(99));', /no attestation document/],
+    ['writes base64', "process.stdout.write(document.toString('base64'));", /not an attestation document/],
+    ['writes another kind', 'process.stdout.write(\'{"a": 1}\'.padEnd(99));', /not an attestation document/],
   ])('that %s is told of', async (_, body, message) => {
     const provider = await nsmProvider({ nsmHelper: helper(body) });
     await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', message));

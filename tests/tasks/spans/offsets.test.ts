@@ -48,7 +48,7 @@ describe('a cell of spans', () => {
     [span(-1, 3), /outside/],
     [span(3, 3), /does not end behind its start/],
     [span(3, 4), /holds no word/],
-    [{ ...span(0, 3), text: 'Meier' }, /quotes other words/],
+    [{ ...span(0, 3), text: 'Meier' }, /quotes words that are not/],
     [{ start: 0, end: 3 }, /no JSON list/],
     [span(0.5, 3), /no JSON list/],
     ['flu', /no JSON list/],

@@ -80,7 +80,9 @@ export function checkedSpans(cell: string, text: string): Checked {
       return { wrong: `${named} lies outside the text, which has ${Array.from(text).length} characters.` };
     if (span.end <= span.start) return { wrong: `${named} does not end behind its start.` };
     if (!isQuoted(span))
-      return { wrong: `${named} quotes other words than stand there. Was the text changed after it was annotated?` };
+      return {
+        wrong: `${named} quotes words that are not at that place. Was the text changed after it was annotated?`,
+      };
     const own = fits(span) ? [span] : words.filter((word) => overlap(word, span));
     const [start, end] = [own[0]?.start, own.at(-1)?.end];
     if (start === undefined || end === undefined) return { wrong: `${named} holds no word.` };

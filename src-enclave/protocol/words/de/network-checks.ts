@@ -203,16 +203,16 @@ export const networkChecks = {
   isolation: {
     title: 'Abschottung',
     why: 'Ein Prozess mit Patientendaten soll weder das Netz noch fremde Dateien erreichen.',
-    proved: { confined: 'Erprobt: Das Betriebssystem verweigert ihm Verbindungen und fremde Dateien.' },
+    proved: { confined: 'Getestet: Das Betriebssystem verweigert ihm Verbindungen und fremde Dateien.' },
     caution: {
       'network-only':
-        'Erprobt: Verbindungen werden verweigert, fremde Dateien nicht. Dieser Kernel hat kein Landlock oder nur dessen erste Version.',
+        'Getestet: Verbindungen werden verweigert, fremde Dateien nicht. Dieser Kernel hat kein Landlock oder nur dessen erste Version.',
       'unconfined-off': 'Abgeschaltet: Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
       'unconfined-system':
         'Auf diesem System kann sich der Prozess nicht selbst abschotten. Er hat eine Gegenstelle auf diesem Computer erreicht.',
       'unconfined-library':
         'Die Bibliothek koffi lässt sich nicht laden. Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
-      'unconfined-kernel': 'Erprobt: Der Prozess kann sich weiterhin verbinden.',
+      'unconfined-kernel': 'Getestet: Der Prozess kann sich weiterhin verbinden.',
     },
     failed: {
       required:

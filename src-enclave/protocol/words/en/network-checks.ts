@@ -190,14 +190,14 @@ export const networkChecks = {
   isolation: {
     title: 'Confinement',
     why: 'A process that holds records should be able to reach neither the network nor other files.',
-    proved: { confined: 'Tried: the operating system refuses it a connection, and files that are not its own.' },
+    proved: { confined: 'Tested: the operating system refuses it a connection, and files that are not its own.' },
     caution: {
       'network-only':
-        'Tried: a connection is refused, other files are not. This kernel has no Landlock, or its first version.',
+        'Tested: a connection is refused, other files are not. This kernel has no Landlock, or its first version.',
       'unconfined-off': 'Switched off: the process can connect, and open what you can open.',
       'unconfined-system': 'On this system the process cannot confine itself. It reached a listener on this computer.',
       'unconfined-library': 'The library koffi does not load, so the process can connect, and open what you can open.',
-      'unconfined-kernel': 'Tried: the process can still connect.',
+      'unconfined-kernel': 'Tested: the process can still connect.',
     },
     failed: {
       required: 'This computer is set to train only when confined, and that did not work. Nothing is trained.',

@@ -3,6 +3,6 @@
 export const software = {
   own: 'Cloister {{version}} ({{digest}}): the release on this computer.',
   other: 'Cloister {{version}} ({{digest}}): not the release on this computer.',
-  unnamed: 'Software of which the policy names no release. Ask the study office what it is.',
+  unnamed: 'Software for which the policy names no release. Ask the study office what it is.',
   simulated: 'Any: a simulated server proves nothing.',
 } as const;
