@@ -22,7 +22,18 @@ const common = {
 };
 const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int().min(1024).max(65_535).optional() });
 
-const joinFlags = ['approve', 'officeKey', 'server', 'dataset', 'study', 'map', 'epsilon', 'delta', 'threads'] as const;
+const joinFlags = [
+  'approve',
+  'approveSoftware',
+  'officeKey',
+  'server',
+  'dataset',
+  'study',
+  'map',
+  'epsilon',
+  'delta',
+  'threads',
+] as const;
 const hospitalSchema = z.strictObject({
   ...common,
   join: file,

@@ -60,7 +60,7 @@ export const trust: Texts<typeof english> = {
       isSandboxed: {
         title: 'Dateien vom Betriebssystem gesperrt',
         holds: 'Getestet: Das Betriebssystem verweigert ihm fremde Dateien. Was Sie auswählen, wird ihm übergeben.',
-        not: 'Der Prozess darf öffnen, was der Benutzer öffnen darf.',
+        not: 'Es ist nicht gezeigt, dass das Betriebssystem ihm fremde Dateien verweigert.',
       },
       isNetworkBlockedByOs: {
         title: 'Netz vom Betriebssystem gesperrt',

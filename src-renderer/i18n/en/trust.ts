@@ -53,7 +53,7 @@ export const trust = defineTexts({
       isSandboxed: {
         title: 'Files closed by the operating system',
         holds: 'Tested: the operating system refuses it files that are not its own. What you choose is handed to it.',
-        not: 'The process may open what the user may open.',
+        not: 'It was not shown that the operating system refuses it other files.',
       },
       isNetworkBlockedByOs: {
         title: 'Network closed by the operating system',
