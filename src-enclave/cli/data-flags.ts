@@ -22,6 +22,8 @@ export const importFlags: readonly FlagGroup[] = [
     'Answers:',
     ['--answers <file>', 'answers to all steps as JSON; - reads standard input'],
     ['--print-answers', 'print what Cloister would answer, and stop'],
+    ['--labels <a,b>', 'no column has the answer: these labels are given in the app'],
+    ['--model-labelled', 'a model gave the answers: the card and every run say so'],
     ['--resume <id>', 'go on with an import that was left'],
     ['--list', 'list the imports that were left'],
     ['--cancel <id>', 'remove an import that was left'],

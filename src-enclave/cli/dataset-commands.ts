@@ -1,7 +1,7 @@
 // cloister dataset: what is registered on this computer. Counts and decisions; rows are never printed.
 
 import { assertNever } from '../base/expect.ts';
-import { duoTerms, type DatasetView } from '../protocol/datasets/dataset.ts';
+import { coversVersion, duoTerms, type DatasetView } from '../protocol/datasets/dataset.ts';
 import { rowsOf } from '../registry/card-facts.ts';
 import { permissionFor } from '../registry/permission.ts';
 import { datasetView } from '../registry/dataset-view.ts';
@@ -30,7 +30,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
       }
       case 'show': {
         const view = await datasetView(name, data);
-        const consents = records.consentsOf(name).filter((consent) => consent.version === view.card.version);
+        const consents = records.consentsOf(name).filter((consent) => coversVersion(consent, view.card));
         const permissions = consents.map((consent) => ({
           study: consent.study,
           consent: consent.id,
@@ -89,6 +89,7 @@ function describeLine({ card, state, withdrawn, rowsLeft, misread }: DatasetView
     `${card.columns.filter(({ use }) => use !== 'leave-out').length} of ${card.columns.length} columns`,
     ...(withdrawn > 0 ? [`${formatCount(withdrawn)} withdrawn`] : []),
     ...(state === 'ready' ? [] : [state]),
+    ...(card.toLabel ? ['to be labelled'] : card.isModelLabelled ? ['model-labelled'] : []),
     ...(misread.length === 0 ? [] : [`may be misread: cloister dataset show ${card.dataset}`]),
   ];
   return parts.join('  ');
@@ -100,6 +101,7 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
     `${card.title} (${card.dataset}, version ${card.version}, ${state})`,
     `Rows        train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)}; ${formatBytes(card.contentBytes)}`,
     `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} ${rows === null ? 'fewer than 10 or not told' : formatCount(rows)}`).join(', ')}` : ''}`,
+    ...describeLabelling(card),
     `People      ${card.statistics.people === null ? 'not told' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} of them taken out`,
     `Source      ${card.source.fileName}, ${formatCount(card.source.rows)} rows, ${formatCount(card.source.rowErrors)} not readable`,
     `Columns     ${card.columns
@@ -115,6 +117,15 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       ({ run, kind, study, firstRound, lastRound }) =>
         `Used in     ${run} (${kind}, ${study}), rounds ${firstRound ?? 'none yet'} to ${lastRound ?? 'none yet'}`,
     ),
+  ];
+}
+
+function describeLabelling({ toLabel, labelled, isModelLabelled }: DatasetView['card']): readonly string[] {
+  if (toLabel !== undefined) return [`Labels      none yet; to be given in the app: ${toLabel.labels.join(', ')}`];
+  if (labelled === undefined) return isModelLabelled ? ['Labels      model-labelled'] : [];
+  const by = labelled.by.map(({ name, rows }) => `${name} ${formatCount(rows)}`).join(', ');
+  return [
+    `Labels      by ${by}; ${formatCount(labelled.proposed)} rows proposed, ${formatCount(labelled.without)} of version ${labelled.of} without a label`,
   ];
 }
 

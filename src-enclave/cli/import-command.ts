@@ -2,16 +2,19 @@
 // was answered.
 
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { typedText } from '../data/readers/typed-text.ts';
 import {
   hasHiddenRows,
+  importAnswerSchemas,
   importAnswersSchema,
   importStepIds,
   type ImportAnswers,
 } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
+import { labellingSplit, typedLabels } from '../protocol/datasets/labelling.ts';
 import type { TryTraining } from '../registry/training-sample.ts';
 import type { Detectors } from '../runs/word-detectors.ts';
 import { rowsOf } from '../registry/card-facts.ts';
@@ -62,10 +65,11 @@ export async function runImport(
       print({ cancelled }, `Removed ${cancelled}. Nothing of it was registered.`);
       return exitCodes.ok;
     }
-    const begun =
+    const found =
       resumed === null
         ? await data.imports.begin(resolve(source ?? ''), answers?.source ?? {}, { signal: watch.signal })
         : await data.imports.view(resumed);
+    const begun = { ...found, suggestions: withFlags(found.suggestions, given) };
     if (given['printAnswers'] === true) {
       if (resumed === null) await data.imports.cancel(begun.id);
       const hidden = hasHiddenRows(begun.facts) ? { source: { hiddenRows: 'leave-out', ...begun.answers.source } } : {};
@@ -77,6 +81,7 @@ export async function runImport(
     }
     const session: ImportSession = {
       data,
+      flagged: (asFound) => withFlags(asFound, given),
       say: (lines) => {
         if (!isJson) for (const line of lines) presenter.note(line);
       },
@@ -97,19 +102,21 @@ export async function runImport(
     const ready =
       answers === null
         ? await onTerminal(begun, session, asking)
-        : await fromFile(begun, answers, session, resumed === null);
+        : await fromFile(begun, withFlags(answers, given), session, resumed === null);
     if (ready === null) return openExit(await data.imports.view(begun.id), answers !== null, asked);
     const card = await data.imports.sign(ready.id, session);
     const consents = data.records.consentsOf(card.dataset).filter(({ version }) => version === card.version);
     print({ card, consents: consents.map(({ id }) => id) }, [
-      `Signed. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 ? 'registered' : 'ready'}: ${formatCount(rowsOf(card))} rows as ${card.dataset}.`,
+      `Signed. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 || card.toLabel ? 'registered' : 'ready'}: ${formatCount(rowsOf(card))} rows as ${card.dataset}.`,
       card.identifiers.summary,
-      ...(consents.length === 0
-        ? ['It cannot be used before a consent is added: cloister consent add --from FILE.']
-        : consents.map(
-            ({ id, study }) =>
-              `Consent ${id} is recorded. Train on it: cloister train --dataset ${card.dataset} --study ${study}`,
-          )),
+      ...(card.toLabel !== undefined
+        ? [`Its rows have no labels yet. Label them in the app, under Data.`]
+        : consents.length === 0
+          ? ['It cannot be used before a consent is added: cloister consent add --from FILE.']
+          : consents.map(
+              ({ id, study }) =>
+                `Consent ${id} is recorded. Train on it: cloister train --dataset ${card.dataset} --study ${study}`,
+            )),
     ]);
     return exitCodes.ok;
   } finally {
@@ -117,6 +124,21 @@ export async function runImport(
     presenter.close();
     data.close();
   }
+}
+
+/** With what --labels and --model-labelled say of the columns. */
+function withFlags(answers: ImportAnswers, given: GivenFlags): ImportAnswers {
+  const [{ fields, split }, labels] = [answers, optionalText(given, 'labels')];
+  if (fields === undefined) return answers;
+  if (labels === null)
+    return given['modelLabelled'] === true ? { ...answers, fields: { ...fields, isModelLabelled: true } } : answers;
+  const columns = Object.fromEntries(Object.entries(fields.columns).filter(([, use]) => use !== 'answer'));
+  const isUsual = isDeepStrictEqual(split?.split, importAnswerSchemas.split.parse({}).split);
+  return {
+    ...answers,
+    fields: { columns, toLabel: { question: '', proposes: true, ...fields.toLabel, labels: typedLabels(labels) } },
+    ...(split && isUsual && { split: { ...split, split: labellingSplit } }),
+  };
 }
 
 /** Loads the engines: only where a model is chosen. */

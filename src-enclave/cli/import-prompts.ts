@@ -5,9 +5,10 @@ import { resolve } from 'node:path';
 import { duoTerms } from '../protocol/datasets/dataset.ts';
 import { importAnswerSchemas, importSteps, type ImportStepId } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
+import { asideShare, typedLabels } from '../protocol/datasets/labelling.ts';
 import { lawfulBases } from '../protocol/datasets/records.ts';
 import { Failure } from '../base/failure.ts';
-import { hasLabelSets, hasPair, hasTarget, specOf } from '../protocol/tasks/index.ts';
+import { hasLabelSets, hasPair, hasTarget, specOf, supports } from '../protocol/tasks/index.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
 import { describeProblem, describeReading, describeSplit, describeTraining } from './import-words.ts';
@@ -47,7 +48,9 @@ export async function answerOnTerminal(
       view = await askSpelling(view, session, prompter);
     }
     if (before.facts.split === null) session.say(describeSplit(view));
-    if (view.facts.split !== null && view.facts.training === null) view = await withEstimate(view, session);
+    const isToLabel = view.answers.fields?.toLabel !== undefined;
+    if (view.facts.split !== null && view.facts.training === null && !isToLabel)
+      view = await withEstimate(view, session);
   }
   for (const problem of view.problems) session.say([`note: ${describeProblem(problem)}`]);
   return view;
@@ -103,7 +106,7 @@ async function asked(
     case 'task':
       return await askTask(view, prompter);
     case 'fields':
-      return await askFields(view, prompter);
+      return await askFields({ ...view, suggestions: session.flagged(view.suggestions) }, prompter);
     case 'minimise':
       return await askMinimise(view, prompter);
     case 'identifiers':
@@ -138,16 +141,16 @@ const nobody = '';
 
 async function askFields({ answers, suggestions, facts }: ImportView, prompter: Prompter): Promise<unknown> {
   const task = answers.task?.task ?? 'classification';
-  const given = (answers.fields ?? suggestions.fields)?.columns ?? {};
+  const { columns: given = {}, toLabel: named, isModelLabelled } = answers.fields ?? suggestions.fields ?? {};
   const columns = (facts.source?.columns ?? []).map(({ name }) => name);
   const chosen: Record<string, string> = {};
-  const ask = async (use: string, message: string, isNeeded: boolean): Promise<boolean> => {
+  const ask = async (use: string, message: string, isNeeded: boolean, none = 'none'): Promise<boolean> => {
     const free = columns.filter((name) => chosen[name] === undefined);
     const choices = free.map((name) => ({ name, value: name }));
     const before = free.find((name) => given[name] === use);
     const answer = await prompter.select(
       message,
-      isNeeded ? choices : [{ name: 'none', value: nobody }, ...choices],
+      isNeeded ? choices : [{ name: none, value: nobody }, ...choices],
       before ?? (isNeeded ? undefined : nobody),
     );
     if (answer !== nobody) chosen[answer] = use;
@@ -156,13 +159,24 @@ async function askFields({ answers, suggestions, facts }: ImportView, prompter: 
   await ask('text', 'Text to learn from', true);
   if (hasPair(task)) await ask('pair', 'Second text', true);
   const labelTable = hasLabelSets(task) ? await askLabelTable(columns, prompter) : undefined;
-  if (hasTarget(task) && labelTable === undefined) await ask('answer', 'Answer to predict', true);
-  let hasMore = hasLabelSets(task) && labelTable === undefined;
+  const hasColumn = hasTarget(task) && labelTable === undefined;
+  const isToLabel =
+    hasColumn &&
+    !(await ask('answer', 'Answer to predict', !supports(task, 'labelling'), 'none: label them in the app'));
+  const toLabel = isToLabel && {
+    labels: typedLabels(await prompter.input('Labels to choose from', named?.labels.join('; ') ?? 'yes, no')),
+  };
+  let hasMore = hasLabelSets(task) && hasColumn && !isToLabel;
   while (hasMore) hasMore = await ask('answer', 'Another column of labels', false);
   await ask('person', 'Key of the person (kept as a keyed hash; for the split and for withdrawal)', false);
   await ask('date', 'Date (only the year is kept)', false);
   await ask('group', 'Group for a fairness report', false);
-  return { columns: chosen, ...(labelTable && { labelTable }) };
+  return {
+    columns: chosen,
+    ...(labelTable && { labelTable }),
+    ...(toLabel && { toLabel }),
+    ...(isModelLabelled === true && { isModelLabelled }),
+  };
 }
 
 async function askLabelTable(columns: readonly string[], prompter: Prompter) {
@@ -291,7 +305,8 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
     const isMended = await prompter.confirm('Put rows that say nearly the same on one side?', true);
     return { ...given, duplicates: isMended ? 'one-side' : 'refuse' };
   }
-  const text = await prompter.input('Train, validation and test, as 80/10/10', '80/10/10', (answer) =>
+  const usual = view.answers.fields?.toLabel ? `${100 - 100 * asideShare}/0/${100 * asideShare}` : '80/10/10';
+  const text = await prompter.input('Train, validation and test, as 80/10/10', usual, (answer) =>
     /^\d+\/\d+\/\d+$/.test(answer.trim()) ? null : 'Three whole numbers, as 80/10/10.',
   );
   const [train = 0, validation = 0, test = 0] = text.split('/').map(Number);

@@ -1,5 +1,6 @@
 // What the steps of an import on the terminal work with.
 
+import type { ImportAnswers } from '../protocol/datasets/import-steps.ts';
 import type { ImportProgress } from '../protocol/datasets/import-view.ts';
 import type { HospitalData } from '../registry/hospital-data.ts';
 import type { TryTraining } from '../registry/training-sample.ts';
@@ -7,6 +8,8 @@ import type { Detectors } from '../runs/word-detectors.ts';
 
 export type ImportSession = {
   readonly data: HospitalData;
+  /** Answers with what flags say. */
+  readonly flagged: (answers: ImportAnswers) => ImportAnswers;
   readonly say: (lines: readonly string[]) => void;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: ImportProgress) => void;

@@ -8,6 +8,7 @@ import { wordsFor } from '../protocol/words/sentence.ts';
 
 /** What a terminal adds: how it is put right without the app's screens. */
 const hints: Partial<Record<ImportProblem['code'], string>> = {
+  'no-answer': 'Where there is none, name labels to give in the app: --labels yes,no.',
   'too-many-answers': 'That is the task generation.',
   'answer-lists': 'That is the task multi-label.',
   'answers-alike': 'With "ignoreCase": true under minimise they are one.',

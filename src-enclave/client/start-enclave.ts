@@ -24,6 +24,7 @@ import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import { embeddedModels } from '../runs/run-model.ts';
 import { lengthMeter } from '../runs/plan/text-lengths.ts';
 import { train } from '../runs/train.ts';
+import { openTextReader } from '../runs/labelling/text-reader.ts';
 import { trainingProbe } from '../runs/compute/probe-training.ts';
 import { wordDetectors } from '../runs/word-detectors.ts';
 import { describeCrossing } from './crossing-failures.ts';
@@ -128,6 +129,7 @@ async function openEnclave(
     tryTraining: trainingProbe({ cores: surroundings.cores, storeRoot: folders.models }),
     measureLengths,
     detectors: wordDetectors({ dataRoot, cores: surroundings.cores, storeRoot: folders.models }),
+    openReader: async () => await openTextReader({ cores: surroundings.cores, storeRoot: folders.models }),
     // It has done its work; where it is worked on again, its time will come.
     onTrialImported: (run) => void runs.remove(run).catch(() => undefined),
   });
@@ -139,7 +141,7 @@ async function openEnclave(
     surroundings,
     runs: () => runs,
     studyAdapter: async (id) => await studies.adapter(id),
-    openDataset: hospital.open,
+    openDataset: hospital.openForRun,
     studyRows: async (id) => await studyTestRows(dataRoot, id, hospital.open),
     log: openAuditLog(folders.ledger, () => Date.now()),
     emit,
@@ -154,7 +156,7 @@ async function openEnclave(
       const events =
         'hospitals' in options
           ? simulate(options, signal, pausePoint, hospital.open, shielding.openEngine, onSign)
-          : train(options, signal, hospital.open, shielding.openEngine, undefined, { pausePoint, onSign });
+          : train(options, signal, hospital.openForRun, shielding.openEngine, undefined, { pausePoint, onSign });
       if (choice.dataset !== null) return events;
       return noted(events, { id: basename(folder), isResumed: canContinue(folder), signal }, note);
     },
@@ -183,6 +185,7 @@ async function openEnclave(
     runFolder: (id) => files.folder(id),
     measureLengths,
     beginImport: hospital.beginImport,
+    openDataset: hospital.openForRun,
   });
   const removeEnded = async (): Promise<void> => await removeEndedTrials(runs, Date.now());
   void removeEnded();

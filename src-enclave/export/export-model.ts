@@ -131,6 +131,6 @@ function expectNoTrial(run: string): void {
   if (existsSync(file) && trialSchema.safeParse(jsonOrNull(readFileSync(file, 'utf8'))).success)
     throw new Failure(
       'not-permitted',
-      'A trial stays on this computer. Import its file in full, and train on the dataset: that adapter can be taken along.',
+      'A trial stays on this computer. Train on a registered dataset, with the permission of a study: that adapter can be taken along.',
     );
 }

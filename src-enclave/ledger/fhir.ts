@@ -49,6 +49,8 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'session.closed': ['login', 'E'],
   'dataset.imported': ['import', 'C'],
   'dataset.signed': ['activity', 'U'],
+  'labelling.begun': ['activity', 'R'],
+  'dataset.labelled': ['activity', 'C'],
   'dataset.removed': ['activity', 'D'],
   'data.restored': ['import', 'C'],
   'rows.shown': ['activity', 'R'],

@@ -8,6 +8,7 @@ import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
 import type { Learning } from '../protocol/dp/dp-plan.ts';
 import type { Permission, Retraining } from '../protocol/datasets/records.ts';
+import { trialStudy } from '../protocol/results/trial.ts';
 import { sealGrant } from '../storage/key-grant.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { permissionFor, requirePermission } from './permission.ts';
@@ -88,8 +89,9 @@ const budgetLookMs = 10_000;
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 
-export function datasetAccess(data: Registry, nowMs: () => number): OpenDatasets {
-  return async (request) => await openDataset(request, data, nowMs);
+/** @param allowsTrials For the app's own runs: a trial names `trialStudy`, which no record is needed for. */
+export function datasetAccess(data: Registry, nowMs: () => number, allowsTrials = false): OpenDatasets {
+  return async (request) => await openDataset(request, data, nowMs, allowsTrials && request.study === trialStudy);
 }
 
 /** The version that a name stands for. @throws Failure dataset-missing. */
@@ -98,12 +100,17 @@ export function findDataset({ datasets }: Pick<Registry, 'datasets'>, name: stri
   return datasets.version(dataset, version === undefined ? null : Number(version)).card;
 }
 
-async function openDataset(request: AccessRequest, data: Registry, nowMs: () => number): Promise<OpenDataset> {
+async function openDataset(
+  request: AccessRequest,
+  data: Registry,
+  nowMs: () => number,
+  isTrial: boolean,
+): Promise<OpenDataset> {
   const { dataset: asked, study, kind, termsHash } = request;
   const { vault, datasets, log } = data;
   const card = findDataset(data, asked);
   const { dataset, version } = card;
-  const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash });
+  const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash, isTrial });
   const ask = () => requirePermission(question(), data);
   const audit = (action: AuditEvent['action'], outcome: AuditEvent['outcome'], run: string): AuditEvent => ({
     action,

@@ -1,16 +1,11 @@
 // The registered datasets: cards in the vault's database, rows in its content store. A version is written once; what was done
 // with it (uses, removal) stands beside it. Loading checks every byte against the version's hash.
 
-import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import { parseJsonBytes } from '../base/json.ts';
-import { linesOf } from '../data/import/staging.ts';
-import { maskingOfReport } from '../protocol/datasets/masking.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import {
   datasetCardSchema,
-  datasetRowSchema,
   datasetStateSchema,
   datasetUseSchema,
   type DatasetCard,
@@ -20,11 +15,10 @@ import {
 } from '../protocol/datasets/dataset.ts';
 import { retrainingSchema, type Retraining } from '../protocol/datasets/records.ts';
 import { countedAs } from '../storage/person-key.ts';
-import { readSealedWithFileKey } from '../storage/sealed-stream.ts';
 import type { Vault } from '../storage/vault.ts';
 import { specOf } from '../protocol/tasks/index.ts';
-import { misreadWarning } from './misreadings.ts';
 import { rowsOf } from './card-facts.ts';
+import { isAmong, rowsOfContent, taskDatasetOf, type LeftOut } from './stored-rows.ts';
 
 const versionRow = z.object({ state: datasetStateSchema, card: z.string() });
 const yesOrNo = z.number().transform((answer) => answer === 1);
@@ -40,9 +34,6 @@ const registered = ({ state, card }: z.infer<typeof versionRow>): RegisteredVers
 /** Rows that are read to take some of them. */
 const mostLookedAt = 5000;
 
-/** People whose rows are left out, by their hashes. */
-type LeftOut = { readonly has: (person: string) => boolean };
-
 /** The people of a version, each as `countedAs` has the hash. */
 export type People = {
   /** How many rows of each are in loads. */
@@ -50,9 +41,6 @@ export type People = {
   /** The hash of a key as a cell shows it, by the key as the cell stores it. */
   readonly byStored: ReadonlyMap<number, string>;
 };
-
-const isAmong = ({ person, stored }: DatasetRow, people: LeftOut): boolean =>
-  person !== null && (people.has(person) || (stored !== undefined && people.has(stored)));
 
 type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
   /** Of the run's files. */
@@ -178,11 +166,33 @@ export class DatasetRegistry {
 
   /** What a process of its own needs to read one version, and nothing else of the store. */
   async grantOf(
-    { dataset, version, source, title, task, labels, contentSha256, identifiers }: DatasetCard,
+    {
+      dataset,
+      version,
+      source,
+      title,
+      task,
+      labels,
+      contentSha256,
+      identifiers,
+      labelled,
+      isModelLabelled,
+    }: DatasetCard,
     leftOut: ReadonlySet<string>,
   ): Promise<DatasetGrant> {
     const { path, fileKey } = await this.#vault.content.grantOf(contentSha256);
-    const card = { dataset, version, source, title, task, labels, contentSha256, identifiers };
+    const card = {
+      dataset,
+      version,
+      source,
+      title,
+      task,
+      labels,
+      contentSha256,
+      identifiers,
+      labelled,
+      isModelLabelled,
+    };
     return { path, fileKey: Buffer.from(fileKey).toString('base64'), card, leftOut: [...leftOut] };
   }
 
@@ -214,9 +224,13 @@ export class DatasetRegistry {
     yield* rowsOfContent(card, this.#vault.content.read(card.contentSha256));
   }
 
-  /** Gives up the rows of all versions; the cards stay. `eraseRemoved` erases them, at the next opening at the latest. */
+  /** Gives up the rows and labels of all versions; the cards stay. `eraseRemoved` erases them, at the next opening at the latest. */
   remove(dataset: string): void {
-    this.#vault.database.run(`update dataset_version set state = 'removed' where dataset = ?`, [dataset]);
+    const { database } = this.#vault;
+    database.transaction(() => {
+      database.run(`update dataset_version set state = 'removed' where dataset = ?`, [dataset]);
+      database.run('delete from given_label where dataset = ?', [dataset]);
+    });
   }
 
   async eraseRemoved(): Promise<void> {
@@ -318,72 +332,4 @@ export class DatasetRegistry {
     const uses = this.#vault.database.all(sql, [dataset], useRow);
     return uses.map((use) => datasetUseSchema.parse({ ...use, models: this.modelsOf(use.run) }));
   }
-}
-
-/** The rows of a version's content, each checked; all of them are only given when their hash is the card's. */
-async function* rowsOfContent(
-  card: Pick<DatasetCard, 'contentSha256'>,
-  pieces: AsyncIterable<Uint8Array>,
-): AsyncGenerator<DatasetRow, void, undefined> {
-  const hash = createHash('sha256');
-  const hashed = async function* () {
-    for await (const piece of pieces) {
-      hash.update(piece);
-      yield piece;
-    }
-  };
-  for await (const line of linesOf(hashed())) yield datasetRowSchema.parse(parseJsonBytes(line));
-  if (hash.digest('hex') !== card.contentSha256)
-    throw new Failure(
-      'dataset-damaged',
-      'The stored copy does not match its checksum. It was not used. Import it again, or restore a backup.',
-    );
-}
-
-/** The rows that a grant is for. @throws Failure as `load`. */
-export async function loadGranted({ path, fileKey, card, leftOut }: DatasetGrant): Promise<TaskDataset> {
-  const pieces = readSealedWithFileKey(path, Buffer.from(fileKey, 'base64'));
-  return await taskDatasetOf(card, rowsOfContent(card, pieces), new Set(leftOut));
-}
-
-/** @throws Failure as `load`. */
-async function taskDatasetOf(
-  card: DatasetGrant['card'],
-  rows: AsyncIterable<DatasetRow>,
-  leftOut: LeftOut,
-): Promise<TaskDataset> {
-  const { target } = specOf(card.task);
-  const numbers = new Map(card.labels.map((label, number) => [label, number]));
-  const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
-  let row = -1;
-  for await (const kept of rows) {
-    row++;
-    if (isAmong(kept, leftOut)) continue;
-    const { part, first, second, outcome, person, group } = kept;
-    examples[part].push({
-      row,
-      first,
-      second,
-      ...target.numbered(outcome, (label) => numbers.get(label) ?? unknownLabel()),
-      ...(person === null ? {} : { person }),
-      ...(group === null ? {} : { group }),
-    });
-  }
-  if (examples.train.length === 0)
-    throw new Failure('data-empty', `${card.title} has no row left to train on. Import a version with more rows.`);
-  return {
-    name: `${card.dataset} version ${card.version}`,
-    sha256: card.contentSha256,
-    task: card.task,
-    labels: card.labels,
-    examples,
-    partitions: new Map(),
-    rowsDropped: { withoutText: 0, withoutLabel: 0, outsideSplit: 0 },
-    notes: misreadWarning(card),
-    masking: maskingOfReport(card.identifiers),
-  };
-}
-
-function unknownLabel(): never {
-  throw new TypeError('a stored row has a label that its card does not name');
 }

@@ -5,6 +5,7 @@ import { identifierClasses } from '../data/identifiers/identifier-class.ts';
 import { suggestAnswers } from '../data/import/suggest.ts';
 import { currentStep, importProblems, type ImportAnswer } from '../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../protocol/datasets/import-view.ts';
+import { labellingSplit } from '../protocol/datasets/labelling.ts';
 import type { Draft } from './import-draft.ts';
 
 /** @throws Failure option-invalid: a class that is spelt wrongly would decide nothing. */
@@ -21,6 +22,7 @@ export function expectKnownClasses(answer: ImportAnswer<'identifiers'> | undefin
 export function viewOf(draft: Draft): ImportView {
   const step = currentStep(draft);
   const { id, fileName, createdAtMs, answers, facts } = draft;
+  const split = answers.fields?.toLabel && ({ split: labellingSplit, duplicates: 'refuse' } as const);
   return {
     id,
     revision: 0,
@@ -29,7 +31,7 @@ export function viewOf(draft: Draft): ImportView {
     state: step === null ? 'ready-to-sign' : 'waiting',
     step,
     answers,
-    suggestions: facts.source === null ? {} : suggestAnswers(facts.source, fileName),
+    suggestions: facts.source === null ? {} : { ...suggestAnswers(facts.source, fileName), ...(split && { split }) },
     facts,
     problems: [...importProblems(draft)],
     progress: null,

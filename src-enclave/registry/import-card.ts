@@ -73,5 +73,7 @@ export function cardOfImport(
         ? [{ name: signOff.secondName, role: 'second-steward' as const, atMs }]
         : []),
     ],
+    ...(fields?.toLabel && { toLabel: fields.toLabel }),
+    ...(fields?.isModelLabelled === true && fields.toLabel === undefined && { isModelLabelled: true }),
   };
 }

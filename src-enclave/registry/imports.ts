@@ -38,6 +38,7 @@ import { expectKnownClasses, viewOf } from './import-answers.ts';
 import { cardOfImport } from './import-card.ts';
 import { ImportDrafts, leftOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
 import type { BeginControls, ImportsOptions, WorkControls } from './import-surroundings.ts';
+import { expectLabelsKept } from './given-labels.ts';
 import { sourceFacts } from './source-facts.ts';
 import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
@@ -335,6 +336,7 @@ export class Imports {
     const { vault, records, audit, nowMs } = this.#options;
     const reading = expectDefined(draft.facts.reading, 'reading');
     const task = expectDefined(draft.answers.task, 'task');
+    expectLabelsKept(vault, this.#registry.find(task.dataset, null)?.card);
     const decisions = await this.#decisions(draft);
     const written = await writeContent({
       staged: this.#staged(draft),

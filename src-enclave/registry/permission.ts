@@ -3,6 +3,7 @@
 
 import { assertNever } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
+import { coversVersion } from '../protocol/datasets/dataset.ts';
 import { matchUse } from '../protocol/datasets/duo.ts';
 import { isForTerms, type Consent, type Permission, type PermissionRefusal } from '../protocol/datasets/records.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
@@ -17,6 +18,8 @@ type PermissionQuestion = {
   readonly atMs: number;
   /** Of a federation: only consents for these terms count. */
   readonly termsHash?: string | undefined;
+  /** Of the app, on this computer: labels that were given here can be tried before there is any record. */
+  readonly isTrial?: boolean;
 };
 
 type Registry = {
@@ -32,13 +35,14 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   if (version === null) return refuse('dataset-unknown', question.dataset);
   const unusable = unusableVersion(version);
   if (unusable !== null) return unusable;
+  if (question.isTrial === true && version.card.labelled !== undefined) return forTrial(question, records);
   const study = records.find(question.study);
   if (study?.kind !== 'study') return refuse('study-unknown', question.study);
   if (endOf(study.endsOn) <= atMs) return refuse('study-ended', study.id, endOf(study.endsOn));
   const consents = records
     .consentsOf(question.dataset)
     .filter((consent) => termsHash === undefined || isForTerms(consent, study, termsHash))
-    .filter((consent) => consent.study === study.id && consent.version === version.card.version);
+    .filter((consent) => consent.study === study.id && coversVersion(consent, version.card));
   const outcomes = consents.map((consent) => ofConsent(consent, question, { datasets, records }));
   const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
   if (permitted === undefined) return outcomes.at(-1) ?? refuse('consent-missing', study.id);
@@ -53,10 +57,19 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   return { ...permitted, untilMs, endsSoon: untilMs - atMs < soonMs };
 }
 
-function unusableVersion({ state }: RegisteredVersion): Permission | null {
+/** Unless the hospital has withdrawn every consent that it gave. */
+function forTrial({ dataset, study }: PermissionQuestion, records: Registry['records']): Permission {
+  const consents = records.consentsOf(dataset);
+  const last = consents.at(-1);
+  if (last !== undefined && consents.every(({ withdrawnAtMs }) => withdrawnAtMs !== null))
+    return refuse('consent-withdrawn', last.id, last.withdrawnAtMs);
+  return { kind: 'permitted', consent: study, approval: study, untilMs: Infinity, endsSoon: false };
+}
+
+function unusableVersion({ state, card }: RegisteredVersion): Permission | null {
   switch (state) {
     case 'ready':
-      return null;
+      return card.toLabel === undefined ? null : refuse('dataset-unlabelled', null);
     case 'removed':
       return refuse('dataset-removed', null);
     case 'damaged':
@@ -135,6 +148,8 @@ export function describeRefusal({ reason, record, untilMs }: Refused): string {
       return 'the stored copy does not match its checksum. Import it again, or restore a backup.';
     case 'dataset-unsigned':
       return 'a second steward has not signed it yet.';
+    case 'dataset-unlabelled':
+      return 'its rows have no labels yet. Label them in the app, under Data.';
     case 'study-unknown':
       return `there is no study ${record ?? ''} among the records. Add it with cloister record add.`;
     case 'study-ended':

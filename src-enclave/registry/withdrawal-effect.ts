@@ -46,7 +46,7 @@ async function effectOnWhole(request: WithdrawalRequest, { datasets }: Registry)
   const newest = meant.map((name) => datasets.version(name, null)).filter(({ state }) => state !== 'removed');
   return {
     people: null,
-    rows: newest.reduce((sum, { card }) => sum + rowsOf(card), 0),
+    rows: newest.reduce((sum, { card }) => sum + rowsOf(card) + (card.labelled?.without ?? 0), 0),
     unmatched: [],
     foundAs: [],
     withoutKeys: [],
@@ -83,7 +83,8 @@ async function effectOnPeople(
       listed.push({ dataset: name, hashes: found.hashes });
       if (found.rows > 0) versions.add(card.version);
       for (const place of found.places) people.add(place);
-      if (found.rows > 0) newestRows = found.rows;
+      // A labelled version has some of the rows of an earlier one.
+      if (found.rows > 0 && card.labelled === undefined) newestRows = found.rows;
     }
     rows += newestRows;
     meant.push({ dataset: name, hasRows: (version) => versions.has(version) });

@@ -14,8 +14,10 @@ import {
   type Retraining,
   type SignedCertificate,
 } from '../protocol/datasets/records.ts';
+import { trialStudy } from '../protocol/results/trial.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
+import { eraseWithdrawnLabels } from './given-labels.ts';
 import { datasetsWithAccount } from './privacy-account.ts';
 import type { Records } from './records.ts';
 import { voidStates } from './run-traces.ts';
@@ -82,6 +84,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
       const sql = 'insert into opt_out values (?, ?, ?, ?) on conflict do nothing';
       for (const { dataset: name, hashes } of listed)
         for (const person of hashes) vault.database.run(sql, [name ?? '', person, atMs, id]);
+      eraseWithdrawnLabels(vault);
     } else
       for (const name of datasetsOf(request, datasets)) {
         for (const consent of records.consentsOf(name)) records.withdrawConsent(consent.id, atMs);
@@ -130,8 +133,8 @@ export function runsToRetrain(
     (run) => (asked === null || run === asked) && retrained.every((done) => done.run !== run),
   );
   const found = left.flatMap((run) => {
-    const { kind, folder } = datasets.placeOf(run) ?? { kind: 'join', folder: null };
-    return kind === 'join' || folder === null ? [] : [{ run, kind, folder }];
+    const { kind, folder, study } = datasets.placeOf(run) ?? { kind: 'join', folder: null, study: null };
+    return kind === 'join' || folder === null || study === trialStudy ? [] : [{ run, kind, folder }];
   });
   if (found.length === 0)
     throw new Failure(

@@ -21,6 +21,7 @@ import { fingerprintTexts, type EncodedText } from '../training/batching/encode.
 import { openSession } from '../training/activations/activation-cache.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { maxGradientNorm, warmupFraction } from '../training/recipe.ts';
+import { isSelected } from '../protocol/datasets/dataset.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { writes, expectSupport, supports } from '../protocol/tasks/index.ts';
@@ -184,6 +185,11 @@ async function prepareWith(
     throw new Failure(
       'data-empty',
       'The split leaves no test rows, so nothing could be said about the result. Give a split with test rows, or more data.',
+    );
+  if (registered !== null && isSelected(registered.card) && 'folds' in options && options.folds !== null)
+    throw new Failure(
+      'option-invalid',
+      `Proposals chose the training rows of ${registered.card.title}, so cross-validation would not test on a random sample. Leave it out, or label all rows.`,
     );
   const ofLabels = await labelsOutsideNoise(options, chosen);
   const isAlone = 'newHead' in options;

@@ -70,4 +70,14 @@ export const migrations: readonly Migration[] = [
   update dataset_use set has_own_account = 1;
 `,
   },
+  // Labels that people give the rows of a version without answers.
+  {
+    version: 8,
+    sql: `
+  create table given_label (place integer primary key autoincrement, dataset text not null, version integer not null,
+    row integer not null, state text not null, labels text not null, labeller text not null, is_proposed integer not null,
+    person text, at_ms real not null, unique (dataset, version, row),
+    foreign key (dataset, version) references dataset_version (dataset, version));
+`,
+  },
 ];

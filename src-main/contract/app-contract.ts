@@ -21,6 +21,7 @@ import {
   auditCalls,
   datasetCalls,
   importCalls,
+  labellingCalls,
   recordCalls,
   vaultCalls,
   withdrawalCalls,
@@ -31,6 +32,7 @@ import { certificateIdSchema } from '../../src-enclave/protocol/datasets/records
 import { runIdSchema } from '../../src-enclave/protocol/results/run-record.ts';
 import { textLengthsSchema } from '../../src-enclave/protocol/datasets/text-lengths.ts';
 import {
+  labelledTrialSchema,
   startTrialSchema,
   trialReadingSchema,
   trialTextsSchema,
@@ -267,12 +269,15 @@ export const appContract = {
     choose: invoke(z.object({ kind: z.enum(['file', 'folder']) }), chosenFileSchema.nullable()),
     begin: invoke(z.object({ ticket }), importViewSchema),
   },
+  labelling: labellingCalls,
   /** First runs on a file of the person's own, without records. */
   trials: {
     look: invoke(z.object({ ticket, reading: trialReadingSchema }), trialViewSchema),
     lengths: invoke(trialTextsSchema.extend({ ticket }), textLengthsSchema),
     /** The ticket is spent when it has started. */
     start: invoke(startTrialSchema.extend({ ticket }), id),
+    /** On a version that was labelled here. */
+    onLabels: invoke(labelledTrialSchema, id),
     import: invoke(id, importViewSchema),
   },
   pads: {

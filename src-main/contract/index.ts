@@ -20,6 +20,7 @@ export * from '../../src-enclave/protocol/datasets/import-facts.ts';
 export type { ImportForms, PermissionForm } from '../../src-enclave/protocol/datasets/import-forms.ts';
 export * from '../../src-enclave/protocol/datasets/import-steps.ts';
 export * from '../../src-enclave/protocol/datasets/import-view.ts';
+export * from '../../src-enclave/protocol/datasets/labelling.ts';
 export { LabelSpelling } from '../../src-enclave/protocol/datasets/label-spelling.ts';
 export * from '../../src-enclave/protocol/datasets/samples.ts';
 export * from '../../src-enclave/protocol/datasets/text-lengths.ts';

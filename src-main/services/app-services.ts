@@ -222,6 +222,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       },
       'datasets.changed': (change) => emit('datasets.changed', change),
       'imports.changed': (view) => emit('imports.changed', view),
+      'labelling.progress': (progress) => emit('labelling.progress', progress),
       'imports.removed': (id) => emit('imports.removed', id),
       'models.job': (job) => jobs.onEnclaveJob(job),
       'models.predicting': (progress) => predictions.onProgress(progress),

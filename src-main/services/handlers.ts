@@ -312,6 +312,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       choose: ({ kind }) => picked(shell.chooseSource(kind)),
       begin: ({ ticket }) => tickets.use(ticket, ({ path, isOwned }) => enclave.imports.begin({ path, isOwned })),
     },
+    labelling: enclave.labelling,
     trials: {
       ...enclave.trials,
       look: ({ ticket, reading }) => enclave.trials.look({ path: tickets.peek(ticket).path, reading }),

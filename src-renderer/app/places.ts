@@ -16,6 +16,7 @@ export type Place =
   | { readonly kind: 'home' }
   | { readonly kind: 'data' }
   | { readonly kind: 'dataset'; readonly name: string }
+  | { readonly kind: 'labelling'; readonly dataset: string }
   /** Null id: nothing is chosen yet; null page: where it stands. */
   | { readonly kind: 'import'; readonly id: string | null; readonly page: ImportPage | null }
   /** Null: no dataset is chosen yet. */
@@ -56,6 +57,8 @@ export function parsePlace(hash: string): Place {
   switch (first) {
     case 'data':
       return second === '' ? { kind: 'data' } : { kind: 'dataset', name: second };
+    case 'labelling':
+      return second === '' ? { kind: 'data' } : { kind: 'labelling', dataset: second };
     case 'withdraw':
       return { kind: 'withdraw', dataset: second === '' ? null : second };
     case 'import':
@@ -103,6 +106,8 @@ export function formatPlace(place: Place): string {
         return ['studies', place.id, ...(place.tab === null ? [] : [place.tab])];
       case 'withdraw':
         return ['withdraw', ...(place.dataset === null ? [] : [place.dataset])];
+      case 'labelling':
+        return ['labelling', place.dataset];
       case 'dataset':
         return ['data', place.name];
       case 'import':

@@ -142,6 +142,21 @@ describe('a steward', () => {
     expect([missing.exitCode, missing.last?.['code']]).toEqual([2, 'dataset-missing']);
   });
 
+  it('imports rows without answers, to be labelled, and says what a model labelled', async () => {
+    prepareStore(file('unlabelled'));
+    const run = async (...words: readonly string[]) => await cloister(words, at, 'unlabelled');
+    const answers = questionAnswers({ permission: { when: 'later' } });
+    const importing = ['import', file('data.csv'), '--answers', write('later.json', answers)];
+    expect((await run(...importing, '--labels', 'same; other, related')).last?.['card']).toMatchObject({
+      toLabel: { labels: ['same', 'other, related'] },
+      labels: [],
+      rows: { train: 45, validation: 0, test: 15 },
+    });
+    const asked = await run('consent', 'check', '--dataset', 'questions', '--study', 'pilot');
+    expect([asked.exitCode, asked.last?.['permission']]).toMatchObject([4, { reason: 'dataset-unlabelled' }]);
+    expect((await run(...importing, '--model-labelled')).last?.['card']).toMatchObject({ isModelLabelled: true });
+  });
+
   it('exports a consent for other systems', async () => {
     const fhir = JSON.parse(await printed('record', 'export', 'questions-v1-pilot', '--fhir'));
     expect(fhir).toMatchObject({ resourceType: 'Consent', status: 'active', decision: 'permit' });

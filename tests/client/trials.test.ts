@@ -62,6 +62,7 @@ async function open(home: string, nowMs = (): number => startMs) {
     measureLengths: async () =>
       await Promise.resolve({ model: 'minilm-med', tokens: [70, 80, 90], canFitHead: true, rarerShare: null }),
     beginImport: hospital.beginImport,
+    openDataset: hospital.openForRun,
   });
   const until = async (id: string, state: string): Promise<void> =>
     await vi.waitFor(() => expect(runs.summary(id).state).toBe(state), { timeout: 20_000, interval: 5 });

@@ -11,6 +11,7 @@ import type {
   GovernanceRecord,
   Handlers,
   ImportView,
+  LabellingView,
   FirstRows,
   PreviewRows,
   PrivacyAccount,
@@ -19,6 +20,7 @@ import type {
   VaultState,
   WithdrawalEffect,
 } from '../../src-main/contract/index.ts';
+import { labellingView } from './labelling-sample.ts';
 import { trialView } from './trial-sample.ts';
 
 /** What is stored; calls that change something change this. */
@@ -36,6 +38,7 @@ export type DataState = {
   audit: AuditLine[];
   egress: StudyEgress[];
   verdict: AuditVerdict;
+  labelling: LabellingView;
 };
 
 export function emptyData(): DataState {
@@ -60,12 +63,13 @@ export function emptyData(): DataState {
     audit: [],
     egress: [],
     verdict: { kind: 'empty' },
+    labelling: labellingView,
   };
 }
 
 type DataHandlers = Pick<
   Handlers<AppContract>,
-  'vault' | 'datasets' | 'records' | 'withdrawals' | 'audit' | 'imports' | 'trials'
+  'vault' | 'datasets' | 'records' | 'withdrawals' | 'audit' | 'imports' | 'trials' | 'labelling'
 >;
 
 export function dataDouble(data: DataState, emit: (name: string, payload: unknown) => void): DataHandlers {
@@ -124,7 +128,15 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
       look: () => trialView,
       lengths: () => ({ model: 'minilm-med', tokens: [60, 90, 120, 180, 300], canFitHead: true, rarerShare: null }),
       start: () => ({ id: '2026-11-27-0928-3f2a' }),
+      onLabels: () => ({ id: '2026-11-27-0928-3f2a' }),
       import: () => found(data.imports, () => true),
+    },
+    labelling: {
+      show: () => data.labelling,
+      answer: () => data.labelling,
+      undo: () => data.labelling,
+      keep: () => ({ version: 2 }),
+      close: () => {},
     },
     imports: {
       list: () => data.imports,

@@ -1,7 +1,7 @@
 // Screens of stored data in their states: an import at each of its pages, datasets, the door, withdrawal, the audit log.
 
 import { misreadingsOf } from '../../src-enclave/registry/misreadings.ts';
-import type { FindingsPage, ImportAnswers } from '../../src-main/contract/index.ts';
+import type { DatasetCard, FindingsPage, ImportAnswers } from '../../src-main/contract/index.ts';
 import { pictureNowMs, type Scenario } from './app-double.ts';
 import {
   answered,
@@ -16,6 +16,7 @@ import {
   withData,
 } from './data-samples.ts';
 import { auditLines, certificate, consent, studyEgress } from './governance-samples.ts';
+import { labellingView } from './labelling-sample.ts';
 import { trainingScenarios } from './training-scenarios.ts';
 
 const atPage = (page: string): string => `#/import/import-0123456789ab/${page}`;
@@ -41,7 +42,47 @@ const sample = { of: '0123456789abcdef01234567', texts: reading.rows };
 
 const misread = misreadingsOf({ source: { ...datasetEntry().card.source, kind: 'workbook' } });
 
+const { toLabel, progress, shown } = labellingView;
+const labelled = {
+  of: 1,
+  sha256: '0'.repeat(64),
+  by: [{ name: 'M. Okafor', rows: 212 }],
+  proposed: 149,
+  skipped: 3,
+  without: 88,
+};
+const withCard = (more: Partial<DatasetCard>) => [datasetEntry({ card: { ...datasetEntry().card, ...more } })];
+
 export const dataScenarios: readonly Scenario[] = [
+  {
+    name: 'labelling',
+    place: '#/labelling/discharge-letters-2021-24',
+    state: () => withData({ registered: withCard({ toLabel }) }),
+  },
+  {
+    name: 'labelling-several',
+    place: '#/labelling/discharge-letters-2021-24',
+    state: () =>
+      withData({
+        registered: withCard({ labelled, task: 'multi-label' }),
+        labelling: {
+          ...labellingView,
+          toLabel: { ...toLabel, question: '', labels: ['delirium', 'fall', 'pressure ulcer', 'pneumonia'] },
+          progress: { ...progress, given: 3, skipped: 0, byLabel: [1, 0, 0, 2], isEnough: false, gain: null },
+          shown: shown && { ...shown, labels: [0, 3] },
+        },
+      }),
+  },
+  {
+    name: 'dataset-labelled',
+    place: '#/data/discharge-letters-2021-24',
+    state: () => withData({ registered: withCard({ labelled }).map((entry) => ({ ...entry, hasNewLabels: true })) }),
+  },
+  {
+    name: 'import-to-label',
+    place: atPage('fields'),
+    state: () => withData({ imports: [importView({ fields: { columns: { letter_text: 'text' }, toLabel } }, {})] }),
+  },
   { name: 'data-registered', place: '#/data', state: () => withData({ registered: [datasetEntry(), expired()] }) },
   {
     name: 'data-locked',

@@ -8,6 +8,8 @@ import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts
 import type { ImportAnswer, ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import type { Approval, StudyEntry } from '../../src-enclave/protocol/datasets/records.ts';
 import { openHospitalData, type HospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
+import type { TextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
 import type { TryTraining } from '../../src-enclave/registry/training-sample.ts';
 import type { MeasureLengths } from '../../src-enclave/runs/plan/text-lengths.ts';
 import type { Detectors } from '../../src-enclave/runs/word-detectors.ts';
@@ -150,13 +152,24 @@ export const trialInTest: TryTraining = async ({ examples }) =>
     adapterBytes: 1_100_000,
   });
 
+/** Its vectors tell nothing: the words do. */
+const readerInTest: TextReader = {
+  width: 2,
+  read: async (texts) =>
+    await Promise.resolve(
+      texts.map(({ first }) => ({ vectors: Float32Array.of(1, first.length % 2), words: wordsOf(first, '') })),
+    ),
+  dispose: async () => undefined,
+};
+
 /** What an import asks of models: texts of all lengths, and none that labels words. */
 export const modelsInTest = {
   tryTraining: trialInTest,
   measureLengths: async (_texts, model) =>
     await Promise.resolve({ model, tokens: [40, 60, 80, 100, 200, 300], canFitHead: true, rarerShare: null }),
+  openReader: async () => await Promise.resolve(readerInTest),
   detectors: {
     list: async () => await Promise.resolve([]),
     open: async () => await Promise.reject(new TypeError('there is none')),
   },
-} satisfies { tryTraining: TryTraining; measureLengths: MeasureLengths; detectors: Detectors };
+} satisfies { tryTraining: TryTraining; measureLengths: MeasureLengths; detectors: Detectors; openReader: unknown };

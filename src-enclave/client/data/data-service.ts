@@ -11,6 +11,9 @@ import type { GovernanceRecord, SignedCertificate } from '../../protocol/dataset
 import type { ImportAnswers } from '../../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../../protocol/datasets/import-view.ts';
 import { addRecord } from '../../registry/add-record.ts';
+import { coversVersion } from '../../protocol/datasets/dataset.ts';
+import { hasNewLabels } from '../../registry/given-labels.ts';
+import type { TextReader } from '../../runs/labelling/text-reader.ts';
 import { rowsOf } from '../../registry/card-facts.ts';
 import { datasetAccess, findDataset, type OpenDataset, type OpenDatasets } from '../../registry/dataset-access.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
@@ -29,6 +32,7 @@ import { auditVerdict, exportAudit, newestEntries } from './audit-reader.ts';
 import { DataVault } from './data-vault.ts';
 import { egressHandlers } from './study-egress.ts';
 import { ImportWork } from './import-work.ts';
+import { createLabelling } from './labelling.ts';
 import { measuredRecall } from './measured-recall.ts';
 import { saveRecoverySheet } from './recovery-sheet.ts';
 import { withdrawalHandlers } from './withdrawals.ts';
@@ -43,6 +47,7 @@ type DataServiceOptions = {
   readonly tryTraining: TryTraining;
   readonly measureLengths: MeasureLengths;
   readonly detectors: Detectors;
+  readonly openReader: () => Promise<TextReader>;
   readonly onTrialImported: (run: string) => void;
 };
 
@@ -52,10 +57,12 @@ const mostMeasured = 300;
 export type DataService = {
   readonly handlers: Pick<
     Handlers<EnclaveContract>,
-    'vault' | 'datasets' | 'records' | 'withdrawals' | 'audit' | 'imports'
+    'vault' | 'datasets' | 'records' | 'withdrawals' | 'audit' | 'imports' | 'labelling'
   >;
   /** Opens registered datasets for runs. @throws Failure vault-locked, not-permitted, dataset-missing. */
   readonly open: OpenDatasets;
+  /** The same for runs that were begun: those may be trials. */
+  readonly openForRun: OpenDatasets;
   /** What a dataset is for. @throws Failure vault-locked, dataset-missing. */
   readonly taskOf: (dataset: string) => Task;
   readonly vault: DataVault;
@@ -85,8 +92,22 @@ export function createDataService(options: DataServiceOptions): DataService {
     nowMs,
     paths,
   });
+  const labelling = createLabelling({
+    vault,
+    openReader: options.openReader,
+    nowMs,
+    onProgress: (progress) => emit('labelling.progress', progress),
+    onChanged: changed,
+  });
+  const opening =
+    (allowsTrials: boolean): OpenDatasets =>
+    async (request) => {
+      // Behind a keystore it opens by itself, whoever asks first.
+      await vault.state();
+      return noticed(await datasetAccess(vault.expectOpen(), nowMs, allowsTrials)(request), changed);
+    };
   const end = async (): Promise<void> => {
-    await work.endAll();
+    await Promise.all([work.endAll(), labelling.end()]);
     await vault.close();
   };
   const ledger = dataFolders(dataRoot).ledger;
@@ -95,11 +116,8 @@ export function createDataService(options: DataServiceOptions): DataService {
   return {
     vault,
     end,
-    open: async (request) => {
-      // Behind a keystore it opens by itself, whoever asks first.
-      await vault.state();
-      return noticed(await datasetAccess(vault.expectOpen(), nowMs)(request), changed);
-    },
+    open: opening(false),
+    openForRun: opening(true),
     certificates: async () => {
       const { state } = await vault.state();
       if (state === 'absent') return [];
@@ -111,6 +129,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     },
     taskOf: (dataset) => findDataset(vault.expectOpen(), dataset).task,
     handlers: {
+      labelling: labelling.handlers,
       withdrawals: withdrawalHandlers({ vault, nowMs, onChanged: changed }),
       audit: {
         ...egressHandlers(ledger, nowMs),
@@ -247,9 +266,10 @@ async function datasetEntries(data: HospitalData, atMs: number): Promise<Dataset
 async function entryOf(data: HospitalData, dataset: string, atMs: number): Promise<DatasetEntry> {
   const { datasets, records } = data;
   const view = await datasetView(dataset, data);
-  const consents = records.consentsOf(dataset).filter(({ version }) => version === view.card.version);
+  const consents = records.consentsOf(dataset).filter((consent) => coversVersion(consent, view.card));
   return {
     ...view,
+    ...(view.state === 'ready' && hasNewLabels(data.vault, view.card) && { hasNewLabels: true }),
     permissions: consents.map(({ id, study, termsHash }) => {
       const record = records.find(study);
       const permission = permissionFor({ dataset, version: null, study, atMs, termsHash }, { datasets, records });

@@ -14,11 +14,18 @@ import type { Example } from '../../data/task-data.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import { simulationChoiceSchema, trialRun } from '../../protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema, trainingChoiceSchema, trialRun } from '../../protocol/contracts/enclave-contract.ts';
 import { importAnswerSchemas, type ImportAnswer, type ImportAnswers } from '../../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../../protocol/datasets/import-view.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
-import { trialRows, type KeptTrial, type TrialChoice, type TrialReading } from '../../protocol/results/trial.ts';
+import {
+  trialRows,
+  trialStudy,
+  type KeptTrial,
+  type TrialChoice,
+  type TrialReading,
+} from '../../protocol/results/trial.ts';
+import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { sourceFacts } from '../../registry/source-facts.ts';
 import type { MeasureLengths } from '../../runs/plan/text-lengths.ts';
 import { trialSource } from '../runs/run-files.ts';
@@ -30,6 +37,7 @@ type TrialsOptions = {
   readonly runs: () => RunManager;
   readonly runFolder: (id: string) => string;
   readonly measureLengths: MeasureLengths;
+  readonly openDataset: OpenDatasets;
   /** Begins an import that is answered so far, of a file that is its own from then on, or of one that stays where it is. */
   readonly beginImport: (
     path: string,
@@ -99,10 +107,22 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       });
       return { id: await runs().start({ ...trialRun(asked), trial }, isOwned ? path : null) };
     },
+    onLabels: async (asked) => {
+      const { name: dataset, card } = await options.openDataset({ ...asked, study: trialStudy, kind: 'train' });
+      await log.append({
+        action: 'trial.allowed',
+        role: 'steward',
+        outcome: 'done',
+        object: { kind: 'dataset', id: card.dataset },
+        counts: { version: card.version },
+      });
+      const choice = trainingChoiceSchema.parse({ kind: 'train', dataset, study: trialStudy });
+      return { id: await runs().start({ ...choice, trial: { dataset } }) };
+    },
     import: async ({ id }) => {
       const { trial } = runs().expectIdle(id);
-      if (trial === undefined)
-        throw new Failure('option-invalid', 'This run is not a trial. Import its file under Data.');
+      if (trial === undefined || 'dataset' in trial)
+        throw new Failure('option-invalid', 'This run is not a trial on a file. Import its file under Data.');
       const path = trialSource(runFolder(id), trial);
       const given = { answers: answersOf(trial, await sourceFacts(path, readAs(trial.choice.reading))), trial: id };
       if (trial.path !== null) return await beginImport(path, { ...given, isOwned: false });

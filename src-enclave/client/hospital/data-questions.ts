@@ -8,7 +8,7 @@ import type { Train } from '../../federation/participant.ts';
 import type { Learning } from '../../protocol/dp/dp-plan.ts';
 import { datasetGrantSchema } from '../../protocol/datasets/dataset.ts';
 import type { FromEnclave, ToEnclave } from '../../protocol/study/hospital-events.ts';
-import { loadGranted } from '../../registry/datasets.ts';
+import { loadGranted } from '../../registry/stored-rows.ts';
 import { openGrantRequest } from '../../storage/key-grant.ts';
 
 export type DataQuestions = {

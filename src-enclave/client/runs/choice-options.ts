@@ -59,7 +59,9 @@ export function optionsOf(
   const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: named };
   const place = {
     sample: 'letters',
-    ...(trial === undefined ? {} : rowsOf(trial, folder, choice.kind === 'train' && choice.crossValidates)),
+    ...(trial === undefined || 'dataset' in trial
+      ? {}
+      : rowsOf(trial, folder, choice.kind === 'train' && choice.crossValidates)),
     out: folder,
     resume: canContinue(folder) ? folder : false,
   };

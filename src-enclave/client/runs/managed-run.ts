@@ -53,7 +53,7 @@ export function expectedOf(choice: RunChoice): ExpectedRun {
     model,
     adapter,
     rank: adapter === 'lora' ? rank : null,
-    dataset: trial?.fileName ?? dataset,
+    dataset: trial !== undefined && 'fileName' in trial ? trial.fileName : dataset,
     ...(kind === 'train'
       ? { method: 'federated', hospitals: 0, rounds: 0, isLocal: false }
       : { method: choice.method.kind, hospitals: choice.hospitals, rounds: choice.rounds, isLocal: choice.local }),
@@ -67,6 +67,7 @@ export function restingState({ finishedAtMs, failure, wanted }: StoredRun): RunS
 }
 
 export function summaryOf({ id, stored, fold }: ManagedRun, state: RunState): RunSummary {
+  const { trial } = stored.choice;
   const facts = fold?.facts ?? stored.last ?? new RunFold(expectedOf(stored.choice), stored.createdAtMs).facts;
   return {
     ...facts,
@@ -78,7 +79,7 @@ export function summaryOf({ id, stored, fold }: ManagedRun, state: RunState): Ru
     finishedAtMs: stored.finishedAtMs,
     isResumed: facts.isResumed || stored.starts > 1,
     failure: stored.failure,
-    trial: stored.choice.trial === undefined ? null : { endsAtMs: trialEndOf(stored.createdAtMs) },
+    trial: trial === undefined ? null : { endsAtMs: trialEndOf(stored.createdAtMs), ...('dataset' in trial && trial) },
   };
 }
 

@@ -85,7 +85,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
       if (choice.trial !== undefined)
         throw new Failure(
           'not-permitted',
-          'A trial stays on this computer. Import its file in full, and train on the dataset: that adapter can be taken along.',
+          'A trial stays on this computer. Train on a registered dataset, with the permission of a study: that adapter can be taken along.',
         );
       const summary = runs.summary(id);
       const own = files.folder(id);

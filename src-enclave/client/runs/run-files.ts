@@ -19,7 +19,7 @@ import {
   runSummarySchema,
   type FailureRecord,
 } from '../../protocol/results/run-record.ts';
-import { keptTrialSchema, type KeptTrial } from '../../protocol/results/trial.ts';
+import { keptTrialSchema, labelledTrialSchema, type KeptTrial } from '../../protocol/results/trial.ts';
 import { readEvents } from '../../report/read-events.ts';
 import { appFiles } from '../../runs/folder/run-folder.ts';
 
@@ -34,8 +34,8 @@ const runFactsSchema = runSummarySchema.omit({
 });
 export type RunFacts = z.infer<typeof runFactsSchema>;
 
-/** What no screen can claim: a file of its own. */
-const ofTrial = { trial: keptTrialSchema.exactOptional() };
+/** What no screen can claim: a file of its own, or a dataset without records. */
+const ofTrial = { trial: z.union([keptTrialSchema, labelledTrialSchema]).exactOptional() };
 const runChoiceSchema = z.union([simulationChoiceSchema.extend(ofTrial), trainingChoiceSchema.extend(ofTrial)]);
 export type RunChoice = z.infer<typeof runChoiceSchema>;
 

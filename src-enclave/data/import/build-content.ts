@@ -120,48 +120,75 @@ type WriteOptions = {
 
 /** Writes the rows into the content store. @throws Failure disk-full, cancelled, dataset-damaged. */
 export async function writeContent(options: WriteOptions): Promise<WrittenContent> {
-  const { staged, arrangement, content, decisions, task, signal } = options;
-  const lines = new SealedLines(await content.create());
-  const labels = new Map<string, number>();
-  const groups = new Map<string, number>();
-  const people = arrangement.people?.all ?? 0;
-  let years: { from: number; to: number } | null = null;
-  try {
+  const { staged, arrangement, content, decisions, task, lengths, signal } = options;
+  const writer = await ContentWriter.create(content, task);
+  return await writer.whole(async () => {
     let index = -1;
     for await (const staging of readStaging(staged.path, staged.key)) {
       throwIfCancelled(signal);
       index++;
       const part = parts[arrangement.place[index] ?? leftOut];
-      if (part === undefined) continue;
-      const row: DatasetRow = { part, ...decisions.masked(staging, task) };
-      await lines.add(canonicalJson(row));
-      for (const label of specOf(task).target.labelsIn(row.outcome)) labels.set(label, (labels.get(label) ?? 0) + 1);
-      if (row.group !== null) groups.set(row.group, (groups.get(row.group) ?? 0) + 1);
-      if (row.year !== null)
-        years =
-          years === null
-            ? { from: row.year, to: row.year }
-            : { from: Math.min(years.from, row.year), to: Math.max(years.to, row.year) };
+      if (part !== undefined) await writer.add({ part, ...decisions.masked(staging, task) });
     }
-    // By code unit: the same on every machine.
-    const names = [...labels.keys()].toSorted((a, b) => (a < b ? -1 : 1));
-    return {
-      sealed: await lines.finish(),
-      labels: names,
-      statistics: {
-        labels: suppressSmall(names.map((label) => labels.get(label) ?? 0)).map((rows, at) => ({
-          label: names[at] ?? '',
-          rows,
-        })),
-        groups: groups.size > 50 ? [] : groupCounts(groups),
-        people: people === 0 ? null : (suppressSmall([people])[0] ?? null),
-        years,
-        lengths: { ...options.lengths },
-      },
-    };
-  } catch (error) {
-    await lines.discard();
-    throw error;
+    return { people: arrangement.people?.all ?? 0, lengths };
+  });
+}
+
+/** The rows of a version on their way into the store, counted for its card. */
+export class ContentWriter {
+  readonly #lines: SealedLines;
+  readonly #task: Task;
+  readonly #labels: Map<string, number>;
+  readonly #groups = new Map<string, number>();
+  #years: DatasetStatistics['years'] = null;
+
+  private constructor(lines: SealedLines, task: Task, labels: readonly string[]) {
+    this.#lines = lines;
+    this.#task = task;
+    this.#labels = new Map(labels.map((label) => [label, 0]));
+  }
+
+  /** @param labels That the card names even where no row has them. */
+  static async create(content: ContentStore, task: Task, labels: readonly string[] = []): Promise<ContentWriter> {
+    return new ContentWriter(new SealedLines(await content.create()), task, labels);
+  }
+
+  async add(row: DatasetRow): Promise<void> {
+    const { outcome, group, year } = row;
+    await this.#lines.add(canonicalJson(row));
+    for (const label of specOf(this.#task).target.labelsIn(outcome))
+      this.#labels.set(label, (this.#labels.get(label) ?? 0) + 1);
+    if (group !== null) this.#groups.set(group, (this.#groups.get(group) ?? 0) + 1);
+    if (year === null) return;
+    this.#years = { from: Math.min(this.#years?.from ?? year, year), to: Math.max(this.#years?.to ?? year, year) };
+  }
+
+  /** All that `addAll` adds, or nothing. */
+  async whole(
+    addAll: () => Promise<{ readonly people: number; readonly lengths: DatasetStatistics['lengths'] }>,
+  ): Promise<WrittenContent> {
+    try {
+      const { people, lengths } = await addAll();
+      // By code unit: the same on every machine.
+      const names = [...this.#labels.keys()].toSorted((a, b) => (a < b ? -1 : 1));
+      return {
+        sealed: await this.#lines.finish(),
+        labels: names,
+        statistics: {
+          labels: suppressSmall(names.map((label) => this.#labels.get(label) ?? 0)).map((rows, at) => ({
+            label: names[at] ?? '',
+            rows,
+          })),
+          groups: this.#groups.size > 50 ? [] : groupCounts(this.#groups),
+          people: people === 0 ? null : (suppressSmall([people])[0] ?? null),
+          years: this.#years,
+          lengths: { ...lengths },
+        },
+      };
+    } catch (error) {
+      await this.#lines.discard();
+      throw error;
+    }
   }
 }
 

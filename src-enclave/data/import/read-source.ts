@@ -108,9 +108,11 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     onFinish: (given) => (summary = given),
   };
   const notes: DataNote[] = [];
-  const records = hasLabelSets(task.task)
-    ? readLabelSets(options.path, reading, controls, labelSourceOf(options.fields), notes)
-    : readRecords(options.path, reading, controls);
+  const isToLabel = options.fields.toLabel !== undefined;
+  const records =
+    hasLabelSets(task.task) && !isToLabel
+      ? readLabelSets(options.path, reading, controls, labelSourceOf(options.fields), notes)
+      : readRecords(options.path, reading, controls);
   for await (const record of records) {
     const { fields, row, stored } = record;
     if (minimise.mostRows !== null && row >= minimise.mostRows) break;
@@ -121,11 +123,12 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     const read = outcomes.of(field(columns.outcome) ?? '', text, record).trim();
     const answer = target.offsets?.moved(read, [{ start: 0, end: text.indexOf(first), length: 0 }]) ?? read;
     const written = target.renamed(answer, (label) => numbers.of(label));
-    const outcome = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
+    const spelt = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
+    const outcome = isToLabel ? '' : spelt;
     const year = yearOf(field(columns.date));
     const { years, longestText } = minimise;
     if (first === '') tally.withoutText++;
-    else if (outcome === '') tally.withoutLabel++;
+    else if (outcome === '' && !isToLabel) tally.withoutLabel++;
     else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
     else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
     else {

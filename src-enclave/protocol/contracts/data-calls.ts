@@ -27,6 +27,7 @@ import {
   samplePageSchema,
   sampleRequestSchema,
 } from '../datasets/import-view.ts';
+import { labelAnswerSchema, labellingProgressSchema, labellingViewSchema } from '../datasets/labelling.ts';
 import { privacyAccountSchema } from '../dp/dp-plan.ts';
 import { recordIdSchema, recordSchema, signedCertificateSchema } from '../datasets/records.ts';
 import { textLengthsSchema } from '../datasets/text-lengths.ts';
@@ -104,6 +105,20 @@ export const importCalls = {
   detectors: invoke(z.void(), z.array(z.string())),
   changed: notify(importViewSchema),
   removed: notify(anImport),
+} as const;
+
+/** Masked texts pass here, one at a time: they are shown, written to the audit log as a count, and kept nowhere. */
+export const labellingCalls = {
+  show: invoke(dataset, labellingViewSchema),
+  /** Answers once it is on disk. */
+  answer: invoke(dataset.extend(labelAnswerSchema.shape), labellingViewSchema),
+  undo: invoke(dataset, labellingViewSchema),
+  /** The version that has all labels so far; a new one where they changed. */
+  keep: invoke(dataset, z.object({ version: z.int().positive() })),
+  /** Lets the model go. */
+  close: invoke(z.void(), z.void()),
+  /** The model has caught up. */
+  progress: notify(labellingProgressSchema.extend(dataset.shape)),
 } as const;
 
 const record = z.object({ id: recordIdSchema });

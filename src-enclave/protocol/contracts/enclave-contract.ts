@@ -18,12 +18,21 @@ import {
 import { auditIdSchema } from '../datasets/audit-event.ts';
 import { invoke, notify } from './contract.ts';
 import { sealedBytesSchema } from '../study/hospital-events.ts';
-import { auditCalls, datasetCalls, importCalls, recordCalls, vaultCalls, withdrawalCalls } from './data-calls.ts';
+import {
+  auditCalls,
+  datasetCalls,
+  importCalls,
+  labellingCalls,
+  recordCalls,
+  vaultCalls,
+  withdrawalCalls,
+} from './data-calls.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
 import { timedEventSchema } from '../study/hospital-events.ts';
 import { importViewSchema } from '../datasets/import-view.ts';
 import { lengthLimitSchema, textLengthsSchema } from '../datasets/text-lengths.ts';
 import {
+  labelledTrialSchema,
   startTrialSchema,
   trialHospitals,
   trialReadingSchema,
@@ -311,6 +320,7 @@ export const enclaveContract = {
     /** Looks at a file or folder and begins an import. `isOwned`: it was made for this call and is moved. */
     begin: invoke(z.object({ path, isOwned: z.boolean() }), importViewSchema),
   },
+  labelling: labellingCalls,
   /** First runs on a file of the person's own, without records: see trial.ts. */
   trials: {
     /** Three rows of a file, and what would be taken for text and answer. */
@@ -319,6 +329,7 @@ export const enclaveContract = {
     lengths: invoke(trialTextsSchema.extend({ path }), textLengthsSchema),
     /** `isOwned`: the file was made for this call; it is moved, and deleted with the trial. */
     start: invoke(startTrialSchema.extend({ path, isOwned: z.boolean() }), id),
+    onLabels: invoke(labelledTrialSchema, id),
     /** Begins the import of its file, with all that the trial knows already answered. @throws vault-locked. */
     import: invoke(id, importViewSchema),
   },

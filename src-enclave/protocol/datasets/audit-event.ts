@@ -15,6 +15,8 @@ export const auditActions = [
   'session.closed',
   'dataset.imported',
   'dataset.signed',
+  'labelling.begun',
+  'dataset.labelled',
   'dataset.removed',
   'data.restored',
   'rows.shown',

@@ -30,6 +30,8 @@ export const datasetEntrySchema = datasetViewSchema.extend({
       termsHash: z.string().optional(),
     }),
   ),
+  /** Labels were given since its newest version. */
+  hasNewLabels: z.boolean().optional(),
   versions: z.array(
     z.object({ version: z.int().positive(), state: datasetStateSchema, createdAtMs: z.number(), rows: count }),
   ),

@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { dataNoteSchema } from '../words/note-words.ts';
+import { labelledSchema, toLabelSchema } from './labelling.ts';
 import { taskSchema } from '../results/run-events.ts';
 
 const count = z.int().nonnegative();
@@ -74,7 +75,7 @@ export const datasetRowSchema = z.strictObject({
   first: z.string(),
   /** The other text of `pair`, the context of `context`; else null. */
   second: z.string().nullable(),
-  /** The label, or the wanted answer of `generation`. */
+  /** The label, or the wanted answer of `generation`; blank in a version that is to be labelled. */
   outcome: z.string(),
   /** Keyed hash of the person's key, 64 hexadecimal digits; null where the source has none. */
   person: hash.nullable(),
@@ -82,6 +83,8 @@ export const datasetRowSchema = z.strictObject({
   stored: hash.optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
+  /** Who gave the label, where that was done here. */
+  by: z.string().optional(),
 });
 export type DatasetRow = z.infer<typeof datasetRowSchema>;
 
@@ -188,8 +191,26 @@ export const datasetCardSchema = z.strictObject({
   identifiers: identifierReportSchema,
   permittedUse: permittedUseSchema,
   signatures: z.array(signatureSchema).min(1),
+  /** Its rows have no answers: people label them here. Nothing learns from this version. */
+  toLabel: toLabelSchema.optional(),
+  labelled: labelledSchema.optional(),
+  /** A model gave its answers, as the steward has said. */
+  isModelLabelled: z.literal(true).optional(),
 });
 export type DatasetCard = z.infer<typeof datasetCardSchema>;
+
+/** Proposals chose among its training rows: they are no random sample, and nothing may be measured on them. */
+export function isSelected({ labelled }: Pick<DatasetCard, 'labelled'>): boolean {
+  return (labelled?.proposed ?? 0) > 0;
+}
+
+/** A consent is for one version, and for those that only add labels to the same texts. */
+export function coversVersion(
+  consent: { readonly version: number },
+  { version, labelled }: Pick<DatasetCard, 'version' | 'labelled'>,
+): boolean {
+  return consent.version >= (labelled?.of ?? version) && consent.version <= version;
+}
 
 /**
  * Lets a process read the rows of one version. Holds a key: between two enclaves it is only ever sealed (storage/key-grant).
@@ -207,6 +228,8 @@ export const datasetGrantSchema = z.strictObject({
     identifiers: true,
     labels: true,
     contentSha256: true,
+    labelled: true,
+    isModelLabelled: true,
   }),
   /** Keyed hashes of the people whose rows are not read. */
   leftOut: z.array(hash),

@@ -4,9 +4,10 @@
 import { z } from 'zod';
 import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUseSchema } from './dataset.ts';
 import type { ImportFacts, RecordDates } from './import-facts.ts';
+import { answerProblem, toLabelSchema } from './labelling.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
 import { taskSchema } from '../results/run-events.ts';
-import { hasLabelSets, hasPair, hasTarget, specOf, writes } from '../tasks/index.ts';
+import { hasLabelSets, hasPair, specOf, writes } from '../tasks/index.ts';
 import { areLists } from '../tasks/multi-label/label-lists.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
@@ -44,6 +45,10 @@ const fieldsAnswers = z.strictObject({
   columns: z.record(z.string().max(300), columnUseSchema),
   /** Of several labels for each row, as --label-table, --label and --join have it. On the terminal only. */
   labelTable: z.strictObject({ path: z.string().min(1), label: line, join: line }).optional(),
+  /** No column has the answer: people label the rows in the app. */
+  toLabel: toLabelSchema.optional(),
+  /** A model gave the answers. */
+  isModelLabelled: z.boolean().optional(),
 });
 
 const minimiseAnswers = z.strictObject({
@@ -145,6 +150,9 @@ export const importProblemSchema = z.object({
     'two-texts',
     'no-pair',
     'no-answer',
+    'cannot-label',
+    'answer-and-labels',
+    'labels-wrong',
     'two-uses',
     'unknown-column',
     'pair-not-used',
@@ -229,7 +237,9 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   );
   if (hasLists === true && specOf(task).target.kind === 'class') block('answer-lists');
   const isJoined = hasLabelSets(task) && answers.fields?.labelTable !== undefined;
-  if (!isJoined && namesOf('answer').length === 0 && hasTarget(task)) block('no-answer');
+  const hasAnswer = isJoined || namesOf('answer').length > 0;
+  const unanswered = answerProblem(task, hasAnswer, answers.fields?.toLabel);
+  if (unanswered !== null) block(unanswered[0], unanswered[1]);
   for (const use of ['pair', 'answer', 'person', 'date', 'group'])
     if (namesOf(use).length > 1 && !(use === 'answer' && hasLabelSets(task))) block('two-uses', { use });
   return found;
@@ -252,7 +262,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading.withoutLabel > read / 2)
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
   if (reading.rows === 0) block('nothing-left');
-  else if (!writes(task)) {
+  else if (!writes(task) && answers.fields?.toLabel === undefined) {
     if (reading.labels === null) block('too-many-answers', { most: mostLabels });
     else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
     else if (specOf(task).target.kind === 'class' && areLists(reading.labels.map(({ label }) => label)))

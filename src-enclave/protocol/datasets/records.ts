@@ -81,7 +81,7 @@ export const lawfulBases = [
   'public-data',
 ] as const;
 
-/** A hospital's permission to use one dataset in one study. A new version of the dataset needs a new one. */
+/** A hospital's permission to use one dataset in one study. A new import of the dataset needs a new one. */
 const consentSchema = z.strictObject({
   kind: z.literal('consent'),
   id: recordIdSchema,
@@ -124,6 +124,7 @@ const permissionRefusals = [
   'dataset-removed',
   'dataset-damaged',
   'dataset-unsigned',
+  'dataset-unlabelled',
   'study-unknown',
   'study-ended',
   'consent-missing',

@@ -93,8 +93,8 @@ export const runSummarySchema = z.object({
   hiding: hidingSchema.nullable().default(null),
   isResumed: z.boolean(),
   failure: failureSchema.nullable(),
-  /** A trial on somebody's own file, and when it is deleted by itself; null: no trial. */
-  trial: z.object({ endsAtMs: timeMs }).nullable().default(null),
+  /** A trial on somebody's own file or on a `dataset` that was labelled here, and when it is deleted by itself; null: no trial. */
+  trial: z.object({ endsAtMs: timeMs, dataset: z.string().optional() }).nullable().default(null),
 });
 export type RunSummary = z.infer<typeof runSummarySchema>;
 

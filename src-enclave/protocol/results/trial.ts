@@ -2,7 +2,7 @@
 // study, and is deleted by itself.
 
 import { z } from 'zod';
-import { columnUseSchema } from '../datasets/dataset.ts';
+import { columnUseSchema, datasetNameSchema } from '../datasets/dataset.ts';
 import { sourceFactsSchema } from '../datasets/import-facts.ts';
 import { firstRowsSchema } from '../datasets/import-view.ts';
 import { hidingEpsilonSchema } from '../dp/dp-plan.ts';
@@ -89,3 +89,9 @@ export const keptTrialSchema = z.strictObject({
   maxTokens: z.int().exactOptional(),
 });
 export type KeptTrial = z.infer<typeof keptTrialSchema>;
+
+/** A trial on a version that was labelled here. */
+export const labelledTrialSchema = z.strictObject({ dataset: datasetNameSchema });
+
+/** What the uses of a dataset name in the place of a study. */
+export const trialStudy = 'trial-on-this-computer';

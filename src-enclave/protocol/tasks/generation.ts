@@ -16,7 +16,7 @@ export const generation: TaskSpec = {
   // Long completions teach with every token.
   defaults: { batch: 8, learningRate: 1e-3, enoughSteps: 60, mostEpochs: 8 },
   // No model that writes comes with the program for a trial; the rest needs labels.
-  lacks: ['trial', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
+  lacks: ['trial', 'labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
   summary: 'the answer to a question, in words',
   words: {
     en: {

@@ -18,7 +18,7 @@ export const classification: TaskSpec = {
       const [only = '', ...more] = jsonList(cell) ?? [cell];
       return labelOf(more.length === 0 ? only : cell);
     },
-    labelsIn: (outcome) => [outcome],
+    labelsIn: (outcome) => (outcome === '' ? [] : [outcome]),
     renamed: (outcome, rename) => rename(outcome),
     numbered: (outcome, numberOf) => ({ label: numberOf(outcome), answer: null }),
   },

@@ -43,6 +43,7 @@ export type TargetSpec = {
 /** What not every task can do. */
 export type Feature =
   | 'trial'
+  | 'labelling'
   | 'split'
   | 'head-first'
   | 'folds'

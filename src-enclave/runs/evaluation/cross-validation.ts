@@ -4,6 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
+import { isSelected } from '../../protocol/datasets/dataset.ts';
 import { besideWords } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { Evaluation } from '../../training/evaluation/evaluation.ts';
@@ -55,7 +56,8 @@ export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
 
 /** The run with folds where its test rows hold too few cases, if that is wanted and a head is fitted first. */
 export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
-  const { plan } = prepared;
+  const { plan, registered } = prepared;
+  if (registered !== null && isSelected(registered.card)) return prepared;
   if (folds === undefined || plan.training.headFirst === undefined || fewCasesWarnings(prepared).length === 0)
     return prepared;
   return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };

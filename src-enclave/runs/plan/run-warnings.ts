@@ -16,6 +16,7 @@ import { stepsOf, trainingHospitals } from './fitting-batch.ts';
 import { expectedWork, shapeOfPlan } from './expected-work.ts';
 import { sayHours } from './what-fits.ts';
 import type { Computer } from '../compute/measure-pace.ts';
+import { isSelected } from '../../protocol/datasets/dataset.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 
 export type RunWarning = { readonly code: string; readonly message: string; readonly note?: ToldNote };
@@ -65,12 +66,15 @@ export function fewCasesWarnings({
   texts,
   labels,
   plan,
-}: Pick<PreparedRun, 'texts' | 'labels' | 'plan'>): readonly RunWarning[] {
+  registered = null,
+}: Pick<PreparedRun, 'texts' | 'labels' | 'plan'> & Partial<Pick<PreparedRun, 'registered'>>): readonly RunWarning[] {
   const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
   if (args === null) return [];
-  const note = { code: 'cases-few', args };
+  // Cross-validation would test on rows that proposals chose.
+  const hasFolds = registered === null || !isSelected(registered.card);
+  const note = { code: hasFolds ? 'cases-few' : 'cases-few-labelled', args };
   const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
-  return [{ code: note.code, message: noteOf(note.code, args, how).message, note }];
+  return [{ code: 'cases-few', message: noteOf(note.code, args, hasFolds ? how : '').message, note }];
 }
 
 export async function longRunWarnings(

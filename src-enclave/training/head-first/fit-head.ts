@@ -33,7 +33,7 @@ function spreadOf(rows: readonly Float32Array[], width: number) {
  * @throws Failure cancelled.
  */
 export async function fitHead(
-  frozen: FrozenModel,
+  frozen: Pick<FrozenModel, 'features' | 'vectorsOf'>,
   texts: readonly EncodedText[],
   patience: Patience,
 ): Promise<FittedHead> {

@@ -26,7 +26,7 @@ export function isLinearProbe(definition: ModelDefinition): boolean {
 }
 
 /** Rows are [windows, width]; a model is the head as it ends the parameters: weights [classes, width], then the bias. */
-function denseFeatures(width: number, classes: number): Features<Float32Array> {
+export function denseFeatures(width: number, classes: number): Features<Float32Array> {
   return {
     width,
     classes,

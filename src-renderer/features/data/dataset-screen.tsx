@@ -16,6 +16,7 @@ import { formatPlace, go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
+import { LabelsCard } from './labels-card.tsx';
 import { AnswersCard, FactsCard } from './dataset-card.tsx';
 import { GivePermission } from './give-permission.tsx';
 import { LineageCard, VersionsCard } from './lineage-card.tsx';
@@ -65,7 +66,13 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
         title={card.title}
         breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
         help={t('data.list.version', { version: format.count(card.version) })}
-        tag={state === 'ready' ? undefined : <Tag tone="caution">{t(`data.states.${state}`)}</Tag>}
+        tag={
+          state === 'ready' ? (
+            card.isModelLabelled && <Tag>{t('labelling.card.model')}</Tag>
+          ) : (
+            <Tag tone="caution">{t(`data.states.${state}`)}</Tag>
+          )
+        }
         actions={
           <>
             <Button onPress={() => go({ kind: 'withdraw', dataset: card.dataset })}>{t('data.card.remove')}</Button>
@@ -91,6 +98,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
         </Note>
       ) : null}
       <MisreadNote entry={entry} />
+      <LabelsCard entry={entry} />
       <KeyFigures
         label={t('data.card.figures')}
         figures={(['train', 'validation', 'test'] as const).map((part) => ({

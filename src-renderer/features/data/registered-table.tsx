@@ -30,6 +30,8 @@ export function RegisteredTable({ datasets }: { readonly datasets: readonly Data
             <>
               <span className="med">{card.title}</span>{' '}
               <span className="t2 sm">{t('data.list.version', { version: format.count(card.version) })}</span>{' '}
+              {card.toLabel && <Tag>{t('labelling.card.unlabelled')}</Tag>}
+              {card.isModelLabelled && <Tag>{t('labelling.card.model')}</Tag>}
               {misread.length === 0 ? null : <Tag tone="caution">{t('data.list.misread')}</Tag>}
             </>
           ),

@@ -1,17 +1,32 @@
 // The first page before anything is chosen: a file or a folder, dropped or picked. The isolated process looks at it; the window
 // learns its name, its columns and counts.
 
-import type { ReactElement } from 'react';
+import { useEffect, type ReactElement } from 'react';
+import { importAnswerSchemas } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { FilePick } from '../../components/file-pick.tsx';
 import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useTrial, type ToBeLabelled } from '../trial/trial-store.ts';
+import { formsOf, withLabelling, withUse } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { SourceProgress, SourceRefused, SourceTrigger } from './source-choosing.tsx';
+
+/** Of a file that was chosen for a trial, with what was chosen there. */
+async function beginToLabel({ ticket, reading, text }: ToBeLabelled, labels: string): Promise<void> {
+  const { id } = await api.imports.begin({ ticket });
+  const read = await api.imports.answer({ id, answers: { source: importAnswerSchemas.source.parse(reading) } });
+  const forms = formsOf(read, '');
+  const { columns } = forms.fields;
+  const fields = { columns: text === null ? columns : withUse(columns, text, 'text') };
+  keepImport(await api.imports.answer({ id, answers: withLabelling({ ...forms, fields }, labels) }));
+  go({ kind: 'import', id, page: 'source' });
+}
 
 export function ChoosePage(): ReactElement {
   const { t } = useTexts();
@@ -21,6 +36,12 @@ export function ChoosePage(): ReactElement {
     keepImport(begun);
     go({ kind: 'import', id: begun.id, page: 'source' });
   });
+  useEffect(() => {
+    const { toBeLabelled } = useTrial.getState();
+    if (toBeLabelled === null) return;
+    useTrial.setState({ file: null, toBeLabelled: null });
+    void attempt(beginToLabel(toBeLabelled, t('labelling.source.usual')));
+  }, []);
   return (
     <ImportFrame
       view={null}

@@ -12,6 +12,7 @@ import { SimpleTable } from '../../components/simple-table.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { AnswerSource } from './answer-source.tsx';
 import { columnCounts, problemsOf, usesFor, withUse } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
@@ -36,6 +37,8 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
   /** Of a folder of letters, each may be about one person: only somebody who knows them can say so. */
   const isOneEach = view.facts.source?.kind === 'text-folder' && columns[fileColumn] === undefined;
   const text = Object.entries(columns).find(([, use]) => use === 'text')?.[0];
+  const setUse = (name: string, use: ColumnUse): void =>
+    change({ fields: { ...forms.fields, columns: withUse(columns, name, use, forms.task.task) } });
   return (
     <ImportFrame
       {...frame}
@@ -84,7 +87,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
           tone="caution"
           action={
             isOneEach ? (
-              <Button size="sm" onPress={() => change({ fields: { columns: withUse(columns, fileColumn, 'person') } })}>
+              <Button size="sm" onPress={() => setUse(fileColumn, 'person')}>
                 {t('importing.fields.eachFile')}
               </Button>
             ) : undefined
@@ -93,13 +96,14 @@ export function FieldsPage({ view, forms, change, next, isSaving, frame }: PageP
           {t('importing.fields.noPerson')}
         </Note>
       )}
+      <AnswerSource forms={forms} change={change} />
       <Card label={t('importing.fields.table')} padding="none">
         <ColumnsTable
           columns={all}
           rowsSampled={view.facts.source?.rowsSampled ?? 0}
           uses={columns}
-          choices={usesFor(forms.task.task)}
-          onUse={(name, use) => change({ fields: { columns: withUse(columns, name, use, forms.task.task) } })}
+          choices={usesFor(forms.task.task).filter((use) => use !== 'answer' || forms.fields.toLabel === undefined)}
+          onUse={setUse}
         />
       </Card>
       <p className="t2 sm">{t('importing.fields.previewHelp')}</p>

@@ -9,6 +9,8 @@ import {
   importPages,
   importSteps,
   hasLabelSets,
+  labellingSplit,
+  typedLabels,
   type ColumnUse,
   type GovernanceRecord,
   type ImportAnswer,
@@ -141,6 +143,21 @@ export function withUse(
   const isShared = use === 'answer' && task !== undefined && hasLabelSets(task);
   const others = Object.entries(columns).filter(([other, value]) => other !== name && (isShared || value !== use));
   return Object.fromEntries(use === 'leave-out' ? others : [...others, [name, use]]);
+}
+
+/** With the rows to be labelled here, and a share put aside to measure on. @param labels As they are typed; null: a column has the answer. */
+export function withLabelling(
+  { fields, split, typed }: Pick<ImportForms, 'fields' | 'split' | 'typed'>,
+  labels: string | null,
+): Pick<ImportForms, 'fields' | 'split'> {
+  if (labels === null)
+    return {
+      fields: { columns: fields.columns },
+      split: { ...split, split: importAnswerSchemas.split.parse({}).split },
+    };
+  const columns = Object.fromEntries(Object.entries(fields.columns).filter(([, use]) => use !== 'answer'));
+  const toLabel = { question: typed['question'] ?? '', labels: typedLabels(typed['labels'] ?? labels), proposes: true };
+  return { fields: { columns, toLabel }, split: { ...split, split: labellingSplit } };
 }
 
 /** How many columns reach training, are kept beside it, and are dropped. */

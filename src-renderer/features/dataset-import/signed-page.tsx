@@ -13,6 +13,7 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
   const { dataset, answers, fileName } = view;
   const names = { title: answers.task?.title ?? fileName, version: format.count(dataset?.version ?? 1) };
   const isPermitted = answers.permission?.when === 'now';
+  const isToLabel = answers.fields?.toLabel !== undefined;
   const seeDataset = (): void => go({ kind: 'dataset', name: dataset?.id ?? '' });
   return (
     <div className="page">
@@ -22,10 +23,17 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
       />
       <EmptyState
         icon="check"
-        title={t(isPermitted ? 'importing.signed.ready' : 'importing.signed.later', names)}
+        title={t(
+          isToLabel ? 'labelling.signed' : isPermitted ? 'importing.signed.ready' : 'importing.signed.later',
+          names,
+        )}
         actions={
           <>
-            {isPermitted ? (
+            {isToLabel ? (
+              <Button variant="primary" onPress={() => go({ kind: 'labelling', dataset: dataset?.id ?? '' })}>
+                {t('labelling.start')}
+              </Button>
+            ) : isPermitted ? (
               <>
                 <Button
                   variant="primary"

@@ -24,7 +24,7 @@ import { useProblemWords, useRowErrorWords } from './problem-words.ts';
 import { WorkLine } from './work-line.tsx';
 import type { PageProps } from './page-props.ts';
 
-const shares = ['80/10/10', '70/15/15', '60/20/20', '90/5/5'] as const;
+const shares = ['80/10/10', '70/15/15', '60/20/20', '90/5/5', '75/0/25'] as const;
 type Share = (typeof shares)[number];
 const mostAnswers = 12;
 
@@ -119,7 +119,7 @@ export function SplitPage({ view, forms, change, next, save, isSaving, frame }: 
               />
             </div>
           </Card>
-          <CostCard view={view} />
+          {forms.fields.toLabel === undefined ? <CostCard view={view} /> : null}
           <ReadCard view={view} />
         </div>
         <AnswersCard view={view} />

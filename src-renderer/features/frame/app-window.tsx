@@ -62,6 +62,7 @@ function itemOf(place: Place): ItemId | null {
     case 'withdraw':
       return 'studies';
     case 'dataset':
+    case 'labelling':
     case 'import-trial':
     case 'import':
       return 'data';

@@ -21,6 +21,9 @@ const DatasetScreen = lazy(async () => ({ default: (await import('../data/datase
 const ImportScreen = lazy(async () => ({
   default: (await import('../dataset-import/import-screen.tsx')).ImportScreen,
 }));
+const LabellingScreen = lazy(async () => ({
+  default: (await import('../labelling/labelling-screen.tsx')).LabellingScreen,
+}));
 const WithdrawScreen = lazy(async () => ({
   default: (await import('../withdrawal/withdraw-screen.tsx')).WithdrawScreen,
 }));
@@ -77,6 +80,8 @@ function screenOf(place: Place): ReactNode {
       return <DatasetScreen name={place.name} key={place.name} />;
     case 'import':
       return <ImportScreen id={place.id} page={place.page} />;
+    case 'labelling':
+      return <LabellingScreen dataset={place.dataset} key={place.dataset} />;
     case 'withdraw':
       return <WithdrawScreen dataset={place.dataset} />;
     case 'studies':

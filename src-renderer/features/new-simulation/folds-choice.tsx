@@ -14,7 +14,7 @@ type Folds = {
   readonly onChange: (isWanted: boolean) => void;
 };
 
-/** @param isPlain It is trained here, without noise. */
+/** @param isPlain It is trained here, without noise, on rows that no proposals chose. */
 export function useFolds(isPlain: boolean, lengths: TextLengths | null, testRows: number): Folds {
   const [isWanted, onChange] = useState(false);
   const isOffered = isPlain && lengths?.canFitHead === true;

@@ -5,6 +5,7 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { Controller, useForm } from 'react-hook-form';
 import {
+  isSelected,
   simulationChoiceSchema,
   trainingChoiceSchema,
   type ChosenRun,
@@ -78,7 +79,8 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
   const own = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card);
   const testRows = own?.rows.test ?? 0;
-  const folds = useFolds(!isSimulation && (fields.epsilon ?? null) === null, lengths, testRows);
+  const isPlain = !isSimulation && (fields.epsilon ?? null) === null && !(own && isSelected(own));
+  const folds = useFolds(isPlain, lengths, testRows);
   const models = useApp((state) => state.models);
   const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
   const cutProblem = useCutProblem(fields.method ?? initial.method, model);

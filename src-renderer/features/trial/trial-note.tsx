@@ -11,6 +11,27 @@ import { useTexts } from '../../i18n/use-texts.ts';
 export function TrialNote({ run }: { readonly run: RunSummary }): ReactElement | null {
   const { t, format } = useTexts();
   if (run.trial === null) return null;
+  const until = format.dateOf(run.trial.endsAtMs);
+  const [dataset] = run.trial.dataset?.split('@') ?? [];
+  if (dataset !== undefined)
+    return (
+      <Note
+        tone="info"
+        title={t('labelling.trial.title')}
+        action={
+          <div className="row wrap">
+            <Button size="sm" onPress={() => go({ kind: 'labelling', dataset })}>
+              {t('labelling.more')}
+            </Button>
+            <Button size="sm" onPress={() => go({ kind: 'new-study', from: { dataset } })}>
+              {t('labelling.study')}
+            </Button>
+          </div>
+        }
+      >
+        {t('labelling.trial.text', { until })}
+      </Note>
+    );
   return (
     <Note
       tone="info"
@@ -27,7 +48,7 @@ export function TrialNote({ run }: { readonly run: RunSummary }): ReactElement |
         )
       }
     >
-      {t('trial.note.text', { until: format.dateOf(run.trial.endsAtMs) })}
+      {t('trial.note.text', { until })}
     </Note>
   );
 }

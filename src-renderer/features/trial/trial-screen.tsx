@@ -33,6 +33,7 @@ import { KindChoice, type RunKind } from '../new-simulation/kind-choice.tsx';
 import { LengthField } from '../new-simulation/length-field.tsx';
 import { TimeAhead } from '../new-simulation/time-ahead.tsx';
 import { HidingChoice } from '../privacy/hiding-choice.tsx';
+import { LabelOffer } from './label-offer.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
 import { answerProblem, columnsOf, withFittingTask, type TrialColumns } from './trial-columns.ts';
 import { TrialKept } from './trial-kept.tsx';
@@ -137,7 +138,10 @@ function TrialForm({ view, ticket, reading, onReading }: TrialFormProps): ReactE
   return (
     <>
       <Card title={t('trial.rows')} end={<ReadOtherwise view={view} reading={reading} onReading={onReading} />}>
-        <Rows view={view} columns={columns} onChange={setColumns} />
+        <div className="stack loose">
+          <Rows view={view} columns={columns} onChange={setColumns} />
+          <LabelOffer ticket={ticket} reading={reading} text={columns.text} hasAnswer={columns.answer !== null} />
+        </div>
       </Card>
       <Card label={t('trial.start')}>
         <div className="stack loose">

@@ -136,6 +136,8 @@ export const activity: Texts<typeof english> = {
       'session-closed': 'Sitzung geschlossen',
       'dataset-imported': 'Datei für Import gelesen',
       'dataset-signed': 'Datensatz unterschrieben',
+      'labelling-begun': 'Labelvergabe begonnen',
+      'dataset-labelled': 'Labels als Version gespeichert',
       'dataset-removed': 'Datensatz entfernt',
       'rows-shown': 'Zeilen gezeigt',
       'trial-allowed': 'Datei für einen Probelauf erlaubt',

@@ -34,6 +34,7 @@ export const app: Texts<typeof english> = {
     withdraw: 'Widerrufen',
     import: 'Neuer Datensatz',
     dataset: 'Datensatz',
+    labelling: 'Labels vergeben',
     'add-model': 'Modell hinzufügen',
     try: 'Ausprobieren',
   },

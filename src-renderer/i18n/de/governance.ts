@@ -77,6 +77,7 @@ export const governance: Texts<typeof english> = {
     'dataset-unknown': 'Der Datensatz ist nicht auf diesem Computer.',
     'dataset-removed': 'Seine Zeilen wurden entfernt. Importieren Sie eine neue Version.',
     'dataset-damaged': 'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme. Sie wurde nicht benutzt.',
+    'dataset-unlabelled': 'Er hat noch keine Labels.',
     'dataset-unsigned': 'Eine zweite verantwortliche Person hat noch nicht unterschrieben.',
     'study-unknown': 'Die Studie {{record}} ist nicht in den Unterlagen.',
     'study-ended': 'Die Studie endete am {{until}}.',

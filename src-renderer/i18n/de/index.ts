@@ -11,6 +11,7 @@ import { governance } from './governance.ts';
 import { help } from './help.ts';
 import { importing } from './importing.ts';
 import { home } from './home.ts';
+import { labelling } from './labelling.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
 import { data } from './data.ts';
@@ -41,6 +42,7 @@ export const de = {
   importing,
   home,
   joining,
+  labelling,
   method,
   models,
   data,

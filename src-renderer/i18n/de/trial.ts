@@ -24,8 +24,7 @@ export const trial: Texts<typeof english> = {
   how: 'Wie trainiert wird',
   problems: {
     'no-text': 'Wählen Sie die Spalte mit dem Text.',
-    'no-answer':
-      'Es gibt keine Antwort zu lernen. Legen Sie die Briefe in Ordner, die nach der Antwort heißen, oder wählen Sie eine Spalte.',
+    'no-answer': 'Wählen Sie die Spalte mit der Antwort, oder vergeben Sie hier Labels.',
     words:
       'Wählen Sie eine Spalte mit wenigen verschiedenen Antworten. Antworten in Worten brauchen ein Modell, das schreibt.',
     'same-column': 'Text und Antwort brauchen verschiedene Spalten.',

@@ -134,6 +134,8 @@ export const activity = defineTexts({
       'session-closed': 'Session closed',
       'dataset-imported': 'File read for import',
       'dataset-signed': 'Dataset signed',
+      'labelling-begun': 'Labelling begun',
+      'dataset-labelled': 'Labels kept as a version',
       'dataset-removed': 'Dataset removed',
       'rows-shown': 'Rows shown',
       'trial-allowed': 'File allowed for a trial',

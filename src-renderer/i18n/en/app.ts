@@ -33,6 +33,7 @@ export const app = defineTexts({
     withdraw: 'Withdraw',
     import: 'New dataset',
     dataset: 'Dataset',
+    labelling: 'Labelling',
     'add-model': 'Add a model',
     try: 'Try it',
   },

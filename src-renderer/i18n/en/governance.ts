@@ -76,6 +76,7 @@ export const governance = defineTexts({
     'dataset-unknown': 'The dataset is not on this computer.',
     'dataset-removed': 'Its rows were removed. Import a new version.',
     'dataset-damaged': 'The stored copy does not match its checksum. It was not used.',
+    'dataset-unlabelled': 'It has no labels yet.',
     'dataset-unsigned': 'A second steward has not signed it yet.',
     'study-unknown': 'The study {{record}} is not among the records.',
     'study-ended': 'The study ended on {{until}}.',

@@ -12,6 +12,7 @@ import { help } from './help.ts';
 import { importing } from './importing.ts';
 import { home } from './home.ts';
 import { joining } from './joining.ts';
+import { labelling } from './labelling.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
 import { data } from './data.ts';
@@ -42,6 +43,7 @@ export const en = {
   home,
   joining,
   menu: catalogues.en.desktop.menu,
+  labelling,
   method,
   models,
   data,

@@ -23,8 +23,7 @@ export const trial = defineTexts({
   how: 'How it is trained',
   problems: {
     'no-text': 'Choose the column with the text.',
-    'no-answer':
-      'There is no answer to learn. Put the letters into folders that are named after the answer, or choose a column.',
+    'no-answer': 'Choose the column with the answer, or label them here.',
     words: 'Choose a column with a few different answers. Answers in words need a model that writes.',
     'same-column': 'Text and answer need different columns.',
     'one-answer': 'Every row has the same answer. Choose another column.',

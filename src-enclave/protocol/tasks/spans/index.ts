@@ -37,7 +37,7 @@ export const spans: TaskSpec = {
   window: 128,
   // Every word teaches, so a few texts make a batch.
   defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, mostEpochs: 16, targets: 'all' },
-  lacks: ['head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
+  lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'stretches of a text, each with a label (named entities)',
   words: {
     en: {

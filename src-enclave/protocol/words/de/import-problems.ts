@@ -24,6 +24,11 @@ export const importProblems = {
     'two-texts': 'Nur eine Spalte kann der Text sein.',
     'no-pair': 'Diese Aufgabe braucht einen zweiten Text.',
     'no-answer': 'Wählen Sie die Spalte mit der Antwort.',
+    'cannot-label':
+      'Cloister vergibt Labels nur für ganze Texte. Markieren Sie Textstellen oder schreiben Sie Antworten in Label Studio, doccano, Prodigy oder BRAT, und importieren Sie den Export.',
+    'answer-and-labels':
+      'Entweder enthält eine Spalte die Antwort, oder Sie vergeben hier Labels. Lassen Sie eines davon weg.',
+    'labels-wrong': 'Nennen Sie zwei bis {{most}} verschiedene Labels, etwa: ja, nein',
     'two-uses': 'Nur eine Spalte kann „{{use}}“ sein.',
     'unknown-column': 'Die Datei hat keine Spalte „{{column}}“.',
     'pair-not-used': 'Diese Aufgabe hat keinen zweiten Text. Lassen Sie die Spalte weg.',

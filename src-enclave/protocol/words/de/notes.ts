@@ -183,6 +183,8 @@ export const notes = {
     'Die Testzeilen haben {{count}} Fall mit „{{label}}“, zu wenig, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
   'cases-few_other':
     'Die Testzeilen haben {{count}} Fälle mit „{{label}}“, zu wenige, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
+  'cases-few-labelled':
+    'Die Testzeilen haben zu wenige Fälle mit „{{label}}“, um zu sagen, wie gut es gefunden wird. Vergeben Sie weitere Labels.',
   'labels-commas':
     'Kommas in „{{column}}“ gelten als Trennung von Antworten. Enthält eine Antwort ein Komma, trennen Sie mit Semikolons.',
   'labels-none_one': '{{count}} Zeile hat keine Antwort; es gilt, dass keine zutrifft.',
@@ -198,6 +200,10 @@ export const notes = {
     '{{count}} von {{all}} Antworten haben weniger als {{fewest}} Trainingszeilen, wenig zum Lernen: {{labels}}.',
   'labels-outside-noise':
     'Die Liste der Antworten stammt aus den Zeilen und hat kein Rauschen: Das Modell verrät, dass jede davon vorkommt.',
+  'labels-proposed':
+    'Ein Modell hat vorgeschlagen, welche Trainingszeilen ein Label bekommen. Die Testzeilen sind zufällig gezogen. Ein ε deckt diese Auswahl nicht ab.',
+  'model-labelled':
+    'Die Labels stammen von einem Modell: Die Kennzahlen sagen, wie gut dieses Modell mit jenem übereinstimmt.',
   'last-layer-left-out':
     'Das Modell kam mit einer letzten Schicht, die keine Texte einordnet. Sie wird weggelassen, und eine neue beginnt.',
   'classifier-left-out':

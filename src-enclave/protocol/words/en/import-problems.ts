@@ -25,6 +25,10 @@ export const importProblems = {
     'two-texts': 'Only one column can be the text.',
     'no-pair': 'This task needs a second text.',
     'no-answer': 'Choose the column with the answer to predict.',
+    'cannot-label':
+      'Cloister labels whole texts. Mark passages, or write answers, in Label Studio, doccano, Prodigy or BRAT, and import the export.',
+    'answer-and-labels': 'Either a column has the answer, or the rows are labelled here. Leave one of the two out.',
+    'labels-wrong': 'Name two to {{most}} different labels, such as: yes, no',
     'two-uses': 'Only one column can be “{{use}}”.',
     'unknown-column': 'The file has no column “{{column}}”.',
     'pair-not-used': 'This task has no second text. Leave that column out.',

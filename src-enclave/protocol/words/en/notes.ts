@@ -168,6 +168,7 @@ export const notes = {
     'The test rows have {{count}} case of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
   'cases-few_other':
     'The test rows have {{count}} cases of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
+  'cases-few-labelled': 'The test rows have too few cases of “{{label}}” to say how well it is found. Label more rows.',
   'labels-commas':
     'Commas in “{{column}}” are taken to separate labels. If a label contains one, separate them with semicolons.',
   'labels-none_one': '{{count}} row has no label, and is taken to have none.',
@@ -182,6 +183,9 @@ export const notes = {
     '{{count}} of {{all}} labels have fewer than {{fewest}} training rows, few to learn from: {{labels}}.',
   'labels-outside-noise':
     'The list of answers was read from the rows and has no noise: the model tells that each of them occurs.',
+  'labels-proposed':
+    'A model proposed which training rows to label. The test rows were drawn at random. An ε does not cover that choice of rows.',
+  'model-labelled': 'The rows are model-labelled: the figures say how well this model agrees with that one.',
   'last-layer-left-out':
     'The model came with a last layer that does not sort texts into classes. It is left out, and a new one begins.',
   'classifier-left-out':

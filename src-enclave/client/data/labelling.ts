@@ -1,0 +1,61 @@
+// The app's calls for labelling, one after the other. Each opens the sitting where there is none: after a crash, the next key goes on.
+
+import { createInTurn } from '../../base/in-turn.ts';
+import type { Handlers } from '../../protocol/contracts/contract.ts';
+import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
+import type { LabellingProgress } from '../../protocol/datasets/labelling.ts';
+import { keepLabels } from '../../registry/labelled-versions.ts';
+import type { DataVault } from './data-vault.ts';
+import { LabellingSession, type SessionOptions } from './labelling-session.ts';
+
+type LabellingOptions = Pick<SessionOptions, 'openReader' | 'nowMs'> & {
+  readonly vault: DataVault;
+  readonly onProgress: (progress: LabellingProgress & { readonly dataset: string }) => void;
+  readonly onChanged: () => void;
+};
+
+export function createLabelling({ vault, onProgress, onChanged, ...options }: LabellingOptions) {
+  const inTurn = createInTurn();
+  let session: LabellingSession | null = null;
+  const end = async (): Promise<void> => {
+    const ending = session;
+    session = null;
+    await ending?.end();
+  };
+  const sessionFor = async (dataset: string): Promise<LabellingSession> => {
+    await vault.state();
+    if (session?.isFor(dataset) === true) return session;
+    await end();
+    const data = vault.expectOpen();
+    session = await LabellingSession.open(dataset, {
+      ...options,
+      data,
+      onProgress: (progress) => onProgress({ ...progress, dataset }),
+    });
+    return session;
+  };
+  const after = async (
+    { dataset }: { readonly dataset: string },
+    act: (sitting: LabellingSession) => void = () => undefined,
+  ) =>
+    await inTurn(async () => {
+      act(await sessionFor(dataset));
+      return (await sessionFor(dataset)).view();
+    });
+  const handlers: Handlers<EnclaveContract>['labelling'] = {
+    show: async (asked) => await after(asked),
+    answer: async (asked) => await after(asked, (sitting) => sitting.answer(asked)),
+    undo: async (asked) => await after(asked, (sitting) => sitting.undo()),
+    keep: async ({ dataset }) =>
+      await inTurn(async () => {
+        const { version } = await keepLabels(vault.expectOpen(), dataset, options.nowMs());
+        onChanged();
+        return { version };
+      }),
+    close: async () => {
+      await inTurn(end);
+      onChanged();
+    },
+  };
+  return { handlers, end: async () => await inTurn(end) };
+}

@@ -1,0 +1,125 @@
+// From a version without answers and the labels that people gave, to a version like any other: the labelled rows, each on the side of
+// the split where the import put it. Training, studies and privacy accounts never meet a row without a label.
+
+import { createHash } from 'node:crypto';
+import { Failure } from '../base/failure.ts';
+import { groupBy } from '../base/group-by.ts';
+import { ContentWriter } from '../data/import/build-content.ts';
+import type { DatasetCard, DatasetRow } from '../protocol/datasets/dataset.ts';
+import type { ToLabel } from '../protocol/datasets/labelling.ts';
+import { hasLabelSets } from '../protocol/tasks/index.ts';
+import { outcomeOf } from '../protocol/tasks/multi-label/index.ts';
+import { rowsOf } from './card-facts.ts';
+import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel } from './given-labels.ts';
+import type { HospitalData } from './hospital-data.ts';
+import { leftOutOf } from './left-out.ts';
+import { isAmong } from './stored-rows.ts';
+
+type Registry = Pick<HospitalData, 'vault' | 'datasets'>;
+export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
+export type PooledRow = DatasetRow & { readonly row: number };
+
+/** The version whose rows are labelled now. @throws Failure dataset-missing, option-invalid, not-permitted. */
+export function cardToLabel({ datasets }: Pick<Registry, 'datasets'>, dataset: string): UnlabelledCard {
+  const newest = datasets.version(dataset, null).card;
+  const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
+  const { toLabel } = card;
+  if (toLabel === undefined)
+    throw new Failure('option-invalid', `${card.title} came with its answers. Import it without them to label it.`);
+  if (state !== 'ready') throw new Failure('not-permitted', `${card.title} cannot be labelled: it is ${state}.`);
+  return { ...card, toLabel };
+}
+
+/** Rows that are held beside the answered ones. */
+const mostOpen = 5000;
+
+/**
+ * The rows to label, without those of people who were taken out, in a random order that is the same each time: all that were answered,
+ * and the first thousands of the others. `rows`: how many there are in all. @throws Failure dataset-damaged.
+ */
+export async function poolOf(registry: Registry, card: DatasetCard, answered: ReadonlyMap<number, unknown>) {
+  const leftOut = leftOutOf(registry.vault, card.dataset);
+  const share = (mostOpen + answered.size) / rowsOf(card);
+  const drawn: { readonly lot: number; readonly row: PooledRow }[] = [];
+  let [row, rows] = [-1, 0];
+  for await (const stored of registry.datasets.rows(card)) {
+    row++;
+    if (isAmong(stored, leftOut)) continue;
+    rows++;
+    const lot = createHash('sha256').update(`${card.contentSha256} ${row}`).digest().readUInt32BE() / 2 ** 32;
+    if (lot < share || answered.has(row)) drawn.push({ lot, row: { ...stored, row } });
+  }
+  return { rows, pool: drawn.toSorted((a, b) => a.lot - b.lot).map((one) => one.row) };
+}
+
+/** Something to tell apart, and something to measure on. */
+export function isEnough(given: readonly Pick<GivenLabel & DatasetRow, 'labels' | 'part'>[]): boolean {
+  const kinds = new Set(given.filter(({ part }) => part === 'train').map(({ labels }) => labels.join()));
+  return kinds.size >= 2 && given.some(({ part }) => part === 'test');
+}
+
+/**
+ * The version with all labels that were given: a new one, unless the newest has them.
+ * @throws Failure data-empty where they are too few, disk-full, and those of `cardToLabel`.
+ */
+export async function keepLabels(
+  data: Registry & Pick<HospitalData, 'log'>,
+  dataset: string,
+  atMs: number,
+): Promise<DatasetCard> {
+  const { vault, datasets, log } = data;
+  const { toLabel, ...source } = cardToLabel(data, dataset);
+  const newest = datasets.version(dataset, null).card;
+  if (newest.labelled !== undefined && !hasNewLabels(vault, newest)) return newest;
+  const answered = new GivenLabels(vault, source).all();
+  const { pool } = await poolOf(data, source, answered);
+  const given = pool.flatMap((row) => {
+    const label = answered.get(row.row);
+    return label?.state === 'given' ? [{ ...row, ...label }] : [];
+  });
+  if (!isEnough(given))
+    throw new Failure(
+      'data-empty',
+      `${source.title} has too few labels: two different ones at least. Label more rows.`,
+    );
+  const writer = await ContentWriter.create(vault.content, source.task, toLabel.labels);
+  const rows = { train: 0, validation: 0, test: 0 };
+  const { sealed, labels, statistics } = await writer.whole(async () => {
+    for (const { row: _row, state: _state, isProposed: _isProposed, labels: places, ...kept } of given) {
+      const names = toLabel.labels.filter((_, place) => places.includes(place));
+      await writer.add({ ...kept, outcome: hasLabelSets(source.task) ? outcomeOf(names) : (names[0] ?? '') });
+      rows[kept.part]++;
+    }
+    return { people: new Set(given.flatMap(({ person }) => person ?? [])).size, lengths: source.statistics.lengths };
+  });
+  const isChosen = pool.some(({ row, part }) => part === 'train' && (answered.get(row)?.state ?? 'open') === 'open');
+  const labelled = {
+    of: source.version,
+    sha256: labelsSha256(answered),
+    by: [...groupBy(given, ({ by }) => by)].map(([name, own]) => ({ name, rows: own.length })),
+    proposed: isChosen ? given.filter(({ isProposed }) => isProposed).length : 0,
+    skipped: [...answered.values()].filter(({ state }) => state === 'skipped').length,
+    without: rowsOf(source) - given.length,
+  };
+  const version = datasets.nextVersion(dataset);
+  const content = { contentSha256: sealed.sha256, contentBytes: sealed.bytes };
+  const card = { ...source, ...content, version, createdAtMs: atMs, labels: [...labels], rows, statistics, labelled };
+  try {
+    await log.append({
+      action: 'dataset.labelled',
+      role: 'steward',
+      outcome: 'done',
+      object: { kind: 'dataset', id: dataset },
+      counts: { version, ...rows, proposed: labelled.proposed, labellers: labelled.by.length },
+      hashes: { content: sealed.sha256 },
+    });
+    // It may have been erased meanwhile.
+    cardToLabel(data, dataset);
+    datasets.register(card, 'ready');
+  } catch (error) {
+    const isKept = datasets.versionsOf(dataset).some((one) => one.card.contentSha256 === sealed.sha256);
+    if (!isKept) await vault.content.remove(sealed.sha256);
+    throw error;
+  }
+  return card;
+}

@@ -1,0 +1,115 @@
+// Follows somebody who labels, in the background: reads the texts through the frozen model, fits anew after each label, and knows which
+// rows it is unsure of. Nobody waits for it. What it made of the texts is in memory only.
+
+import { isAbort } from '../../base/failure.ts';
+import type { DatasetRow } from '../../protocol/datasets/dataset.ts';
+import type { LabelGain } from '../../protocol/datasets/labelling.ts';
+import { doubtOf, fitLabelModel, gainOf, type LabelModel, type LabelShape } from './label-model.ts';
+import type { ReadText, TextReader } from './text-reader.ts';
+
+type Row = Pick<DatasetRow, 'part' | 'first' | 'second'> & { readonly row: number };
+
+type FollowerOptions = Omit<LabelShape, 'width'> & {
+  /** In random order. */
+  readonly pool: readonly Row[];
+  /** False: it only measures. */
+  readonly proposes: boolean;
+  readonly openReader: () => Promise<TextReader>;
+  readonly onChanged: () => void;
+};
+
+/** Training rows without a label that proposals choose from: more take longer to read. */
+const mostCandidates = 600;
+const textsAtOnce = 8;
+/** Labels between two measurements: a verdict that changed with each would be no advice. */
+const measuredEvery = 10;
+
+export class Follower {
+  doubts = new Map<number, number>();
+  gain: LabelGain | null = null;
+  hasFailed = false;
+  readonly #options: FollowerOptions;
+  readonly #abort = new AbortController();
+  readonly #read = new Map<number, ReadText>();
+  #reader: TextReader | null = null;
+  #model: LabelModel | null = null;
+  #given: ReadonlyMap<number, readonly number[]> = new Map();
+  #isStale = false;
+  #measuredAt = 0;
+  #work: Promise<void> | null = null;
+
+  constructor(options: FollowerOptions) {
+    this.#options = options;
+  }
+
+  /** @param given The labels of rows, in the order in which they were given. */
+  follow(given: ReadonlyMap<number, readonly number[]>): void {
+    this.#given = given;
+    this.#isStale = true;
+    if (!this.hasFailed && !this.#abort.signal.aborted) this.#work ??= this.#catchUp();
+  }
+
+  /** Resolves when it has caught up. */
+  async settled(): Promise<void> {
+    await this.#work;
+  }
+
+  async end(): Promise<void> {
+    this.#abort.abort();
+    await this.#work;
+    await this.#reader?.dispose();
+    this.#reader = null;
+  }
+
+  async #catchUp(): Promise<void> {
+    const { signal } = this.#abort;
+    const { pool, proposes, openReader, onChanged } = this.#options;
+    try {
+      this.#reader ??= await openReader();
+      while (!signal.aborted) {
+        const isUnread = ({ row }: Row): boolean => !this.#read.has(row);
+        const labelled = pool.filter((one) => this.#given.has(one.row) && isUnread(one));
+        const open = pool.filter(({ row, part }) => part === 'train' && !this.#given.has(row));
+        const candidates = open.slice(0, proposes ? mostCandidates : 0).filter(isUnread);
+        // Some candidates with every label, so that a quick person does not keep it from reading any.
+        const some = [...labelled.slice(0, textsAtOnce), ...candidates.slice(0, textsAtOnce)];
+        if (some.length === 0 && !this.#isStale) break;
+        for (const [at, text] of (await this.#reader.read(some, signal)).entries())
+          this.#take(some[at]?.row ?? -1, text);
+        if (this.#isStale && labelled.length <= textsAtOnce) await this.#fit(this.#reader.width);
+      }
+    } catch (error) {
+      if (isAbort(error, signal)) return;
+      // Labelling goes on without it, and the screen says so.
+      [this.hasFailed, this.doubts, this.gain] = [true, new Map(), null];
+      onChanged();
+    } finally {
+      this.#work = null;
+    }
+  }
+
+  #take(row: number, text: ReadText): void {
+    this.#read.set(row, text);
+    if (this.#model !== null) this.doubts.set(row, doubtOf(this.#model(text)));
+  }
+
+  async #fit(width: number): Promise<void> {
+    const { pool, proposes, classes, isMultiLabel, onChanged } = this.#options;
+    const [shape, patience] = [{ width, classes, isMultiLabel }, { signal: this.#abort.signal }];
+    const isTrain = new Set(pool.filter(({ part }) => part === 'train').map(({ row }) => row));
+    const all = [...this.#given].flatMap(([row, labels]) => {
+      const text = this.#read.get(row);
+      return text === undefined ? [] : [{ ...text, row, labels }];
+    });
+    this.#isStale = all.length < this.#given.size;
+    const [labelled, aside] = [all.filter(({ row }) => isTrain.has(row)), all.filter(({ row }) => !isTrain.has(row))];
+    const model = await fitLabelModel(labelled, shape, patience);
+    this.#model = proposes ? model : null;
+    this.doubts = new Map();
+    for (const [row, text] of this.#read) this.#take(row, text);
+    if (Math.abs(all.length - this.#measuredAt) < measuredEvery) return;
+    this.#measuredAt = all.length;
+    this.gain = model && (await gainOf(model, { labelled, aside }, shape, patience));
+    onChanged();
+  }
+}

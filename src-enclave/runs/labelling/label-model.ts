@@ -1,0 +1,96 @@
+// The model that follows somebody who labels: the frozen model's head and word counts, their logits added. It says how unsure it is of
+// a text (uncertainty sampling: Lewis and Gale 1994) and whether the later labels have helped. It gives no label.
+
+import { expectDefined } from '../../base/expect.ts';
+import { meanOf } from '../../base/sums.ts';
+import { poolWindows } from '../../model/heads/window-pooling.ts';
+import { wordLogits } from '../../model/heads/word-head.ts';
+import { classTarget } from '../../model/objectives/objective.ts';
+import type { LabelGain } from '../../protocol/datasets/labelling.ts';
+import type { EncodedText } from '../../training/batching/encode.ts';
+import { binaryAuroc } from '../../training/evaluation/metrics.ts';
+import { fitHead } from '../../training/head-first/fit-head.ts';
+import { denseFeatures } from '../../training/head-first/frozen-model.ts';
+import type { Patience } from '../../training/linear/lbfgs.ts';
+import { windowLogits } from '../../training/linear/logistic-regression.ts';
+import { fitWordModel } from '../../training/linear/word-model.ts';
+import type { ReadText } from './text-reader.ts';
+
+export type LabelShape = { readonly width: number; readonly classes: number; readonly isMultiLabel: boolean };
+export type LabelledText = ReadText & { readonly labels: readonly number[] };
+
+/** The log-odds of each label, as if all were equally common. */
+export type LabelModel = (text: ReadText) => readonly number[];
+
+/** Before so many labels, texts come at random. */
+const fewestToFit = 10;
+
+/** Null while there is too little to tell anything apart. @throws Failure cancelled. */
+export async function fitLabelModel(
+  labelled: readonly LabelledText[],
+  { width, classes, isMultiLabel }: LabelShape,
+  patience: Patience = {},
+): Promise<LabelModel | null> {
+  if (labelled.length < fewestToFit || new Set(labelled.map(({ labels }) => labels.join())).size < 2) return null;
+  const vectors = new Map<EncodedText, Float32Array>(
+    labelled.map(({ labels, words, vectors: own }) => {
+      const target = isMultiLabel ? { kind: 'labels' as const, labels } : classTarget(labels[0] ?? 0);
+      return [{ ids: [], typeIds: [], target, words }, own] as const;
+    }),
+  );
+  const texts = [...vectors.keys()];
+  const features = denseFeatures(width, classes);
+  const vectorsOf = (text: EncodedText) => expectDefined(vectors.get(text), 'vectors');
+  const { head } = await fitHead({ features, vectorsOf }, texts, patience);
+  const counted = (await fitWordModel(texts, classes, patience)).head;
+  return (text) => {
+    const ofWords = wordLogits(counted, text.words);
+    const { logits } = poolWindows(windowLogits(features, text.vectors, head), classes);
+    const sums = Array.from(logits, (logit, label) => logit + (ofWords[label] ?? 0));
+    if (isMultiLabel) return sums;
+    return sums.map(
+      (own, label) => -Math.log(sums.reduce((all, other, at) => all + (at === label ? 0 : Math.exp(other - own)), 0)),
+    );
+  };
+}
+
+/** Larger where the model is less sure: the variance of each label's answer, summed. */
+export function doubtOf(odds: readonly number[]): number {
+  return odds.reduce((sum, one) => sum + 1 / (2 + 2 * Math.cosh(one)), 0);
+}
+
+/** The mean over the labels that so many of these texts have, and so many have not; null where there is none. */
+export function meanAuroc(model: LabelModel, texts: readonly LabelledText[], fewestCases = 1): number | null {
+  const odds = texts.map(model);
+  const areas = (odds[0] ?? []).flatMap((_, label) => {
+    const truth = texts.map(({ labels }) => labels.includes(label));
+    const cases = truth.filter(Boolean).length;
+    if (Math.min(cases, texts.length - cases) < fewestCases) return [];
+    const scores = odds.map((own) => own[label] ?? 0);
+    return binaryAuroc(scores, truth) ?? [];
+  });
+  return areas.length === 0 ? null : meanOf(areas);
+}
+
+/** Among the texts put aside: with fewer, an AUROC is mostly chance. */
+const [fewestAside, fewestCases] = [25, 5];
+/** Of AUROC: what twice the labels must bring, and below which nothing was learned to speak of. */
+const [leastGain, leastAuroc] = [0.01, 0.7];
+
+/**
+ * What the later half of the labels has brought, on the texts that were put aside. Null while those are too few.
+ * @param labelled That `model` was fitted on, in the order in which they were given.
+ */
+export async function gainOf(
+  model: LabelModel,
+  { labelled, aside }: { readonly labelled: readonly LabelledText[]; readonly aside: readonly LabelledText[] },
+  shape: LabelShape,
+  patience: Patience = {},
+): Promise<LabelGain | null> {
+  const auroc = meanAuroc(model, aside, fewestCases);
+  if (auroc === null || aside.length < fewestAside) return null;
+  const earlier = await fitLabelModel(labelled.slice(0, labelled.length >> 1), shape, patience);
+  const before = (earlier && meanAuroc(earlier, aside, fewestCases)) ?? 0.5;
+  const verdict = auroc - before >= leastGain ? 'helping' : auroc < leastAuroc ? 'not-learning' : 'level';
+  return { verdict, auroc, before, aside: aside.length };
+}

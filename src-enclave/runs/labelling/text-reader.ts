@@ -1,0 +1,60 @@
+// Reads texts without labels through the frozen built-in model, as `train` would where nobody chooses otherwise.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { Example } from '../../data/task-data.ts';
+import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
+import { encodeExamples } from '../../tasks/index.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { computingFor } from '../compute/model-computing.ts';
+import { openPlainEngine } from '../compute/run-engine.ts';
+import { chooseReading } from '../plan/choose-reading.ts';
+import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
+
+/** `vectors`: [windows, width]. `words`: hashes. Both are patient data. */
+export type ReadText = { readonly vectors: Float32Array; readonly words: Uint32Array };
+
+export type TextReader = {
+  readonly width: number;
+  /** @throws Failure cancelled, engine-failed. */
+  read(texts: readonly Pick<Example, 'first' | 'second'>[], signal?: AbortSignal): Promise<readonly ReadText[]>;
+  dispose(): Promise<void>;
+};
+
+export async function openTextReader(place: {
+  readonly cores: number;
+  readonly storeRoot: string;
+}): Promise<TextReader> {
+  const task = 'classification';
+  const options = resolveRunOptions('train', trainSchema.parse({}), { ...place, given: [], datasetTask: task });
+  const checkpoint = await openNamedModel(place.storeRoot, options.model);
+  try {
+    const { config } = checkpoint;
+    const definition = defineModel(checkpoint, { ...options, adapter: 'head' }, { task, classes: 2 });
+    // A text of any length can be labelled: for a proposal its beginning will do.
+    const { whole: _, ...reading } = chooseReading(options, definition);
+    const tokenizer = checkpoint.tokenizer();
+    const initial = initialParameters(definition, options.seed, checkpoint);
+    const computing = await computingFor(checkpoint, options);
+    const engine = await openPlainEngine(checkpoint, { ...options, computing });
+    const session = new ModelSession(definition, engine.executor);
+    return {
+      width: config.hiddenSize,
+      read: async (texts, signal) => {
+        const examples = texts.map(({ first, second }, row) => ({ row, first, second, label: 0, answer: null }));
+        const encoded = encodeExamples(examples, tokenizer, config, { ...reading, task }).texts;
+        const vectors = await session.vectors(encoded, initial, signal);
+        return encoded.map(({ words }, at) => ({
+          vectors: expectDefined(vectors[at], 'vectors'),
+          words: expectDefined(words, 'words'),
+        }));
+      },
+      dispose: async () => {
+        await engine.dispose();
+        checkpoint.close();
+      },
+    };
+  } catch (error) {
+    checkpoint.close();
+    throw error;
+  }
+}

@@ -1,0 +1,63 @@
+// Where the answers come from: a column that people filled in, one that a model did, or labels that are given here.
+
+import type { ReactElement } from 'react';
+import { hasTarget, typedLabels, type ToLabel } from '../../../src-main/contract/index.ts';
+import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
+import { SegmentedControl } from '../../components/segmented-control.tsx';
+import { TextField } from '../../components/text-field.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { withLabelling } from './import-forms.ts';
+import type { PageProps } from './page-props.ts';
+
+export function AnswerSource({ forms, change }: Pick<PageProps, 'forms' | 'change'>): ReactElement | null {
+  const { t } = useTexts();
+  const { fields, typed } = forms;
+  const { toLabel } = fields;
+  if (!hasTarget(forms.task.task) && toLabel === undefined) return null;
+  const set = (changed: Partial<ToLabel>, line: Record<string, string> = {}): void =>
+    change({ fields: { ...fields, toLabel: toLabel && { ...toLabel, ...changed } }, typed: { ...typed, ...line } });
+  return (
+    <Card label={t('labelling.source.title')}>
+      <div className="stack loose">
+        <div className="row wrap between">
+          <SegmentedControl
+            label={t('labelling.source.title')}
+            value={toLabel === undefined ? 'column' : 'here'}
+            onChange={(from) => change(withLabelling(forms, from === 'here' ? t('labelling.source.usual') : null))}
+            options={(['column', 'here'] as const).map((id) => ({ id, label: t(`labelling.source.${id}`) }))}
+          />
+          {toLabel === undefined ? (
+            <Checkbox
+              isSelected={fields.isModelLabelled === true}
+              onChange={(isModelLabelled) => change({ fields: { ...fields, isModelLabelled } })}
+            >
+              {t('labelling.source.byModel')}
+            </Checkbox>
+          ) : null}
+        </div>
+        {toLabel === undefined ? null : (
+          <>
+            <div className="field-pair">
+              <TextField
+                label={t('labelling.source.question')}
+                value={typed['question'] ?? toLabel.question}
+                maxLength={300}
+                onChange={(question) => set({ question }, { question })}
+              />
+              <TextField
+                label={t('labelling.source.labels')}
+                value={typed['labels'] ?? toLabel.labels.join(', ')}
+                maxLength={2000}
+                onChange={(labels) => set({ labels: typedLabels(labels) }, { labels })}
+              />
+            </div>
+            <Checkbox isSelected={toLabel.proposes} onChange={(proposes) => set({ proposes })}>
+              {t('labelling.source.proposes')}
+            </Checkbox>
+          </>
+        )}
+      </div>
+    </Card>
+  );
+}

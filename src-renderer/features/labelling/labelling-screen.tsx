@@ -1,0 +1,150 @@
+// One masked text and a key for each label. It shows neither what the model would answer nor whether the text is one to measure on.
+
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import {
+  hasLabelSets,
+  type DatasetCard,
+  type LabellingProgress,
+  type LabellingView,
+  type ToLabel,
+} from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
+import { KeyValues } from '../../components/key-values.tsx';
+import { Note } from '../../components/note.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { TextField } from '../../components/text-field.tsx';
+import { api } from '../../app/api.ts';
+import { succeeds } from '../../app/attempt.ts';
+import { describeFailure } from '../../app/failures.ts';
+import { formatPlace, go } from '../../app/places.ts';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { DatasetScreen } from '../data/dataset-screen.tsx';
+import { Loading } from '../frame/loading.tsx';
+import { LabelKeys } from './label-keys.tsx';
+import { OnwardButtons } from './onward-buttons.tsx';
+import { useLabelling } from './use-labelling.ts';
+import './labelling.css';
+
+export function LabellingScreen({ dataset }: { readonly dataset: string }): ReactElement {
+  const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset));
+  const toLabel = entry?.state === 'ready' ? (entry.card.toLabel ?? entry.card.labelled) : undefined;
+  // It has the door of the stored data, and says what is missing.
+  if (entry === undefined || toLabel === undefined) return <DatasetScreen name={dataset} />;
+  return <Sitting card={entry.card} />;
+}
+
+function Sitting({ card }: { readonly card: DatasetCard }): ReactElement {
+  const { t } = useTexts();
+  const { dataset } = card;
+  const { view, failure, retry, settled, ...keys } = useLabelling(dataset);
+  const [name, setName] = useState<string | null>(null);
+  const isEnough = view?.progress.isEnough === true;
+  const finish = async (): Promise<void> => {
+    await settled();
+    if (!isEnough || (await succeeds(api.labelling.keep({ dataset })))) go({ kind: 'dataset', name: dataset });
+  };
+  const isOver = view?.shown === null || view?.progress.gain?.verdict === 'level';
+  return (
+    <div className="page">
+      <PageHeader
+        title={view?.toLabel.question || t('labelling.title')}
+        breadcrumb={[
+          { label: t('common.data'), href: formatPlace({ kind: 'data' }) },
+          { label: card.title, href: formatPlace({ kind: 'dataset', name: dataset }) },
+        ]}
+        actions={
+          <>
+            <Button onPress={() => void finish()}>{t('labelling.finish')}</Button>
+            {isEnough ? <OnwardButtons dataset={dataset} isPrimary={isOver} before={settled} /> : null}
+          </>
+        }
+      />
+      {failure === null ? null : (
+        <Note
+          tone="danger"
+          isAlert
+          title={describeFailure(t, failure).title}
+          action={
+            <Button size="sm" onPress={retry}>
+              {t('common.tryAgain')}
+            </Button>
+          }
+        >
+          {describeFailure(t, failure).todo} {view === null ? null : t('labelling.notTaken')}
+        </Note>
+      )}
+      {view === null ? (
+        failure === null && <Loading shapes={['lines']} />
+      ) : (
+        <div className="labelling">
+          <Card label={t('labelling.text')} padding="none">
+            <Letter shown={view.shown} />
+            <LabelKeys
+              {...keys}
+              view={view}
+              labels={view.toLabel.labels}
+              isSeveral={hasLabelSets(card.task)}
+              by={name?.trim() || view.by}
+            />
+          </Card>
+          <div className="stack loose">
+            <Progress progress={view.progress} toLabel={view.toLabel} />
+            <TextField label={t('labelling.by')} value={name ?? view.by} maxLength={300} onChange={setName} />
+          </div>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Letter({ shown }: Pick<LabellingView, 'shown'>): ReactElement {
+  const { t } = useTexts();
+  const text = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    text.current?.scrollTo(0, 0);
+    // Up and down scroll it.
+    text.current?.focus({ preventScroll: true });
+  }, [shown?.row]);
+  return (
+    <div ref={text} className="letter" role="document" aria-label={t('labelling.text')} aria-live="polite" tabIndex={0}>
+      {shown === null ? <p className="t2">{t('labelling.allRead')}</p> : <p>{shown.first}</p>}
+      {shown?.second ? <p>{shown.second}</p> : null}
+    </div>
+  );
+}
+
+type ProgressProps = { readonly progress: LabellingProgress; readonly toLabel: ToLabel };
+
+function Progress({ progress, toLabel }: ProgressProps): ReactElement {
+  const { t, format } = useTexts();
+  const { given, rows, skipped, byLabel, gain, hasModelFailed } = progress;
+  return (
+    <>
+      <div className="stack">
+        <p className="med num">{t('labelling.count', { given: format.count(given), rows: format.count(rows) })}</p>
+        <KeyValues
+          items={[
+            ...toLabel.labels.map((term, label) => ({ term, value: format.count(byLabel[label] ?? 0) })),
+            skipped > 0 && { term: t('labelling.skipped'), value: format.count(skipped) },
+          ]}
+        />
+      </div>
+      <div className="stack" role="status">
+        <p className={gain === null ? 't2' : 'med'}>
+          {t(`labelling.gain.${hasModelFailed ? 'failed' : (gain?.verdict ?? 'unknown')}`)}
+        </p>
+        {gain === null ? null : (
+          <p className="t2 sm">
+            {t('labelling.measured', {
+              auroc: format.number(gain.auroc, 2),
+              before: format.number(gain.before, 2),
+              aside: format.count(gain.aside),
+            })}
+          </p>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+// From labels to what they are for, in one click: each first keeps them as a version.
+
+import { useState, type ReactElement } from 'react';
+import { Button } from '../../components/button.tsx';
+import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
+import { go } from '../../app/places.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+type OnwardProps = {
+  readonly dataset: string;
+  readonly isPrimary: boolean;
+  /** Keys that are on their way come first. */
+  readonly before?: () => Promise<void>;
+};
+
+export function OnwardButtons({ dataset, isPrimary, before }: OnwardProps): ReactElement {
+  const { t } = useTexts();
+  const [pending, setPending] = useState<'study' | 'trial' | null>(null);
+  const goOn = async (to: 'study' | 'trial'): Promise<void> => {
+    await before?.();
+    const { version } = await api.labelling.keep({ dataset });
+    if (to === 'study') return go({ kind: 'new-study', from: { dataset } });
+    await api.trials.onLabels({ dataset: `${dataset}@${version}` });
+    go({ kind: 'home' });
+  };
+  const press = (to: 'study' | 'trial') => (): void => {
+    setPending(to);
+    void attempt(goOn(to)).then(() => setPending(null));
+  };
+  return (
+    <>
+      <Button isPending={pending === 'study'} onPress={press('study')}>
+        {t('labelling.study')}
+      </Button>
+      <Button
+        variant={isPrimary ? 'primary' : undefined}
+        icon="play"
+        isPending={pending === 'trial'}
+        onPress={press('trial')}
+      >
+        {t('trial.start')}
+      </Button>
+    </>
+  );
+}

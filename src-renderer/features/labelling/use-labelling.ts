@@ -1,0 +1,65 @@
+// The sitting as the screen has it: only what the isolated process has answered, which is on disk by then. Keys wait their turn, and one
+// that was meant for a row that has gone meanwhile is dropped: nobody labels a text that they have not seen.
+
+import { useEffect, useRef, useState } from 'react';
+import type { FailureRecord, LabelAnswer, LabellingView } from '../../../src-main/contract/index.ts';
+import { api, listen } from '../../app/api.ts';
+import { failureOf } from '../../app/failures.ts';
+
+type Shown = NonNullable<LabellingView['shown']>;
+
+export type Labelling = {
+  /** Null until the first row is there. */
+  readonly view: LabellingView | null;
+  /** Of the last call: its key was not taken. */
+  readonly failure: FailureRecord | null;
+  readonly answer: (of: (shown: Shown) => Omit<LabelAnswer, 'row'>) => void;
+  readonly undo: () => void;
+  readonly retry: () => void;
+  /** Resolves when the keys so far are answered. */
+  readonly settled: () => Promise<void>;
+};
+
+export function useLabelling(dataset: string): Labelling {
+  const [view, setView] = useState<LabellingView | null>(null);
+  const [failure, setFailure] = useState<FailureRecord | null>(null);
+  const newest = useRef<LabellingView | null>(null);
+  const queue = useRef(Promise.resolve());
+  const inTurn = (call: () => Promise<LabellingView> | null): void => {
+    queue.current = queue.current.then(async () => {
+      try {
+        newest.current = (await call()) ?? newest.current;
+        setView(newest.current);
+        setFailure(null);
+      } catch (error) {
+        setFailure(failureOf(error));
+      }
+    });
+  };
+  const retry = (): void => inTurn(async () => await api.labelling.show({ dataset }));
+  useEffect(() => {
+    retry();
+    const stop = listen('labelling.progress', ({ dataset: of, gain, hasModelFailed }) => {
+      if (of !== dataset) return;
+      setView((known) => known && { ...known, progress: { ...known.progress, gain, hasModelFailed } });
+    });
+    return () => {
+      stop();
+      queue.current = queue.current.then(async () => await api.labelling.close()).catch(() => undefined);
+    };
+  }, [dataset]);
+  return {
+    view,
+    failure,
+    answer: (of) => {
+      const row = view?.shown?.row;
+      inTurn(() => {
+        const shown = newest.current?.shown ?? null;
+        return shown === null || shown.row !== row ? null : api.labelling.answer({ dataset, row, ...of(shown) });
+      });
+    },
+    undo: () => inTurn(async () => await api.labelling.undo({ dataset })),
+    retry,
+    settled: async () => await queue.current,
+  };
+}

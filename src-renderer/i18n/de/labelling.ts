@@ -1,0 +1,52 @@
+import type { labelling as english } from '../en/labelling.ts';
+import type { Texts } from '../texts.ts';
+
+export const labelling: Texts<typeof english> = {
+  source: {
+    title: 'Woher die Antworten kommen',
+    column: 'Eine Spalte enthält die Antwort',
+    here: 'Wir vergeben hier Labels',
+    byModel: 'Diese Antworten stammen von einem Modell',
+    question: 'Frage (optional)',
+    labels: 'Labels, durch Kommas getrennt',
+    usual: 'ja, nein',
+    proposes: 'Ein Modell schlägt den nächsten Text vor. Das spart Labels; ein ε deckt diese Auswahl nicht ab.',
+  },
+  offer: { text: 'Diese Briefe haben noch keine Antworten.', button: 'Hier Labels vergeben …' },
+  signed: 'Der Datensatz {{title}} ist registriert. Er hat noch keine Labels.',
+  start: 'Labels vergeben',
+  more: 'Weitere Labels',
+  title: 'Welches Label passt?',
+  text: 'Text, Identifikatoren maskiert',
+  labels: 'Labels',
+  none: 'Keines trifft zu',
+  next: 'Weiter',
+  skip: 'Überspringen',
+  undo: 'Rückgängig',
+  finish: 'Beenden',
+  study: 'Studie anlegen …',
+  by: 'Wer die Labels vergibt',
+  count: '{{given}} von {{rows}} mit Label',
+  skipped: 'Übersprungen',
+  allRead: 'Alle Texte sind gelesen.',
+  notTaken: 'Alle hier gezählten Labels sind gespeichert.',
+  gain: {
+    unknown: 'Wie viele nötig sind, lässt sich noch nicht sagen.',
+    helping: 'Weitere Labels helfen noch.',
+    level: 'Weitere Labels helfen kaum noch.',
+    'not-learning': 'Weitere Labels helfen nicht. Steht die Antwort im Text?',
+    failed: 'Das Modell konnte die Texte nicht lesen. Sie kommen in zufälliger Reihenfolge.',
+  },
+  measured: 'AUROC {{auroc}} an {{aside}} zurückgelegten Texten; {{before}} mit der Hälfte der Labels.',
+  card: {
+    unlabelled: 'Noch keine Labels',
+    unkept: 'Neuere Labels stehen noch in keiner Version.',
+    model: 'Labels von einem Modell',
+    by: '{{name}} ({{rows}})',
+    value: 'Von {{by}}. {{proposed}} von einem Modell vorgeschlagen, {{without}} Zeilen ohne Label.',
+  },
+  trial: {
+    title: 'Probelauf mit Ihren Labels.',
+    text: 'Er bleibt auf diesem Computer und wird am {{until}} gelöscht.',
+  },
+};

@@ -1,0 +1,208 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { LabellingSession } from '../../src-enclave/client/data/labelling-session.ts';
+import { createDataService } from '../../src-enclave/client/data/data-service.ts';
+import { newestEntries } from '../../src-enclave/client/data/audit-reader.ts';
+import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts';
+import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
+import { trialStudy } from '../../src-enclave/protocol/results/trial.ts';
+import { makeBackup, restoreBackup } from '../../src-enclave/registry/backup.ts';
+import { GivenLabels } from '../../src-enclave/registry/given-labels.ts';
+import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import { keepLabels } from '../../src-enclave/registry/labelled-versions.ts';
+import { noKeystore } from '../../src-enclave/storage/keystore.ts';
+import { migrations } from '../../src-enclave/storage/migrations.ts';
+import { openVaultDatabase } from '../../src-enclave/storage/vault-database.ts';
+import {
+  importFile,
+  modelsInTest,
+  passphrase,
+  pilotApproval,
+  pilotPermission,
+  pilotStudy,
+  prepareStore,
+} from '../support/steward.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { hasDelirium, labellingAnswers, patientKey, writeUnlabelledLetters } from '../support/unlabelled-letters.ts';
+
+const dataset = 'letters';
+const by = 'Dr Quillfeather';
+const nowMs = (): number => Date.now();
+
+async function serviceIn(home: string) {
+  const options = { dataRoot: home, keystore: noKeystore, nowMs, paths: [], ...modelsInTest };
+  const service = createDataService({ ...options, emit: () => {}, onTrialImported: () => {} });
+  onTestFinished(service.end);
+  await service.vault.unlock(passphrase);
+  return service;
+}
+
+async function imported(rows: number, answers: ImportAnswers = labellingAnswers()) {
+  const [home, path] = [temporaryFolder(), join(temporaryFolder(), 'letters.csv')];
+  prepareStore(home);
+  const service = await serviceIn(home);
+  const data = service.vault.expectOpen();
+  for (const record of [pilotStudy, pilotApproval]) data.records.add(record, nowMs());
+  writeUnlabelledLetters(path, rows);
+  const card = await importFile(data, path, answers);
+  const { labelling } = service.handlers;
+  const label = async (count: number): Promise<void> => {
+    let { shown } = await labelling.show({ dataset });
+    for (let done = 0; done < count && shown !== null; done++) {
+      const labels = [hasDelirium(shown.first) ? 0 : 1];
+      ({ shown } = await labelling.answer({ dataset, row: shown.row, state: 'given', labels, by }));
+    }
+  };
+  return { home, path, service, data, card, labelling, label };
+}
+
+async function rowsIn({ datasets }: HospitalData, card: DatasetCard) {
+  const rows = [];
+  for await (const row of datasets.rows(card)) rows.push(row);
+  return rows;
+}
+
+it('lets nothing learn from rows without labels, and carries the consent over to those that get some', async () => {
+  const { home, service, data, card, labelling, label } = await imported(60, {
+    ...labellingAnswers(),
+    permission: pilotPermission,
+  });
+  const asked = { dataset, study: 'pilot', kind: 'train' } as const;
+  expect(card.rows).toEqual({ train: 46, validation: 0, test: 14 });
+  await expect(service.open(asked)).rejects.toThrow('have no labels yet');
+  await label(1);
+  await expect(labelling.keep({ dataset })).rejects.toThrow('too few labels');
+  await label(19);
+  expect(await labelling.keep({ dataset })).toEqual({ version: 2 });
+  expect(await labelling.keep({ dataset })).toEqual({ version: 2 });
+  const opened = await service.open(asked);
+  expect(opened.card.labelled).toMatchObject({ of: 1, by: [{ name: by, rows: 20 }], without: 40 });
+  const { examples, labels } = await opened.read();
+  expect([examples.train.length, examples.test.length]).toEqual([15, 5]);
+  for (const { first, label: given } of [...examples.train, ...examples.test])
+    expect(labels[given ?? -1]).toBe(hasDelirium(first) ? 'yes' : 'no');
+  const learners = new Set(examples.train.map(({ person }) => person));
+  expect(examples.test.filter(({ person }) => learners.has(person))).toEqual([]);
+  expect((await rowsIn(data, opened.card)).map((row) => row.by)).toEqual(Array.from({ length: 20 }, () => by));
+  await expect(service.open({ ...asked, dataset: 'letters@1' })).rejects.toThrow('have no labels yet');
+
+  await labelling.close();
+  const events = (await newestEntries(join(home, 'ledger'), null, 100)).flatMap(({ event }) => event ?? []);
+  expect(events.filter(({ object }) => object?.id === dataset).slice(-3)).toMatchObject([
+    { action: 'labelling.begun', counts: { labelled: 0 } },
+    { action: 'dataset.labelled', counts: { version: 2, train: 15, test: 5, labellers: 1 } },
+    { action: 'rows.shown', counts: { rows: 21, labelled: 20 } },
+  ]);
+  for (const file of readdirSync(home, { recursive: true, withFileTypes: true }).filter((one) => one.isFile()))
+    expect(readFileSync(join(file.parentPath, file.name), 'latin1')).not.toMatch(/Quillfeather|confused/);
+});
+
+it('proposes training rows only: the rows to measure on are the same whatever was answered', async () => {
+  const sitting = async (proposes: boolean) => {
+    const { data } = await imported(200, labellingAnswers('classification', { proposes }));
+    const session = await LabellingSession.open(dataset, { data, ...modelsInTest, nowMs, onProgress: () => {} });
+    for (let done = 0; done < 110; done++) {
+      if (done % 10 === 0) await session.follower.settled();
+      const { row = -1, first = '' } = session.view().shown ?? {};
+      session.answer({ row, state: 'given', labels: [hasDelirium(first) ? 0 : 1], by });
+    }
+    await session.follower.settled();
+    const { gain } = session.view().progress;
+    await session.end();
+    const card = await keepLabels(data, dataset, nowMs());
+    const rows = await rowsIn(data, card);
+    const of = (part: string) => rows.filter((row) => row.part === part).map(({ first }) => first);
+    const { notes } = await data.datasets.load(dataset, null, new Set());
+    return { train: of('train'), test: of('test'), proposed: card.labelled?.proposed, gain, notes };
+  };
+  const [proposed, random] = [await sitting(true), await sitting(false)];
+  expect(proposed.test).toEqual(random.test);
+  expect(proposed.train).not.toEqual(random.train);
+  expect(proposed.proposed).toBeGreaterThan(60);
+  expect(proposed.notes.map(({ code }) => code)).toEqual(['labels-proposed']);
+  expect(random).toMatchObject({ proposed: 0, notes: [], gain: { verdict: 'level', auroc: 1 } });
+});
+
+it('takes several labels or none, skips, undoes, and refuses what is no label', async () => {
+  const { labelling, data } = await imported(24, labellingAnswers('multi-label', { labels: ['fall', 'delirium'] }));
+  const answer = async (state: 'open' | 'given' | 'skipped', labels: number[]) => {
+    const { shown } = await labelling.show({ dataset });
+    return await labelling.answer({ dataset, row: shown?.row ?? -1, state, labels, by });
+  };
+  const ticked = await answer('open', [1]);
+  await labelling.close();
+  expect(await labelling.show({ dataset })).toMatchObject({ shown: ticked.shown, by, canUndo: false });
+  await answer('given', [1, 0]);
+  await answer('skipped', []);
+  expect((await labelling.undo({ dataset })).progress).toMatchObject({ given: 1, skipped: 0, byLabel: [1, 1] });
+  expect((await labelling.undo({ dataset })).shown).toEqual({ ...ticked.shown, labels: [0, 1] });
+  await expect(answer('given', [2])).rejects.toThrow('none of the labels');
+  for (const labels of [[0, 1], [], [], [1]]) await answer('given', labels);
+  await labelling.keep({ dataset });
+  const outcomes = (await rowsIn(data, data.datasets.version(dataset, null).card)).map(({ outcome }) => outcome);
+  expect(outcomes).toEqual(['["delirium","fall"]', '[]', '[]', '["delirium"]']);
+});
+
+it('forgets the labels of who is taken out, shows their letters no more, and erases all with the dataset', async () => {
+  const { service, data, card, labelling, label } = await imported(40);
+  await label(12);
+  await labelling.keep({ dataset });
+  const keys = Array.from({ length: 10 }, (_, patient) => patientKey(patient));
+  const request = { scope: 'list', keys, dataset: null } as const;
+  const { signed } = await service.handlers.withdrawals.withdraw({ request, hospital: 'North' });
+  expect(signed.certificate).toMatchObject({ people: 10, rows: 20 });
+  const rowsLabelled = () => [...new GivenLabels(data.vault, card).all().keys()].toSorted((a, b) => a - b);
+  expect(rowsLabelled().length).toBeLessThan(12);
+  await labelling.answer({ dataset, row: 3, state: 'given', labels: [0], by });
+  await label(40);
+  expect(rowsLabelled()).toEqual(Array.from({ length: 20 }, (_, at) => 20 + at));
+  await labelling.keep({ dataset });
+  expect(data.datasets.version(dataset, null).card.labelled).toMatchObject({ without: 20, proposed: 0 });
+
+  const whole = { request: { scope: 'dataset', dataset }, hospital: 'North' } as const;
+  await service.handlers.withdrawals.withdraw(whole);
+  expect(rowsLabelled()).toEqual([]);
+  await expect(labelling.show({ dataset })).rejects.toThrow('removed');
+});
+
+it('has labels in a backup, and lets no other import take their place before they are in a version', async () => {
+  const { home, path, service, data, label } = await imported(24);
+  await label(5);
+  await expect(importFile(data, path, labellingAnswers())).rejects.toThrow('labels that are in no version yet');
+  await service.end();
+  const [to, other] = [join(temporaryFolder(), 'backup'), temporaryFolder()];
+  await makeBackup(home, { unlock: { passphrase, keystore: noKeystore }, to, passphrase }, nowMs);
+  await restoreBackup(other, to, { passphrase }, nowMs);
+  const { progress, by: last } = await (await serviceIn(other)).handlers.labelling.show({ dataset });
+  expect([progress.given, last]).toEqual([5, by]);
+});
+
+it('allows a trial without records to the app’s own runs only, and only on labels that were given here', async () => {
+  const { path, service, data, labelling, label } = await imported(24);
+  await label(12);
+  await labelling.keep({ dataset });
+  const asked = { dataset, study: trialStudy, kind: 'train' } as const;
+  expect((await service.openForRun(asked)).name).toBe('letters@2');
+  await expect(service.open(asked)).rejects.toThrow('there is no study');
+  const fields = { columns: { letter: 'text', patient_id: 'answer' }, isModelLabelled: true } as const;
+  await importFile(data, path, { ...labellingAnswers(), fields });
+  await expect(service.openForRun(asked)).rejects.toThrow('there is no study');
+  expect((await data.datasets.load(dataset, null, new Set())).notes).toMatchObject([{ code: 'model-labelled' }]);
+  await expect(importFile(data, path, labellingAnswers('spans'))).rejects.toThrow('cannot-label');
+  const twice = labellingAnswers('classification', { labels: ['yes', 'Yes'] });
+  await expect(importFile(data, path, twice)).rejects.toThrow('labels-wrong');
+});
+
+it('finds room for labels in a store of before there were any', () => {
+  const [path, key] = [join(temporaryFolder(), 'vault.db'), new Uint8Array(32)];
+  const before = openVaultDatabase(path, key, migrations.slice(0, 7));
+  before.run(`insert into dataset_version values ('letters', 1, 'ready', '{}')`);
+  before.close();
+  const database = openVaultDatabase(path, key);
+  onTestFinished(() => database.close());
+  const labels = new GivenLabels({ database }, { dataset, version: 1 });
+  const label = { row: 4, state: 'given' as const, labels: [1], by, isProposed: true };
+  labels.put(label, null, 0);
+  expect([...labels.all().values()]).toEqual([label]);
+});
