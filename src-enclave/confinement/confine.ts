@@ -8,6 +8,7 @@ import { Failure, hasCode } from '../base/failure.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import { closeFiles, type Places } from './close-files.ts';
 import { closeNetwork } from './close-network.ts';
+import { ownFirewallRule } from './firewall-rule.ts';
 import { hasLibc, openLibc } from './libc.ts';
 import { listenOnLoopback, type OtherWay } from './own-listener.ts';
 import { programPlaces, withLinked } from './places.ts';
@@ -57,13 +58,14 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
       (error: unknown) => hasCode(error, 'EACCES'),
     ),
     obstacle,
+    ...(await ownFirewallRule()),
     isRequired: rule === 'required',
   };
 }
 
 /** @throws Failure not-confined. */
-export function expectConfined({ isRequired, obstacle, isNetworkClosed }: Confinement): void {
-  if (!isRequired || (obstacle === null && isNetworkClosed)) return;
+export function expectConfined({ isRequired, obstacle, isNetworkClosed, firewall }: Confinement): void {
+  if (!isRequired || firewall === 'set' || (obstacle === null && isNetworkClosed)) return;
   throw new Failure(
     'not-confined',
     'This computer is set to train only in a process that the operating system confines, and that did not work. Run the check-up (cloister doctor) and send it to your help desk.',

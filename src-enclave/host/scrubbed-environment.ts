@@ -20,6 +20,8 @@ const allowed: ReadonlySet<string> = new Set([
   'SystemRoot',
   'SYSTEMROOT',
   'windir',
+  // A firewall rule may name its program by it.
+  'ProgramFiles',
 ]);
 
 export function scrubbedEnvironment(

@@ -33,7 +33,7 @@ export function isolationOf(
   found: Confinement | null,
 ): Isolation {
   return {
-    kind: shell.info.shell === 'electron' ? 'utility-process' : 'child-process',
+    kind: shell.info.shell === 'electron' && found?.firewall === undefined ? 'utility-process' : 'child-process',
     processId,
     isSeparateProcess: processId !== null && processId !== process.pid,
     isSandboxed: found?.areFilesClosed === true,

@@ -1,12 +1,13 @@
 // The stops of the tour: what a steward, an office and a hospital do, each with the commands that they would type.
 
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
 import { systemClock } from '../../src-enclave/base/clock.ts';
+import { enclaveProgram } from '../../src-enclave/base/enclave-program.ts';
 import { readInvitation } from '../../src-enclave/channel/invitation.ts';
 import { EnclaveHost } from '../../src-enclave/host/enclave-host.ts';
 import { programFork } from '../../src-enclave/host/node-fork.ts';
@@ -28,15 +29,18 @@ const small = ['--task', 'pair', '--max-tokens', '16'];
 const secret = ['--backup-passphrase-file', write('backup.txt', 'another long passphrase')];
 const training = ['train', '--dataset', 'questions', '--study', 'pilot', '--max-tokens', '16', '--epochs', '1'];
 
+const program = join(folder, enclaveProgram);
+
 /** As the app starts it on Windows. */
 async function inEnclave(work: (client: EnclaveHost['client']) => Promise<void>): Promise<void> {
+  if (!existsSync(program)) copyFileSync(process.execPath, program);
   const host = new EnclaveHost({
-    fork: programFork(process.execPath),
+    fork: programFork(program),
     modulePath: join(root, 'src-enclave/client/client-enclave.ts'),
     dataRoot: join(folder, 'app'),
     environment: scrubbedEnvironment(process.env),
-    helloTimeoutMs: 120_000,
-    silenceMs: 120_000,
+    helloTimeoutMs: 300_000,
+    silenceMs: 300_000,
     endTimeoutMs: 8000,
     clock: systemClock,
     onOutput: (line) => process.stderr.write(`${line}\n`),
@@ -64,7 +68,7 @@ async function study(): Promise<void> {
     const [ash, birch] = await Promise.all(joining);
     assert.match(String(ash?.['adapterHash']), /^[\da-f]{64}$/);
     assert.equal(ash?.['adapterHash'], birch?.['adapterHash']);
-    await resultOf(['office', 'follow', 'pilot']);
+    await resultOf(['office', 'result', 'pilot']);
     assert.ok(existsSync(join(folder, 'pilot/results')));
   } finally {
     server.kill();
@@ -131,6 +135,7 @@ export const stops: readonly Stop[] = [
       await inEnclave(async (client) => {
         const lines = await client.process.checkup();
         assert.equal(lines.find(({ id }) => id === 'engine')?.verdict, 'proved');
+        assert.equal(lines.find(({ id }) => id === 'isolation')?.cause, 'firewall-none');
       }),
   ],
 ];

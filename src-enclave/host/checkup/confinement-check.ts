@@ -3,10 +3,12 @@
 import type { CheckLine, Confinement } from '../../protocol/contracts/app-records.ts';
 import { makeCheck, worded, type Check } from './check.ts';
 
-export function confinementLine({ isNetworkClosed, areFilesClosed, obstacle, isRequired }: Confinement): CheckLine {
+export function confinementLine(found: Confinement): CheckLine {
+  const { isNetworkClosed, areFilesClosed, obstacle, isRequired, firewall } = found;
   const id = 'isolation';
   if (isNetworkClosed && areFilesClosed) return { id, verdict: 'proved', cause: 'confined', args: {} };
-  if (isRequired) return { id, verdict: 'failed', cause: 'required', args: {} };
+  if (isRequired && firewall !== 'set') return { id, verdict: 'failed', cause: 'required', args: {} };
+  if (firewall !== undefined) return { id, verdict: 'caution', cause: `firewall-${firewall}`, args: {} };
   const cause = obstacle === 'kernel' && isNetworkClosed ? 'network-only' : (obstacle ?? 'kernel');
   return { id, verdict: 'caution', cause: cause === 'network-only' ? cause : `unconfined-${cause}`, args: {} };
 }

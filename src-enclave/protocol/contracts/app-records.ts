@@ -100,7 +100,10 @@ export const checkCauses = {
   },
   isolation: {
     proved: ['confined'],
-    caution: ['network-only', 'unconfined-off', 'unconfined-system', 'unconfined-library', 'unconfined-kernel'],
+    caution: [
+      ...(['network-only', 'unconfined-off', 'unconfined-system', 'unconfined-library', 'unconfined-kernel'] as const),
+      ...(['firewall-set', 'firewall-not-applied', 'firewall-none'] as const),
+    ],
     failed: ['required'],
     'not-checked': ['broken', 'no-process'],
   },
@@ -135,6 +138,11 @@ export const confinementSchema = z.object({
   areFilesClosed: z.boolean(),
   /** Why it could not take both from itself: switched off, another system than Linux, koffi, the kernel. */
   obstacle: z.enum(['off', 'system', 'library', 'kernel']).nullable(),
+  /**
+   * Only of the enclave's own program on Windows: what the firewall's settings say of it. `not-applied`: there is a rule, but for
+   * some kind of network the firewall is off, or ignores this computer's own rules.
+   */
+  firewall: z.enum(['set', 'not-applied', 'none']).optional(),
   /** An administrator lets nothing be trained without. */
   isRequired: z.boolean(),
 });

@@ -213,6 +213,11 @@ export const networkChecks = {
       'unconfined-library':
         'Die Bibliothek koffi lässt sich nicht laden. Der Prozess kann sich verbinden und alles öffnen, was Sie öffnen können.',
       'unconfined-kernel': 'Getestet: Der Prozess kann sich weiterhin verbinden.',
+      'firewall-set':
+        'Die Windows-Firewall ist so eingestellt, dass sie den Prozess sperrt. Das ist abgelesen, nicht getestet: Verbindungen innerhalb dieses Computers filtert sie nicht. Dateien sind nicht gesperrt.',
+      'firewall-not-applied':
+        'Eine Regel sperrt den Prozess, aber in manchen Netzen ist die Windows-Firewall ausgeschaltet oder ignoriert lokale Regeln.',
+      'firewall-none': 'In der Windows-Firewall wurde keine Regel gefunden, die den Prozess sperrt.',
     },
     failed: {
       required:
@@ -225,12 +230,17 @@ export const networkChecks = {
       'unconfined-off':
         'Bitte entfernen Sie „off“ aus /etc/cloister/confinement oder die Variable CLOISTER_CONFINEMENT.',
       'unconfined-system':
-        'Bitte sperren Sie den isolierten Prozess in der Firewall, wie in docs/deploying.md beschrieben.',
+        'Bitte verwenden Sie Linux oder unter Windows die für alle Benutzer installierte App, für die eine Firewall-Regel gilt (docs/deploying.md).',
       'unconfined-library':
         'Bitte installieren Sie Cloister neu und prüfen Sie, ob ein Sicherheitsprogramm seine nativen Dateien zurückhält.',
       'unconfined-kernel': 'Bitte verwenden Sie Linux 5.19 oder neuer, mit seccomp-Filtern und Landlock.',
+      'firewall-set': 'Es ist nichts zu ändern: Mehr kann Cloister unter Windows nicht sperren.',
+      'firewall-not-applied':
+        'Bitte schalten Sie die Firewall für alle Profile ein und verteilen Sie die Regel für cloister-enclave.exe per Gruppenrichtlinie (docs/deploying.md).',
+      'firewall-none':
+        'Bitte installieren Sie Cloister für alle Benutzer oder sperren Sie cloister-enclave.exe in der Firewall (docs/deploying.md).',
       required:
-        'Die Abschottung braucht Linux 5.19 oder neuer mit seccomp-Filtern und Landlock. Bitte stellen Sie das bereit oder heben Sie die Vorgabe auf (docs/deploying.md).',
+        'Die Abschottung braucht Linux 5.19 oder neuer mit seccomp-Filtern und Landlock, unter Windows die App mit ihrer Firewall-Regel. Bitte stellen Sie das bereit oder heben Sie die Vorgabe auf (docs/deploying.md).',
     },
   },
 };

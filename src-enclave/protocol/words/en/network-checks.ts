@@ -198,6 +198,11 @@ export const networkChecks = {
       'unconfined-system': 'On this system the process cannot confine itself. It reached a listener on this computer.',
       'unconfined-library': 'The library koffi does not load, so the process can connect, and open what you can open.',
       'unconfined-kernel': 'Tested: the process can still connect.',
+      'firewall-set':
+        'Windows’ firewall is set to block the process. That was read, not tested: it does not filter connections within this computer. Files are not closed.',
+      'firewall-not-applied':
+        'There is a rule that blocks the process, but on some networks Windows’ firewall is off or ignores this computer’s own rules.',
+      'firewall-none': 'No rule of Windows’ firewall was found that blocks the process.',
     },
     failed: {
       required: 'This computer is set to train only when confined, and that did not work. Nothing is trained.',
@@ -206,12 +211,18 @@ export const networkChecks = {
     fix: {
       'network-only': 'Please use Linux 5.19 or newer, with landlock in its list of security modules (lsm=).',
       'unconfined-off': 'Please remove “off” from /etc/cloister/confinement, or the variable CLOISTER_CONFINEMENT.',
-      'unconfined-system': 'Please block the isolated process in the firewall, as docs/deploying.md says.',
+      'unconfined-system':
+        'Please use Linux, or on Windows the app installed for all users, which a firewall rule covers (docs/deploying.md).',
       'unconfined-library':
         'Please install Cloister again, and check whether a security program holds back its native files.',
       'unconfined-kernel': 'Please use Linux 5.19 or newer, with seccomp filters and Landlock switched on.',
+      'firewall-set': 'Nothing to change: Cloister can close no more than this on Windows.',
+      'firewall-not-applied':
+        'Please switch the firewall on for all profiles, and give out the rule for cloister-enclave.exe by Group Policy (docs/deploying.md).',
+      'firewall-none':
+        'Please install Cloister for all users, or block cloister-enclave.exe in the firewall (docs/deploying.md).',
       required:
-        'Confinement needs Linux 5.19 or newer with seccomp filters and Landlock. Please provide that, or lift the rule (docs/deploying.md).',
+        'Confinement needs Linux 5.19 or newer with seccomp filters and Landlock, or on Windows the app with its firewall rule. Please provide that, or lift the rule (docs/deploying.md).',
     },
   },
 };

@@ -1,0 +1,51 @@
+// What Windows' firewall is set to do with a program. It does not filter loopback, so trying a listener of one's own shows nothing:
+// its settings are read instead, which is less than a trial. Keys and the grammar of a rule: [MS-GPFAS] 2.2.2 and 2.2.3.
+
+import { basename } from 'node:path';
+import { enclaveProgram } from '../base/enclave-program.ts';
+import type { Confinement } from '../protocol/contracts/app-records.ts';
+import { openRegistry, type ReadKey } from './windows-registry.ts';
+
+type FirewallRule = NonNullable<Confinement['firewall']>;
+
+const localKey = String.raw`SYSTEM\CurrentControlSet\Services\SharedAccess\Parameters\FirewallPolicy`;
+const policyKey = String.raw`SOFTWARE\Policies\Microsoft\WindowsFirewall`;
+const profiles = [
+  { local: 'DomainProfile', policy: 'DomainProfile' },
+  { local: 'StandardProfile', policy: 'PrivateProfile' },
+  { local: 'PublicProfile', policy: 'PublicProfile' },
+] as const;
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Any field but these and a description narrows a rule: to ports, addresses or kinds of network. */
+function blocksAll(rule: string, program: string, environment: Environment): boolean {
+  const fields = rule
+    .replaceAll(/%(\w+)%/g, (whole, name: string) => environment[name] ?? whole)
+    .toLowerCase()
+    .split('|')
+    .slice(1)
+    .filter((field) => !/^(name=|desc=|embedctxt=|$)/.test(field));
+  const wanted = ['action=block', 'active=true', 'dir=out', `app=${program.toLowerCase()}`];
+  return fields.length === wanted.length && wanted.every((field) => fields.includes(field));
+}
+
+export function firewallRule(readKey: ReadKey, program: string, environment: Environment): FirewallRule {
+  const [isLocal, isByPolicy] = [localKey, policyKey].map((key) =>
+    [...readKey(`${key}\\FirewallRules`).values()].some((rule) => blocksAll(String(rule), program, environment)),
+  );
+  if (!isLocal && !isByPolicy) return 'none';
+  const isApplied = profiles.every((profile) => {
+    const policy = readKey(`${policyKey}\\${profile.policy}`);
+    const enabled = policy.get('enablefirewall') ?? readKey(`${localKey}\\${profile.local}`).get('enablefirewall');
+    return enabled !== 0 && (isByPolicy || policy.get('allowlocalpolicymerge') !== 0);
+  });
+  return isApplied ? 'set' : 'not-applied';
+}
+
+/** Nothing for any other program than the enclave's own, and where the settings cannot be read. */
+export async function ownFirewallRule(): Promise<Pick<Confinement, 'firewall'>> {
+  if (process.platform !== 'win32' || basename(process.execPath).toLowerCase() !== enclaveProgram) return {};
+  const readKey = await openRegistry().catch(() => null);
+  return readKey === null ? {} : { firewall: firewallRule(readKey, process.execPath, process.env) };
+}

@@ -1,0 +1,36 @@
+// Reads keys of HKEY_LOCAL_MACHINE, through advapi32 (winreg.h: RegOpenKeyExW, RegEnumValueW).
+
+/** The strings and numbers of a key by their names, in lower case; none where it is not there or may not be read. */
+export type ReadKey = (path: string) => ReadonlyMap<string, string | number>;
+
+const localMachine = -0x7f_ff_ff_fe;
+const [mayQuery, moreData, textType, numberType] = [1, 234, 1, 4];
+const [mostNameLength, mostBytes] = [16_384, 65_536];
+
+/** @throws where the native part of koffi does not load. */
+export async function openRegistry(): Promise<ReadKey> {
+  const { default: koffi } = await import('koffi');
+  const library = koffi.load('advapi32.dll');
+  const open = library.func('int RegOpenKeyExW(intptr_t, str16, uint32_t, uint32_t, _Out_ intptr_t *)');
+  const valueAt = library.func(
+    'int RegEnumValueW(intptr_t, uint32_t, void *, _Inout_ uint32_t *, void *, _Out_ uint32_t *, void *, _Inout_ uint32_t *)',
+  );
+  const close = library.func('int RegCloseKey(intptr_t)');
+  return (path) => {
+    const values = new Map<string, string | number>();
+    const key = [0];
+    if (open(localMachine, path, 0, mayQuery, key) !== 0) return values;
+    const [name, data] = [Buffer.alloc(2 * mostNameLength), Buffer.alloc(mostBytes)];
+    for (let index = 0; ; index++) {
+      const [nameLength, type, size]: [[number], [number], [number]] = [[mostNameLength], [0], [mostBytes]];
+      const status: unknown = valueAt(key[0], index, name, nameLength, null, type, data, size);
+      if (status === moreData) continue;
+      if (status !== 0) break;
+      const called = name.toString('utf16le', 0, 2 * nameLength[0]).toLowerCase();
+      if (type[0] === numberType) values.set(called, data.readUInt32LE());
+      if (type[0] === textType) values.set(called, data.toString('utf16le', 0, size[0]).replace(/\0$/, ''));
+    }
+    close(key[0]);
+    return values;
+  };
+}
