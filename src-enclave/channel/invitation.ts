@@ -15,6 +15,7 @@ import {
 import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
 import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../base/json.ts';
+import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 const largestFileBytes = 2_000_000;
 
@@ -31,16 +32,16 @@ export function termsHash(terms: StudyTerms): string {
 }
 
 /** Who it is for, since when and until when: what the secret of an invitation is made from. */
-type Seat = Pick<HospitalClaim, 'study' | 'hospital' | 'issuedAt' | 'expiresAt' | 'nonce'>;
+type Seat = Pick<HospitalClaim, 'study' | 'hospital' | 'issuedAt' | 'expiresAt' | 'nonce' | 'validates'>;
 
 /** 32 bytes that the server can make again from its own secret. */
 export function enrolmentSecretOf(
   studySecret: Uint8Array,
-  { study, hospital, issuedAt, expiresAt, nonce }: Seat,
+  { study, hospital, issuedAt, expiresAt, nonce, validates }: Seat,
 ): Uint8Array {
   return createHmac('sha256', studySecret)
     .update('cloister/1 enrolment')
-    .update(canonicalJson({ study, hospital, issuedAt, expiresAt, nonce }))
+    .update(canonicalJson({ study, hospital, issuedAt, expiresAt, nonce, ...(validates && { validates }) }))
     .digest();
 }
 
@@ -73,11 +74,16 @@ export function makeInvitation(
   const issuedAt = now.toISOString();
   const nonce = randomBytes(16).toString('base64');
   const { terms, hospital, expiresAt } = given;
-  const seat = { study: terms.id, hospital, issuedAt, expiresAt, nonce };
+  const isValidator =
+    given.validates ?? (terms.counts?.given !== undefined || terms.counts?.validators?.includes(hospital));
+  const role = isValidator ? { validates: true as const } : {};
+  const seat = { study: terms.id, hospital, issuedAt, expiresAt, nonce, ...role };
   const enrolmentSecret = Buffer.from(enrolmentSecretOf(studySecret, seat)).toString('base64');
   const invitation: InvitationBody = {
     schema: 1,
     ...given,
+    ...role,
+    ...(terms.counts && { peersSecret: peersSecretOf(office, terms.id) }),
     issuedAt,
     nonce,
     enrolmentSecret,
@@ -139,7 +145,7 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
   if (!isSigned) throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed.`);
   if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
     throw refused('This invitation was signed by an office other than the one you named.');
-  if (!invitation.terms.hospitals.includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
+  if (!everyoneIn(invitation.terms).includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
     throw refused('This invitation is for a hospital that is not part of its study.');
   return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };
 }

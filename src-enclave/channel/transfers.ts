@@ -147,12 +147,12 @@ export class TransferTransport implements Transport {
   }
 
   /** Resolves once a large message has arrived on the other side, a small one when it is on its way. */
-  readonly send = async (frame: Uint8Array, use: SealedClass = 'counts'): Promise<void> => {
+  readonly send = async (frame: Uint8Array, use?: SealedClass): Promise<void> => {
     await this.#sending(async () => {
       this.#expectOpen();
       if (frame.length <= this.#directBytes)
-        await this.#messages.send(Buffer.concat([Buffer.from([type.small]), frame]), use);
-      else await this.#sendLarge(frame, use === 'counts' ? 'adapters' : use);
+        await this.#messages.send(Buffer.concat([Buffer.from([type.small]), frame]), use ?? 'counts');
+      else await this.#sendLarge(frame, use ?? 'adapters');
     });
   };
 

@@ -1,17 +1,17 @@
 // The terms of a study on the terminal: what a person reads before they approve.
 
-import type { StudyTerms } from '../protocol/study/study.ts';
+import type { InvitationBody, StudyTerms } from '../protocol/study/study.ts';
 import { termRows } from '../protocol/study/term-rows.ts';
 import { inWords, sentence } from '../protocol/words/sentence.ts';
 
-export function describeTerms(terms: StudyTerms): readonly string[] {
+export function describeTerms(terms: StudyTerms, reader?: InvitationBody): readonly string[] {
   const { recipe, steps } = terms;
   const canAsk = steps === undefined && recipe.split === undefined;
   const asking = canAsk ? `. You can ask for ${recipe.privacy ? 'more' : 'it'} with --epsilon` : '';
   return [
     ...(terms.isSimulated ? ['SIMULATED: the server proves nothing about its hardware.'] : []),
     `Study     ${terms.title}`,
-    ...termRows(terms).map(({ topic, says }) => {
+    ...termRows(terms, recipe.privacy, reader).map(({ topic, says }) => {
       const line = `${inWords(sentence(`terms.topics.${topic}`)).padEnd(10)}${inWords(says)}`;
       return topic === 'people' ? line + asking : line;
     }),

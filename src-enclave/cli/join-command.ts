@@ -31,6 +31,8 @@ import { agreeToSoftware, describeSoftware } from './join-software.ts';
 import { typesHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
+import { sayStanding } from '../protocol/words/count-words.ts';
+import { countLines } from '../report/describe-counts.ts';
 
 const placeFlags = ['threads', 'weights', 'engine', 'shielded', 'masks', 'accelerator', 'epsilon', 'delta'] as const;
 const defaultReattestMinutes = 30;
@@ -60,7 +62,7 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Asked)
       `--approve names other terms than this invitation has. Read them again; their hash is ${termsHash}. Nothing was read or sent.`,
     );
   say([
-    ...describeTerms(invitation.terms),
+    ...describeTerms(invitation.terms, invitation),
     `You       ${invitation.hospital}, at ${invitation.server}; the invitation ends ${invitation.expiresAt.slice(0, 10)}`,
     ...(await describeSoftware(folder, checked)),
     `Signed by ${officeKey}`,
@@ -115,6 +117,10 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     }
     case 'published':
       return `Round ${event.round} is combined from ${plural(event.hospitals, 'hospital', 'hospitals')}.`;
+    case 'count':
+      return sayStanding(event.count, 'en');
+    case 'counts-sent':
+      return event.isMasked ? 'Sent counts, under masks.' : 'Sent the counts of this hospital, by its name.';
     case 'refused':
       // The error that ends the command says why.
       return null;
@@ -210,7 +216,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const { context, tell, print } = asked;
   const { checked, terms, link } = joinedStudy(file, given, context);
   const { termsHash } = checked;
-  const { hospital } = checked.invitation;
+  const { hospital, validates } = checked.invitation;
   const approved = await approve(checked, link.folder, asked);
   const evidence = given['alone'] === true ? {} : await hospitalEvidence(terms, given);
   const { task, labels, split } = terms.recipe;
@@ -241,6 +247,8 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       'option-invalid',
       'This study trains rows of the model itself, which every hospital must have alike. Leave --shielded and --weights out.',
     );
+  if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
+    throw new Failure('option-invalid', 'The terms of this study have no figures by hospital. Leave --show-own out.');
   const isComparing = given['alone'] === true;
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
   const studyOf = async (name: string): Promise<string> =>
@@ -263,6 +271,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       seed: terms.recipe.seed,
     },
     ...(options.epsilon === null ? {} : { privacy: { epsilon: options.epsilon, delta: options.delta ?? usualDelta } }),
+    ...(given['showOwn'] === true && { showsOwn: true }),
     hasTurns: false,
     ownRows: 64,
     evaluatesShared: true,
@@ -275,6 +284,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const heard: HospitalEvent[] = [];
   const startedMs = context.nowMs();
   const describe = (event: HospitalEvent): string | null => {
+    if (event.kind === 'finished' && validates) return `Validated. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || terms.steps === undefined)
       return describeHospitalEvent(event, split !== undefined);
     const passes = passesIn(heard, event.round);
@@ -284,6 +294,8 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     heard.push(event);
     if (event.kind === 'finished') last = event;
     const isPast = atMs < startedMs && ofTheMoment.has(event.kind);
+    const count = event.kind === 'count' && event.count.training !== 'begun' ? event.count : null;
+    if (count && (count.pooled ?? count.feasibility)) asked.say(countLines(count, terms));
     tell(event, isPast ? null : describe(event));
   };
   if (isComparing) {
@@ -311,7 +323,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || options.epsilon !== null);
   const passes = used.passes === null ? '' : `, in ${describePasses(used.passes)}`;
   const took =
-    split === undefined
+    split === undefined && !validates
       ? `This hospital's rows took part in ${used.rounds.length} of ${finished.rounds} rounds${passes}. `
       : '';
   const sealed =
@@ -330,6 +342,11 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       adapter: finished.folder,
       countedRounds: used.rounds,
       passes: used.passes,
+      ...(terms.counts && {
+        counts: heard
+          .flatMap((event) => (event.kind === 'count' ? event.count : []))
+          .filter((count, _, all) => count === all.findLast(({ topic }) => topic === count.topic)),
+      }),
       bytesUp: up,
       bytesDown: down,
     },

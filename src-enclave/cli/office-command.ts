@@ -8,6 +8,9 @@ import type { Asked, GivenFlags } from './asked.ts';
 import { neededText, optionalText, readPolicy } from './given-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
 import { runHospital } from './take-part.ts';
+import { pendingCount } from '../protocol/study/counts.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { countLines } from '../report/describe-counts.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {
@@ -49,26 +52,34 @@ const done: Readonly<Record<OfficeOrder['kind'], string>> = {
 export async function runOfficeCommand(action: OfficeAction, folder: string, asked: Asked): Promise<void> {
   const { given, isJson, context, say, tell, print } = asked;
   const order = orderOf(action, given, context.nowMs());
-  let last: OfficeView | null = null;
+  const known: { view?: OfficeView; terms?: StudyTerms; report?: string } = {};
   const heard = new StudyNews();
   const saved: string[] = [];
   const take = (news: OfficeNews): void => {
-    if (isJson && action === 'follow') return tell(news, null);
+    const isEchoed = isJson && action === 'follow';
+    if (isEchoed) tell(news, null);
     switch (news.kind) {
       case 'view':
-        last = news.view;
-        if (action === 'follow') say(heard.since(last, context.nowMs()));
+        known.view = news.view;
+        if (action === 'follow') say(heard.since(news.view, context.nowMs(), known.terms));
+        return;
+      case 'study':
+        known.terms = news.study.terms;
+        return;
+      case 'reported':
+        known.report = news.file;
         return;
       case 'saved':
         saved.push(news.folder);
         say(`The adapter of round ${news.round} is in ${news.folder}.`);
         return;
       case 'offline':
-        return tell(news, `${news.message} Trying again in ${Math.round(news.retryInMs / 1000)} s.`);
+        return isEchoed
+          ? undefined
+          : tell(news, `${news.message} Trying again in ${Math.round(news.retryInMs / 1000)} s.`);
       case 'refused':
-        return tell(news, news.reason);
+        return isEchoed ? undefined : tell(news, news.reason);
       case 'carried-out':
-      case 'study':
       case 'invited':
     }
   };
@@ -89,9 +100,16 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
     context,
     'Stopped. The study goes on without this command.',
   );
-  const view = last as OfficeView | null;
-  if (view === null) throw new TypeError('the office process ended without a result');
-  print({ view, saved }, closingLines(action, order, view, saved));
+  const { view, terms, report } = known;
+  if (view === undefined || terms === undefined) throw new TypeError('the office process ended without a result');
+  // Whoever followed it has read the feasibility.
+  const counts =
+    order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
+  print({ view, saved, ...(report !== undefined && { report }) }, [
+    ...closingLines(action, order, view, saved),
+    ...counts.flatMap((count) => countLines(count, terms)),
+    ...(report === undefined ? [] : [`The report for the paper: ${report}`]),
+  ]);
 }
 
 function closingLines(
@@ -101,6 +119,8 @@ function closingLines(
   saved: readonly string[],
 ): readonly string[] {
   if (action === 'show') return describeView(view);
+  if (order !== null && (pendingCount(view.counts) || (view.completed.length === 0 && view.state === 'finished')))
+    return [view.sentence];
   if (order !== null) return [done[order.kind], view.sentence];
   // Whoever followed it has heard of each round.
   return describeStudy(view, saved).slice(action === 'follow' ? -1 : 0);

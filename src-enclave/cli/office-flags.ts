@@ -13,12 +13,17 @@ const aStudy = { '<folder>': 'the folder that cloister study made' };
 export const officeCommands = [
   ['show', 'say who takes part, whom the study waits for, and what came of it', [output], aStudy],
   ['follow', 'stay until the study has ended, and keep the adapter of each round', out, aStudy],
-  ['result', 'get the adapter of each complete round, with its card', out, aStudy],
+  [
+    'result',
+    'get the adapter of each complete round, with its card; at the end the figures and the report',
+    out,
+    aStudy,
+  ],
   ['without', 'go on without a hospital until it is there again', hospital, aStudy],
   ['wait', 'change how long the open round waits', minutes, aStudy],
   ['pause', 'let nothing new begin', [output], aStudy],
-  ['resume', 'go on after a pause', [output], aStudy],
-  ['end', 'end the study: the last complete round is its result', [output], aStudy],
+  ['resume', 'go on after a pause; after the feasibility, begin the training', [output], aStudy],
+  ['end', 'end the study: the last complete round is its result; after the feasibility, call it off', [output], aStudy],
   ['free', 'free a place, and void its earlier invitations', hospital, aStudy],
   ['policy', 'renew the attestation policy without inviting anybody again', policy, aStudy],
 ] as const;

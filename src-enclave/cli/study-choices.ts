@@ -18,6 +18,8 @@ import { neededText } from './given-flags.ts';
 import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { supports, hasLabelSets } from '../protocol/tasks/index.ts';
+import { countTermsOf } from '../protocol/study/count-terms.ts';
+import { withGivenFlags } from '../studies/given-adapter.ts';
 
 /** Of `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
 function meaningsOf(text: string, labels: readonly string[]): Record<string, string> {
@@ -71,7 +73,7 @@ async function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): 
 
 /** What the office chooses, from its flags. @throws Failure option-invalid. */
 export async function choicesOf(flags: GivenFlags, context: Machine): Promise<StudyChoices> {
-  const given = withSecure(await withEarlierFlags(flags, context.storeRoot));
+  const given = withSecure(await withEarlierFlags(await withGivenFlags(flags, context.storeRoot), context.storeRoot));
   const chosen = parse(studySchema, given);
   const { title, office, purpose, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
   const training = await trainingOf(given, chosen, context);
@@ -109,6 +111,7 @@ export async function choicesOf(flags: GivenFlags, context: Machine): Promise<St
     deadlineSeconds,
     channel,
     ...flowerFlag(given),
+    ...countTermsOf(chosen),
     model,
     licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : neededText(given, 'licence')),
     storeRoot: context.storeRoot,

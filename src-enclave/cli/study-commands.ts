@@ -5,6 +5,7 @@ import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure } from '../base/failure.ts';
 import { readInvitation, termsHash } from '../channel/invitation.ts';
 import {
+  awaitValidator,
   expectInvitable,
   expectUsable,
   invitationOf,
@@ -28,6 +29,7 @@ import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/st
 import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/time-step.ts';
 import { superLinkFlags } from './flower-flags.ts';
+import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -74,8 +76,8 @@ export async function makeStudy(path: string, { given, isJson, context, print }:
 }
 
 /** What the server sees, where masks could hide it. */
-function withoutMasks({ steps, recipe, aggregation, hospitals, flower }: StudyTerms): readonly string[] {
-  if (isSecure(aggregation) || recipe.split !== undefined) return [];
+function withoutMasks({ steps, recipe, aggregation, hospitals, flower, counts }: StudyTerms): readonly string[] {
+  if (isSecure(aggregation) || counts?.given !== undefined || recipe.split !== undefined) return [];
   const seen = `${flower ? 'Whoever runs the SuperLink' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
   const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
   const when = hospitals.length < fewestInSum ? `with ${fewestInSum} hospitals or more, ` : '';
@@ -129,14 +131,16 @@ export async function invite({ given, print }: Asked): Promise<void> {
   const folder = readOfficeFolder(neededText(given, 'study').trim());
   const { terms } = folder;
   const hospital = neededText(given, 'hospital').trim();
-  const isNamed = terms.hospitals.includes(hospital);
-  expectInvitable(terms, hospital);
+  const isNamed = everyoneIn(terms).includes(hospital);
+  const validates = given['validates'] === true;
+  expectInvitable(terms, hospital, validates);
   const place = invitedPlace(given, folder);
   const out = optionalText(given, 'out') ?? `${terms.id}-${hospital}.cloister-study`;
   if (existsSync(out)) throw new Failure('run-exists', `${out} is there already. Give another name with --out.`);
-  const { text, expiresAt } = invitationOf(folder, { ...place, hospital });
+  const { text, expiresAt } = invitationOf(folder, { ...place, hospital, ...(validates && { validates }) });
   const { officeKey } = readInvitation(Buffer.from(text));
   await writeFileAtomically(out, text, 0o600);
+  if (validates) await awaitValidator(folder, hospital, expiresAt);
   const { server, policy } = place;
   if (terms.flower === undefined && (server !== folder.server || policy !== folder.policy))
     await writeForOperator(folder, server, policy);

@@ -35,6 +35,7 @@ export const inviteFlags: readonly FlagGroup[] = [
     ['--server <url>', 'where the server is, such as wss://study.example.org:7443'],
     ['--authority <pem>', 'who signed the certificate of a SuperLink', 'known ones'],
     ['--hospital <name>', 'whom it is for'],
+    ['--validates', 'it trains nothing, and tests the result on all its rows; also once the study has ended'],
     ['--days <n>', 'how long it can be used for the first time', '14'],
     ['--out <file>', 'the file', 'STUDY-HOSPITAL.cloister-study'],
   ],
@@ -70,6 +71,7 @@ export const joinFlags: readonly FlagGroup[] = [
     ['--approve <hash>', 'agree to the terms with this hash', 'asked'],
     ['--approve-software <hash>', 'agree to other software on the server than before', 'asked'],
     officeKeyFlag,
+    ['--show-own', 'the office may have this hospital’s own figures, where the terms say by-hospital'],
   ],
   [
     dataHeading,

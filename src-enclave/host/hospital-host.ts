@@ -230,7 +230,12 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       case 'engine-asked':
         return await computed(message.call, message.request);
       case 'counted':
-        options.onCounted?.({ enclave: message.sent, relay: relayed, received });
+        options.onCounted?.({
+          enclave: message.sent,
+          relay: relayed,
+          received,
+          ...(message.counts && { counts: message.counts }),
+        });
         return;
       case 'event':
         return onEvent(message.event, message.atMs);

@@ -5,7 +5,7 @@ import { Failure } from '../base/failure.ts';
 import { createInTurn } from '../base/in-turn.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { StudyEgress } from '../protocol/datasets/data-view.ts';
-import { noBytes, sealedClasses, type SealedBytes } from '../protocol/study/hospital-events.ts';
+import { noBytes, sealedClasses, type SealedBytes, type SentCounts } from '../protocol/study/hospital-events.ts';
 import type { AuditLog } from './audit-log.ts';
 import { readEntries, type AuditEntry } from './read-chain.ts';
 
@@ -37,7 +37,13 @@ export function egressEvent(study: string, now: CountedBytes, before: CountedByt
 }
 
 /** `received`: as the relay handed it on; what is in it, it cannot tell. */
-export type CountedBytes = { readonly enclave: SealedBytes; readonly relay: SealedBytes; readonly received: number };
+export type CountedBytes = {
+  readonly enclave: SealedBytes;
+  readonly relay: SealedBytes;
+  readonly received: number;
+  /** Of the study's counts, which leave just now. */
+  readonly counts?: SentCounts | undefined;
+};
 
 /** What one process of a study sends, entry by entry. */
 export class EgressLog {
@@ -58,6 +64,10 @@ export class EgressLog {
       const event = egressEvent(this.#study, counted, this.#before);
       if (event !== null) await this.#log.append(event);
       this.#before = counted;
+      const { counts } = counted;
+      if (counts === undefined) return;
+      const ids = { topic: counts.topic, sent: counts.isMasked ? 'masked' : 'by-name' };
+      await this.#log.append({ action: 'counts.sent', role: 'system', outcome: 'done', study: this.#study, ids });
     });
   }
 }

@@ -87,6 +87,7 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'privacy.limited': ['security', 'U'],
   'privacy.spent': ['activity', 'E'],
   'contribution.sent': ['export', 'E'],
+  'counts.sent': ['export', 'R'],
   'model.received': ['import', 'C'],
   'adapter.exported': ['export', 'R'],
   'egress.counted': ['export', 'E'],

@@ -3,6 +3,9 @@
 import type { OfficeHospital, OfficeRound, OfficeView } from '../protocol/study/office.ts';
 import { toldLoss } from '../protocol/dp/dp-plan.ts';
 import { plural } from './format.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { countLines } from './describe-counts.ts';
+import { pendingCount } from '../protocol/study/counts.ts';
 
 const states: Readonly<Record<OfficeHospital['state'], string>> = {
   invited: 'invited, has not joined yet',
@@ -12,10 +15,11 @@ const states: Readonly<Record<OfficeHospital['state'], string>> = {
   connected: 'connected',
 };
 
-function describeHospital({ hospital, state, isAwaited, lastHeard, progress }: OfficeHospital): string {
+function describeHospital({ hospital, state, isAwaited, lastHeard, progress, validates }: OfficeHospital): string {
   return [
     `  ${hospital}: ${states[state]}`,
-    ...(isAwaited ? ['the round waits for it'] : []),
+    ...(validates ? ['validates'] : []),
+    ...(isAwaited ? [validates ? 'the study waits for it' : 'the round waits for it'] : []),
     ...(progress === null ? [] : [`round ${progress.round}, step ${progress.step} of ${progress.steps}`]),
     ...(lastHeard === null ? [] : [`last heard ${lastHeard}`]),
   ].join(', ');
@@ -41,8 +45,15 @@ export class StudyNews {
   #toldWait = '';
   #toldAtMs = 0;
 
-  since(view: OfficeView, nowMs: number): readonly string[] {
-    const news = this.#newsOf(view, nowMs);
+  since(view: OfficeView, nowMs: number, terms?: StudyTerms): readonly string[] {
+    const [before, now] = [this.#last, view].map((one) =>
+      one?.counts?.find(({ training, state }) => training === 'held' && state !== 'open'),
+    );
+    const decision =
+      now && terms && before === undefined
+        ? [...countLines(now, terms), 'Begin: cloister office resume. Call it off: cloister office end.']
+        : [];
+    const news = [...this.#newsOf(view, nowMs), ...decision];
     if (news.length > 0) this.#toldAtMs = nowMs;
     if (nowMs - this.#toldAtMs < quietMs) return news;
     this.#toldAtMs = nowMs;
@@ -52,7 +63,12 @@ export class StudyNews {
   #newsOf(view: OfficeView, nowMs: number): readonly string[] {
     const last = this.#last;
     this.#last = view;
-    const isNews = last === null || last.state !== view.state || (last.trouble === null) !== (view.trouble === null);
+    const [before, now] = [last, view].map((one) => pendingCount(one?.counts)?.awaited.join(', '));
+    const isNews =
+      last === null ||
+      (now !== undefined && before !== now) ||
+      last.state !== view.state ||
+      (last.trouble === null) !== (view.trouble === null);
     const isLongWait = isLong(view, nowMs) && this.#toldWait !== view.waitingSince;
     if (isLongWait || isNews) this.#toldWait = view.waitingSince;
     if (last === null) return [view.sentence];
@@ -94,6 +110,7 @@ export function describeView(view: OfficeView): readonly string[] {
 export function describeStudy(view: OfficeView, saved: readonly string[]): readonly string[] {
   const { completed, state } = view;
   const last = completed.at(-1);
+  if (last === undefined && state === 'finished') return [view.sentence];
   if (last === undefined) return [`No round is complete yet. ${view.sentence}`];
   return [
     ...completed.map((round) => describeRound(round).trim()),

@@ -12,6 +12,7 @@ import { claimSchema, type StudyTerms } from '../protocol/study/study.ts';
 import { expectAttestedHospital } from './hospital-evidence.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { parseJsonBytes } from '../base/json.ts';
+import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 export type Admitted = {
   /** Null: the study office. */
@@ -21,6 +22,7 @@ export type Admitted = {
   readonly enrolmentSecret: Uint8Array;
   /** Drawn by its process; null for a hospital of an earlier version. */
   readonly process: string | null;
+  readonly validates?: true | undefined;
 };
 
 type AdmissionOptions = {
@@ -57,7 +59,7 @@ export class Admission {
       const enrolmentSecret = officeSecretOf(studySecret, claim.study);
       return { hospital: null, deviceKey, enrolmentSecret, process: null };
     }
-    const mayTakePart = terms.hospitals.includes(claim.hospital) || terms.mayAddHospitals === true;
+    const mayTakePart = everyoneIn(terms).includes(claim.hospital) || terms.mayAddHospitals === true;
     if (claim.study !== terms.id || !mayTakePart)
       throw refused('This hospital is not part of the study. Ask the study office for an invitation.');
     const enrolled = this.#devices.get(claim.hospital);
@@ -75,7 +77,13 @@ export class Admission {
       );
     if (terms.attestsHospitals) expectAttestedHospital(claim.machine, reportData, policyBytes, clock.now());
     const enrolmentSecret = enrolmentSecretOf(studySecret, claim);
-    return { hospital: claim.hospital, deviceKey, enrolmentSecret, process: claim.process ?? null };
+    return {
+      hospital: claim.hospital,
+      deviceKey,
+      enrolmentSecret,
+      process: claim.process ?? null,
+      validates: claim.validates,
+    };
   }
 
   /** After the handshake: the place is this device's from now on. */

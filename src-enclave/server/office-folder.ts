@@ -5,6 +5,7 @@ import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { z } from 'zod';
 import { approvesSoftware } from '../attestation/context.ts';
 import { hospitalRules } from '../attestation/policy-file.ts';
 import { writeFileAtomically } from '../base/atomic-file.ts';
@@ -21,8 +22,10 @@ import {
 import { serverFileSuffix, writeServerFile } from './server-file.ts';
 import { readStudyFiles } from './study-files.ts';
 import { policyFacts } from './study-policy.ts';
+import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 const dayMs = 86_400_000;
+const validatorsFile = 'validators.json';
 
 export type OfficeFolder = {
   readonly path: string;
@@ -106,7 +109,16 @@ export function expectUsable(
 }
 
 /** @throws Failure option-invalid where the terms that others agreed to have no place for it. */
-export function expectInvitable({ hospitals, mayAddHospitals }: StudyTerms, hospital: string): void {
+export function expectInvitable(terms: StudyTerms, hospital: string, validates = false): void {
+  const { counts, mayAddHospitals } = terms;
+  const hospitals = everyoneIn(terms);
+  if (validates && counts?.results === undefined)
+    throw new Failure(
+      'option-invalid',
+      'The terms of this study give its model to no validator. Make a study that validates its result: cloister study --validate ADAPTER.',
+    );
+  if (validates && terms.hospitals.includes(hospital) && counts?.given === undefined)
+    throw new Failure('option-invalid', `${hospital} trains in this study, so it cannot validate it.`);
   if (hospitals.includes(hospital) || (mayAddHospitals === true && nameInStudySchema.safeParse(hospital).success))
     return;
   throw new Failure(
@@ -119,11 +131,24 @@ export function expectInvitable({ hospitals, mayAddHospitals }: StudyTerms, hosp
 
 export function invitationOf(
   { terms, studySecret, office }: OfficeFolder,
-  given: Pick<InvitationBody, 'hospital' | 'server' | 'policy' | 'authority'> & { readonly days: number },
+  given: Pick<InvitationBody, 'hospital' | 'server' | 'policy' | 'authority' | 'validates'> & { readonly days: number },
 ): { readonly text: string; readonly expiresAt: string } {
   const { days, ...invitation } = given;
   const expiresAt = new Date(Date.now() + days * dayMs).toISOString();
   return { text: makeInvitation({ ...invitation, terms, expiresAt }, studySecret, office), expiresAt };
+}
+
+/** Validators that were invited since the study was made, and until when: the server knows none before it has come. */
+export function invitedValidators({ path }: Pick<OfficeFolder, 'path'>): Readonly<Record<string, string>> {
+  return orFail('study-invalid', `${validatorsFile} in ${path} is damaged. Delete it.`, () =>
+    z.record(z.string(), z.string()).parse(JSON.parse(readText(join(path, validatorsFile)) ?? '{}')),
+  );
+}
+
+/** @param expiresAt Null: nobody waits for it. */
+export async function awaitValidator(folder: OfficeFolder, hospital: string, expiresAt: string | null): Promise<void> {
+  const all = { ...invitedValidators(folder), [hospital]: expiresAt ?? undefined };
+  await writeFileAtomically(join(folder.path, validatorsFile), `${JSON.stringify(all)}\n`);
 }
 
 /** Keeps where the server is and what it is judged by, and makes the file for its operator. @returns Its path. */
@@ -144,7 +169,9 @@ export async function writeInvitation(
   given: Parameters<typeof invitationOf>[1],
 ): Promise<string> {
   const file = join(await sendFolder(folder.path), `${given.hospital}.cloister-study`);
-  await writeFileAtomically(file, invitationOf(folder, given).text, 0o600);
+  const { text, expiresAt } = invitationOf(folder, given);
+  await writeFileAtomically(file, text, 0o600);
+  if (given.validates) await awaitValidator(folder, given.hospital, expiresAt);
   return file;
 }
 
@@ -159,7 +186,7 @@ export async function writeFilesToSend(
   const { terms } = folder;
   const forOperator = terms.flower === undefined ? await writeForOperator(folder, place.server, place.policy) : null;
   const invitations: string[] = [];
-  for (const hospital of terms.hospitals) invitations.push(await writeInvitation(folder, { ...place, hospital }));
+  for (const hospital of everyoneIn(terms)) invitations.push(await writeInvitation(folder, { ...place, hospital }));
   return { forOperator, invitations };
 }
 

@@ -18,6 +18,7 @@ import { readNamedFile, type StudyFiles } from './study-files.ts';
 import { StudyServer } from './study-server.ts';
 import { statusFileName, statusFileText } from '../protocol/contracts/status-file.ts';
 import { openProvider } from './evidence/open-provider.ts';
+import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 const statusEveryMs = 2000;
 
@@ -100,7 +101,7 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
       metricsAddress: options.metricsAddress,
       tls,
       version: productVersion(),
-      mostConnections: 2 * terms.hospitals.length + 64,
+      mostConnections: 2 * everyoneIn(terms).length + 64,
       log,
     }).catch((error: unknown) => {
       server.close();

@@ -105,6 +105,19 @@ export class StudyHistory {
     return z.array(refusalRow).parse(rows.all([shownRefusals]));
   }
 
+  /** Of study-counts.ts. Only studies that count have the table, so earlier releases go on with the state of all others. */
+  counts(): string | null {
+    this.#database.exec(
+      'create table if not exists counts (id integer primary key check (id = 1), kept text not null)',
+    );
+    const found: unknown = this.#database.prepare('select kept from counts').get([]);
+    return found === undefined ? null : z.object({ kept: z.string() }).parse(found).kept;
+  }
+
+  keepCounts(kept: string): void {
+    this.#database.prepare('insert or replace into counts values (1, ?)').run([kept]);
+  }
+
   keepPolicy(version: number, renewal: string): void {
     this.#database.prepare('insert into policy values (?, ?) on conflict (version) do nothing').run([version, renewal]);
   }

@@ -2,9 +2,7 @@
 // a connection is a pipe of whole messages.
 
 import { join } from 'node:path';
-import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
-import type { NamedTensors } from '../base/named-tensors.ts';
 import { AttestedConnection, handshakeMs, shakeHands } from '../channel/attested-connection.ts';
 import { officePolicyId, policyIdOf, ServerHandshake, type Session } from '../channel/handshake.ts';
 import { termsHash, transferKeyOf } from '../channel/invitation.ts';
@@ -16,44 +14,27 @@ import { adapterHash } from '../federation/adapter-hash.ts';
 import { toldRows } from '../federation/coordinator-snapshot.ts';
 import type { CoordinatorStep, OutgoingFrame } from '../federation/coordinator-step.ts';
 import type { OfficeOrder, OfficeView } from '../protocol/study/office.ts';
-import type { StudyTerms } from '../protocol/study/study.ts';
+import { everyoneIn } from '../protocol/study/count-terms.ts';
 import { mostFrameBytes } from '../protocol/wire/tensor-frame.ts';
 import { mostPartBytes } from '../training/activations/cut-parts.ts';
 import { Admission, type Admitted } from './admission.ts';
-import { ServerLayers, serverLayersId, type ServerLayersWork } from './server-layers.ts';
+import { ServerLayers, serverLayersId } from './server-layers.ts';
 import { HiddenStates } from './hidden-states.ts';
 import { DurableRounds } from './durable-rounds.ts';
 import { serveOffice } from './office-desk.ts';
 import { officeView } from './office-view.ts';
 import { Presence } from './presence.ts';
 import { Saving } from './saving.ts';
-import { logged, type ServerLog } from './server-log.ts';
+import { logged } from './server-log.ts';
 import { StudyDatabase, studyDatabaseFile } from './study-database.ts';
 import { StudyPolicy } from './study-policy.ts';
+import { StudyCounts } from './study-counts.ts';
+import type { StudyServerOptions } from './study-server-options.ts';
 
 /** Transfers that are in memory at once, in each direction. */
 const transfersAtOnce = 8;
 
-export type StudyServerOptions = {
-  readonly terms: StudyTerms;
-  readonly initialAdapter: NamedTensors;
-  /** The attestation policy's file: both sides hash it. The office may have sent a newer one since. */
-  readonly policyBytes: Uint8Array;
-  /** 32 bytes that invitations are derived from. */
-  readonly studySecret: Uint8Array;
-  /** Public key of the study office, 64 hexadecimal digits; null: nobody gives orders. */
-  readonly officeKey?: string | null;
-  /** An existing folder, of this server alone. */
-  readonly folder: string;
-  /** Folder with one side of a pad book for each hospital, by its name; where the terms ask for pads. */
-  readonly padsFolder: string | null;
-  /** The evidence message that answers 64 bytes of report data. */
-  readonly makeEvidence: (reportData: Uint8Array) => Promise<Uint8Array>;
-  readonly clock: Clock;
-  readonly log: ServerLog;
-  /** Of a study whose terms split the model; null where hospitals train. */
-  readonly serverLayers: ServerLayersWork | null;
-};
+export type { StudyServerOptions };
 
 export class StudyServer {
   readonly #options: StudyServerOptions;
@@ -63,6 +44,7 @@ export class StudyServer {
   readonly #presence: Presence;
   readonly #saving: Saving;
   readonly #rounds: DurableRounds;
+  readonly #counts: StudyCounts;
   readonly #incoming = new Slots(transfersAtOnce);
   readonly #outgoing = new Slots(transfersAtOnce);
   readonly #partials = new Map<string, PartialTransfers>();
@@ -94,7 +76,9 @@ export class StudyServer {
         for (const hospital of this.#presence.names) this.#presence.close(hospital);
       },
     });
-    this.#database.nameHospitals(terms.hospitals);
+    this.#database.nameHospitals(everyoneIn(terms));
+    const [places, send] = [() => this.#places(), this.#sendTo.bind(this)];
+    this.#counts = new StudyCounts({ terms, clock, database, places, send, rounds: this.#rounds });
     this.#serverLayers = this.#openServerLayers();
     if (this.isFinished) this.#endServerLayers();
     this.#rounds.armDeadline();
@@ -135,7 +119,7 @@ export class StudyServer {
   status(): string {
     if (this.trouble !== null) return this.trouble.sentence;
     const { round, rounds } = this.#rounds.state;
-    return this.#serverLayers?.status(round, rounds) ?? this.#rounds.coordinator.status();
+    return this.#counts.status() ?? this.#serverLayers?.status(round, rounds) ?? this.#rounds.coordinator.status();
   }
 
   facts() {
@@ -165,7 +149,7 @@ export class StudyServer {
   }
 
   view(): OfficeView {
-    return officeView({
+    const view = officeView({
       terms: this.#options.terms,
       sentence: this.status(),
       coordinator: this.#rounds.coordinator,
@@ -176,6 +160,7 @@ export class StudyServer {
       places: this.#places(),
       awaited: this.#awaited(),
     });
+    return this.#counts.within(view);
   }
 
   /**
@@ -231,19 +216,21 @@ export class StudyServer {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#rounds.close();
+    this.#counts.close();
     this.#serverLayers?.close();
     for (const hospital of this.#presence.names) this.#presence.close(hospital);
     this.#database.close();
   }
 
   /** Only now: the other side has shown that it has the secret. */
-  #letIn(hospital: string, { deviceKey, process }: Admitted): void {
+  #letIn(hospital: string, { deviceKey, process, validates }: Admitted): void {
     const isNew = !this.#places().some((place) => place.hospital === hospital);
     this.#admission.enrol(hospital, deviceKey);
     this.#presence.expectAlone(hospital, process);
     if (!isNew) return;
+    if (validates) this.#counts.addValidator(hospital);
+    else this.#rounds.take((coordinator) => coordinator.steer({ kind: 'add', hospital }));
     this.#database.nameHospitals([hospital]);
-    this.#rounds.take((coordinator) => coordinator.steer({ kind: 'add', hospital }));
     this.#options.log('hospital-added', { hospital });
   }
 
@@ -315,7 +302,7 @@ export class StudyServer {
     if ('hospital' in order && !this.#places().some(({ hospital }) => hospital === order.hospital))
       throw new Failure('option-invalid', `${order.hospital} is no hospital of this study.`);
     if (order.kind === 'policy') this.#policy.renew(order.renewal);
-    else {
+    else if (!this.#counts.carryOut(order)) {
       const steering = order.kind === 'wait' ? { kind: order.kind, untilMs: Date.parse(order.until) } : order;
       this.#rounds.take((coordinator) => coordinator.steer(steering));
     }
@@ -342,13 +329,15 @@ export class StudyServer {
       largestBytes: work === null ? mostFrameBytes(initialAdapter) : mostPartBytes(work.limits),
       onNote: (bytes) => this.#presence.note(hospital, bytes),
     });
+    this.#counts.forget(hospital);
     this.#presence.enter(hospital, { transport, suite });
     log('hospital-connected', { hospital });
     try {
       for (;;) await this.#takeNext(hospital, transport);
     } finally {
       this.#presence.ended(hospital, transport);
-      if (this.#presence.of(hospital) === undefined) this.#serverLayers?.forget(hospital);
+      if (this.#presence.of(hospital) === undefined)
+        for (const part of [this.#serverLayers, this.#counts]) part?.forget(hospital);
       transport.close();
       log('hospital-disconnected', { hospital });
     }
@@ -358,6 +347,7 @@ export class StudyServer {
   async #takeNext(hospital: string, transport: TransferTransport): Promise<void> {
     const frame = await transport.receive();
     this.#presence.hear(hospital);
+    if (this.#counts.receive(hospital, frame)) return;
     if (this.#serverLayers === null) this.#rounds.receive(hospital, frame);
     else await this.#serverLayers.receive(hospital, frame);
   }

@@ -40,6 +40,7 @@ import { writes, expectSupport, specOf } from '../protocol/tasks/index.ts';
 import { hasMeanToRead } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 import { recipeOptions } from '../protocol/options/recorded.ts';
+import { givenAdapter } from './given-adapter.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;
 
@@ -138,7 +139,8 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
       ...(headFirst && hasLinearHead(definition) && { headFirst }),
       ...chooseReading({ ...chosen, readsWhole: true, stepBytes: mostStepBytes }, definition),
     };
-    const rest = { ...others, recipe };
+    const given = await givenAdapter(others.counts, recipe, choices);
+    const rest = { ...others, recipe, ...given?.terms };
     expectSendable(definition);
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
     const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
@@ -152,7 +154,7 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
     } finally {
       await executor.dispose();
     }
-    const adapter = splitParameters(definition.layout, initial);
+    const adapter = given?.files ?? splitParameters(definition.layout, initial);
     const adapterBytes = encodeTensorFrame(null, adapter).length;
     const {
       line,

@@ -97,3 +97,6 @@ export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';
 export { spanParts, type Span } from '../../src-enclave/protocol/tasks/spans/offsets.ts';
 export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src-enclave/protocol/words/sentence.ts';
+export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
+export { describeCount, sayStanding } from '../../src-enclave/protocol/words/count-words.ts';
+export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';

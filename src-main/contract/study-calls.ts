@@ -46,6 +46,7 @@ export const studyCalls = {
       labelMap: labelMapSchema.optional(),
       padBook: z.string().max(64).nullable(),
       epsilon: hidingEpsilonSchema.optional(),
+      showsOwn: z.literal(true).optional(),
     }),
     studyViewSchema,
   ),
@@ -93,7 +94,13 @@ export const officeCalls = {
   serve: invoke(office.extend({ isOn: z.boolean() }), z.void()),
   /** A copy where the person says: of one file to send, of all, or of the adapters that are there. Null: cancelled. */
   save: invoke(
-    office.extend({ what: z.union([z.enum(['send', 'results']), z.strictObject({ file: z.string().max(200) })]) }),
+    office.extend({
+      what: z.union([
+        z.enum(['send', 'results']),
+        z.strictObject({ file: z.string().max(200) }),
+        z.strictObject({ report: z.enum(['en', 'de']) }),
+      ]),
+    }),
     savedSchema.nullable(),
   ),
   /** Opens the invitation of a hospital on this computer, which is that hospital too. */
@@ -102,7 +109,10 @@ export const officeCalls = {
   order: invoke(office.extend({ wish: officeWishSchema }), z.void()),
   renewPolicy: invoke(office.extend({ ticket }), z.void()),
   /** Into the folder `send` of the study. */
-  invite: invoke(office.extend({ hospital: z.string().trim().min(1).max(128) }), savedSchema),
+  invite: invoke(
+    office.extend({ hospital: z.string().trim().min(1).max(128), validates: z.boolean().optional() }),
+    savedSchema,
+  ),
   tryAgain: invoke(office, z.void()),
   /** Off the list; its folder stays. */
   remove: invoke(office, z.void()),

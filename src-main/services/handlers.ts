@@ -287,7 +287,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         await studies.open(await offices.fileToSend(id, `${hospital}.cloister-study`)),
       order: ({ id, wish }) => offices.order(id, wish),
       renewPolicy: ({ id, ticket }) => readOnce(ticket, (path) => offices.renewPolicy(id, path)),
-      invite: ({ id, hospital }) => offices.invite(id, hospital),
+      invite: ({ id, hospital, validates }) => offices.invite(id, hospital, validates),
       tryAgain: ({ id }) => offices.tryAgain(id),
       remove: ({ id }) => offices.remove(id),
     },

@@ -3,6 +3,7 @@
 import type { OfficeHospital, OfficeRecord } from '../../src-main/contract/index.ts';
 import { refusalReason } from '../../src-enclave/protocol/words/refusal-words.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
+import { sampleTerms } from './federation/sample-terms.ts';
 
 const at = (minutesAgo: number): string => new Date(pictureNowMs - minutesAgo * 60_000).toISOString();
 
@@ -60,6 +61,7 @@ export function officeRecord(change: Partial<OfficeRecord> = {}): OfficeRecord {
       isSimulated: false,
       hospitals: ['ash', 'birch', 'cedar'],
       mayAddHospitals: true,
+      terms: sampleTerms(),
       server: 'wss://study.example.org:7443',
       canServe: false,
       officeKey: 'b8abc35a'.repeat(8),

@@ -2,6 +2,7 @@
 
 import type { DatasetEntry, Permission, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
+import { countScenarios } from './count-scenarios.ts';
 import { findingScenarios } from './finding-scenarios.ts';
 import { consent } from './governance-samples.ts';
 import { datasetEntry, dayMs, triageStudy, withData } from './data-samples.ts';
@@ -165,6 +166,7 @@ export const studyScenarios: readonly Scenario[] = [
   { name: 'study-refused', place: `#/studies/${studyView().id}`, state: () => withStudies(refusedStudy()) },
   { name: 'study-finished', place: `#/studies/${studyView().id}`, state: () => withStudies(finishedStudy()) },
   ...findingScenarios,
+  ...countScenarios,
   { name: 'study-compared', place: `#/studies/${id}`, state: () => withStudies(comparedStudy()) },
   { name: 'study-invited-noise', place: `#/studies/${id}`, state: () => withStudies(noisyStudy()) },
   { name: 'study-sending', place: `#/studies/${id}`, state: () => withStudies(sendingStudy()) },

@@ -1,5 +1,5 @@
 // What a hospital got from joining: after the study the same model is trained on its rows alone, on this computer, and both are tried
-// on the same test rows. Nothing leaves, and the model of its own is thrown away.
+// on the same test rows. The model of its own is thrown away.
 
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { createExecutor, resolveComputing } from '../../engine/choose-engine.ts'
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { briefly } from '../../protocol/results/case-figures.ts';
-import { asTrained } from '../../protocol/results/decision.ts';
+import { asTrained, type Decision } from '../../protocol/results/decision.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
@@ -29,11 +29,10 @@ import { besideShared } from '../../training/evaluation/paired.ts';
 import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
 import { areLong } from '../../training/batching/windows.ts';
 import { classOf } from '../../model/objectives/objective.ts';
-import type { HospitalSurroundings } from './hospital-enclave.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledTraining } from './round-training.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
-import { adapterFolderIn, whileOpen } from './while-open.ts';
+import { adapterFolderIn, whileOpen, type Keepers, type Opened } from './while-open.ts';
 
 /**
  * As long and as fast as the terms have it, for so many rows in one place: with as many passes in all where hospitals or the server
@@ -106,11 +105,29 @@ async function* triedAlone(
   return model.evaluator.judge(await learned.logits(test), test, learned.decision);
 }
 
-/** The study's adapter on the rows that neither model has learned from. */
-async function judgeTogether(
+type Surroundings = { readonly emit: (event: HospitalEvent, atMs: number) => void; readonly signal: AbortSignal };
+
+export const aloneFolder = (folder: string): string => join(folder, 'alone');
+
+/** Goes on from its last step while its folder is there. */
+export async function judgeAlone(
+  { invitation, folder, model }: Opened,
+  { emit, signal }: Surroundings,
+): Promise<Judgement> {
+  const own = aloneFolder(folder.path);
+  await mkdir(own, { recursive: true, mode: 0o700 });
+  const running = triedAlone(invitation, model, await openJournal(own, 'training'), signal);
+  let next = await running.next();
+  for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
+  return next.value;
+}
+
+/** An adapter in a folder, on the test rows. @param decided What is made of its saved thresholds. */
+export async function judgeSaved(
   { storeRoot, weights, threads, engine, arithmetic = 'float32' }: HospitalJob,
   { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
   signal: AbortSignal,
+  decided: (saved: Decision | null) => Decision | null,
 ): Promise<Judgement> {
   const { checkpoint, definition, parameters, decision } = await openAdapter({ adapter, model, weights, storeRoot });
   try {
@@ -128,7 +145,7 @@ async function judgeTogether(
         evaluationBatch,
         signal,
         undefined,
-        asTrained(decision),
+        decided(decision),
       );
       return { ...judged, metrics: { ...judged.metrics, ...written } };
     } finally {
@@ -142,10 +159,12 @@ async function judgeTogether(
 /** Goes on from its last step where it was stopped. @throws Failure, the signal's reason when stopped. */
 export async function compareAlone(
   asked: HospitalJob,
-  { emit, signal, ...keepers }: Pick<HospitalSurroundings, 'data' | 'emit' | 'signal'>,
+  { emit, signal, ...keepers }: Surroundings & Keepers,
 ): Promise<void> {
   await whileOpen(asked, keepers, {
-    expect: async ({ terms }, folder) => {
+    expect: async ({ terms, validates }, folder) => {
+      if (validates)
+        throw new Failure('option-invalid', 'This hospital only validates, so there is nothing to compare.');
       if (terms.recipe.split?.keepsModel === true)
         throw new Failure(
           'option-invalid',
@@ -154,21 +173,17 @@ export async function compareAlone(
       const isOver = (await folder.earlierEvents()).some(({ event }) => event.kind === 'finished');
       if (!isOver) throw new Failure('option-invalid', 'The study has not ended yet. Compare when it has.');
     },
-    work: async ({ invitation, folder, model, job }) => {
+    work: async (opened) => {
+      const { invitation, folder, model, job } = opened;
       const { terms } = invitation;
       const { test, labels } = model;
       if (test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test rows, so nothing can be compared.');
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
-      const own = join(folder.path, 'alone');
-      await mkdir(own, { recursive: true, mode: 0o700 });
-      const running = triedAlone(invitation, model, await openJournal(own, 'training'), signal);
-      let next = await running.next();
-      for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
-      const alone = next.value;
+      const alone = await judgeAlone(opened, { emit, signal });
       // Two engines at once would need twice the memory.
       await model.releaseEngine();
-      const together = await judgeTogether(job, { adapter, model: terms.model.name, test: model }, signal);
+      const together = await judgeSaved(job, { adapter, model: terms.model.name, test: model }, signal, asTrained);
       const beside = besideShared(alone.said, { ...together, labels, truth: test.map(classOf) });
       const compared: HospitalEvent = {
         kind: 'compared',
@@ -178,7 +193,7 @@ export async function compareAlone(
       };
       const atMs = Date.now();
       await folder.append(compared, atMs);
-      await rm(own, { recursive: true, force: true });
+      await rm(aloneFolder(folder.path), { recursive: true, force: true });
       emit(compared, atMs);
     },
   });

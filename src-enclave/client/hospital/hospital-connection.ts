@@ -315,6 +315,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       issuedAt: invitation.issuedAt,
       expiresAt: invitation.expiresAt,
       nonce: invitation.nonce,
+      ...(invitation.validates && { validates: true }),
       device: Buffer.from(evidence).toString('base64'),
       // A server of an earlier version takes nothing that it does not know.
       ...(this.#suite === 1 ? {} : { process: this.#process }),

@@ -7,10 +7,10 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { termsHash } from '../../channel/invitation.ts';
 import type { Transport } from '../../channel/transport.ts';
-import { flatParameters } from '../../engine/parameter-layout.ts';
-import { Participant, type ParticipantEvent, type Train } from '../../federation/participant.ts';
+import { adapterHash } from '../../federation/adapter-hash.ts';
+import { modelToValidate, type CountEvent } from '../../federation/counts/count-part.ts';
+import { Participant, type Conversation, type ParticipantEvent, type Train } from '../../federation/participant.ts';
 import { summingOf } from '../../federation/sum-part.ts';
-import { readDecision } from '../../model/adapters/decision-file.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import { briefly } from '../../protocol/results/case-figures.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
@@ -20,15 +20,12 @@ import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, Recipe } from '../../protocol/study/study.ts';
 import { describeHidden } from '../../report/describe-privacy.ts';
 import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
-import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
-import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
-import { evaluateModel, evenlySpread, judgeModel } from '../../training/evaluation/evaluation.ts';
+import { evaluateModel, evenlySpread } from '../../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { numberPeople } from '../../training/activations/cut-parts.ts';
 import { toldLabels } from '../../training/federated/round-rules.ts';
-import type { Decision } from '../../protocol/results/decision.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { whilePermitted, type DataQuestions } from './data-questions.ts';
@@ -39,10 +36,11 @@ import { HospitalConnection, type Connect, type HospitalConnectionEvent } from '
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { learningOfServer, privacyHere, roundOptions } from './round-options.ts';
 import { journalledTraining } from './round-training.ts';
-import { ownDecision, testShared, type Judge } from './shared-result.ts';
+import { HospitalCounts } from './hospital-counts.ts';
+import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './step-answers.ts';
-import { adapterFolderIn, whileOpen, type Keepers } from './while-open.ts';
+import { whileOpen, type Keepers, type Opened } from './while-open.ts';
 
 export type HospitalSurroundings = Keepers & {
   readonly connect: Connect;
@@ -53,15 +51,14 @@ export type HospitalSurroundings = Keepers & {
   readonly signal: AbortSignal;
 };
 
-type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' }> | SplitEvent;
+type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' }> | SplitEvent | CountEvent;
 
 /** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
   await whileOpen(job, surroundings, {
     // Before data and model are opened.
     expect: (invitation, folder) => void hospitalLink(invitation, job, folder, surroundings.connect),
-    work: async ({ invitation, folder, model, job: own }) =>
-      await new HospitalRun(invitation, own, surroundings, folder, model).run(),
+    work: async (opened) => await new HospitalRun(opened, surroundings).run(),
   });
 }
 
@@ -72,57 +69,76 @@ class HospitalRun {
   readonly #model: HospitalModel;
   readonly #invitation: InvitationBody;
   readonly #status: HospitalStatusFile;
+  readonly #result: HospitalResult;
+  readonly #counts: HospitalCounts;
   /** The last round whose result was told: a server tells it again to whoever comes back. */
   #lastPublished = 0;
   /** Of what was published last. */
   #adapterHash = '';
 
-  constructor(
-    invitation: InvitationBody,
-    job: HospitalJob,
-    surroundings: HospitalSurroundings,
-    folder: HospitalFolder,
-    model: HospitalModel,
-  ) {
+  constructor(opened: Opened, surroundings: HospitalSurroundings) {
+    const { invitation, job, folder, model } = opened;
     this.#invitation = invitation;
     this.#job = job;
     this.#surroundings = surroundings;
     this.#folder = folder;
     this.#model = model;
     this.#status = new HospitalStatusFile(folder.path, invitation);
+    this.#result = new HospitalResult(opened, surroundings);
+    this.#counts = new HospitalCounts(opened, this.#data);
   }
 
   async run(): Promise<void> {
-    const { emit, connect, signal, onCheckServer } = this.#surroundings;
+    const { terms, validates } = this.#invitation;
+    for (const { event, atMs } of await this.#folder.earlierEvents()) {
+      if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
+      this.#counts.hear(event);
+      this.#surroundings.emit(event, atMs);
+    }
+    await this.#tellRows();
+    for (const event of await padBookLasts(terms, this.#job.padFolder)) await this.#emit(event);
+    if (validates) {
+      const { round, tensors } = await this.#converse(modelToValidate);
+      this.#adapterHash = adapterHash(tensors);
+      return await this.#finish(tensors, round);
+    }
+    const final = await this.#converse(this.#train.bind(this));
+    // The office may have ended it earlier than the terms say.
+    await this.#finish(final, this.#lastPublished || terms.rounds);
+  }
+
+  async *#train(
+    transport: Transport,
+    signal: AbortSignal,
+    suite?: 1 | 2,
+  ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
+    const { split } = this.#invitation.terms.recipe;
+    yield* this.#counts.beforeTraining(transport, signal);
+    return yield* split
+      ? this.#withHiddenStates(split, transport, signal)
+      : this.#inRounds(transport, signal, suite === 2);
+  }
+
+  /** To its end, through lost connections. */
+  async #converse<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
+    const { connect, signal, onCheckServer } = this.#surroundings;
     const { terms } = this.#invitation;
     // Measured without noise.
     const tellsMetrics = privacyHere(terms, this.#job) === null;
-    for (const { event, atMs } of await this.#folder.earlierEvents()) {
-      if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
-      emit(event, atMs);
-    }
     const link = hospitalLink(this.#invitation, this.#job, this.#folder, connect);
-    await this.#tellRows();
-    for (const event of await padBookLasts(terms, this.#job.padFolder)) await this.#emit(event);
-    const connection = new HospitalConnection<LocalEvent, NamedTensors | null>({
+    const connection = new HospitalConnection<LocalEvent, Result>({
       ...link,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
-      onWaiting: (note) => this.#show({ kind: 'waiting', ...note }, Date.now()),
-      takePart: (transport, ended, suite) =>
-        terms.recipe.split === undefined
-          ? this.#inRounds(transport, ended, suite === 2)
-          : this.#withHiddenStates(terms.recipe.split, transport, ended),
+      // A validator waits for the model, not for each step.
+      ...(!this.#invitation.validates && { onWaiting: (note) => this.#show({ kind: 'waiting', ...note }, Date.now()) }),
+      takePart,
     });
     onCheckServer?.(() => connection.checkServer());
     const running = connection.run(signal);
-    let final: NamedTensors | null;
     try {
       for (;;) {
         const next = await running.next();
-        if (next.done === true) {
-          final = next.value;
-          break;
-        }
+        if (next.done === true) return next.value;
         for await (const event of this.#told(next.value)) {
           // The server knows how far a step is that it asked for. Under masks, the number of steps would tell the rows.
           if (event.kind === 'step' && terms.steps === undefined && !isSecure(terms.aggregation))
@@ -134,8 +150,6 @@ class HospitalRun {
     } finally {
       await this.#status.written;
     }
-    // The office may have ended it earlier than the terms say.
-    await this.#finish(final, this.#lastPublished || terms.rounds);
   }
 
   /** What takes part and what does not, before anything starts. */
@@ -145,9 +159,11 @@ class HospitalRun {
     const held = `${validation.length} to watch by, ${test.length} to test with`;
     const few = fewCasesIn(this.#model, this.#model.labels);
     const cases = few && `Too few cases of “${few.label}” to say how well it is found: ${few.count} in the test rows.`;
-    const hidden = privacyHere(this.#invitation.terms, this.#job);
+    const { terms, validates } = this.#invitation;
+    const hidden = validates ? null : privacyHere(terms, this.#job);
+    const rows = validates ? `${test.length} to test with` : `${train.length} to train on, ${held}`;
     const noise = hidden && describeHidden(hidden, isByPerson(train));
-    for (const message of [`Rows: ${train.length} to train on, ${held}.`, ...notes, cases, noise])
+    for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
       if (message !== null) await this.#emit({ kind: 'status', message });
   }
 
@@ -279,24 +295,16 @@ class HospitalRun {
 
   async #finish(adapter: NamedTensors | null, rounds: number): Promise<void> {
     await forgetNoiseKey(this.#folder.path);
-    const folder = adapter === null ? null : await this.#saveResult(adapter, rounds);
+    const tested = adapter && (await this.#result.saveAndTest(adapter));
+    if (tested !== null)
+      await this.#emit({ kind: 'evaluation', round: rounds, isShared: true, split: 'test', ...tested.evaluation });
+    if (this.#counts.wantsTest) {
+      await this.#converse(this.#counts.afterTesting(tested && (await tested.contenders()), this.#adapterHash));
+      await this.#result.forgetAlone();
+    }
+    const folder = adapter && this.#result.folder;
     await this.#emit({ kind: 'finished', adapterHash: this.#adapterHash, rounds, folder });
     await this.#status.written;
-  }
-
-  /** Under DP-SGD without a decision: what is fitted on held-out rows has no noise. */
-  async #saveResult(adapter: NamedTensors, round: number): Promise<string> {
-    const { terms } = this.#invitation;
-    if (!this.#job.evaluatesShared) return await this.#saveAdapter(adapter);
-    const [model, parameters] = [this.#model, this.#flat(adapter)];
-    const saved = readDecision(adapterFolderIn(this.#folder.path, terms.isSimulated));
-    const isPrivate = privacyHere(terms, this.#job) !== null;
-    const decision = isPrivate ? null : await ownDecision(model, this.#judge, parameters, saved);
-    const folder = await this.#saveAdapter(adapter, decision);
-    if (model.test.length === 0) return folder;
-    const tested = await testShared(model, this.#judge, { parameters, decision }, this.#surroundings.signal);
-    await this.#emit({ kind: 'evaluation', round, isShared: true, split: 'test', ...tested });
-    return folder;
   }
 
   async *#tryOwn(
@@ -310,38 +318,6 @@ class HospitalRun {
     const { signal } = this.#surroundings;
     const evaluation = await evaluateModel(session, texts, evaluator, parameters, evaluationBatch, signal);
     yield { kind: 'evaluation', round, isShared: false, split: 'validation', ...evaluation };
-  }
-
-  #flat(adapter: NamedTensors): Float32Array {
-    return flatParameters(this.#model.definition.layout, adapter);
-  }
-
-  readonly #judge: Judge = async (parameters, texts, decision) => {
-    const { takeTurn, signal } = this.#surroundings;
-    const endTurn = await takeTurn();
-    try {
-      const { evaluator, session } = this.#model;
-      return await judgeModel(session(), texts, evaluator, parameters, evaluationBatch, signal, undefined, decision);
-    } finally {
-      endTurn();
-    }
-  };
-
-  async #saveAdapter(adapter: NamedTensors, decision: Decision | null = null): Promise<string> {
-    const { definition, labels, masking } = this.#model;
-    const { recipe, model, isSimulated } = this.#invitation.terms;
-    const facts = {
-      ...recipe,
-      labels,
-      modelSha256: model.sha256,
-      isSimulated,
-      splitsByHash: this.#job.data.splitsByHash,
-    };
-    const folder = adapterFolderIn(this.#folder.path, isSimulated);
-    const trained = { definition, session: this.#model.session(), baseModel: model.name };
-    await saveTrainedAdapter(folder, trained, { ...facts, masking }, this.#flat(adapter), decision);
-    await writeProfile(folder, profileOf(this.#model.train, privacyHere(this.#invitation.terms, this.#job) !== null));
-    return folder;
   }
 
   async *#told(event: HospitalConnectionEvent<LocalEvent>): AsyncGenerator<HospitalEvent, void, void> {
@@ -367,7 +343,7 @@ class HospitalRun {
         const { round, hospitals, loss, adapter, adapterHash: hash } = event;
         if (adapter !== null) {
           await this.#keepRound(`${round}.adapter`, encodeTensorFrame(null, adapter));
-          await this.#saveAdapter(adapter);
+          await this.#result.save(adapter);
         }
         yield { kind: 'published', round, hospitals, loss, adapterHash: hash };
         this.#lastPublished = round;
@@ -375,7 +351,11 @@ class HospitalRun {
         const { split, privacy } = this.#invitation.terms.recipe;
         const isMeasured = (split !== undefined && privacy === undefined) || !this.#job.evaluatesShared;
         if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
-        const { metrics, confusion } = await this.#judge(this.#flat(adapter), this.#model.validation, null);
+        const { metrics, confusion } = await this.#result.judge(
+          this.#result.flat(adapter),
+          this.#model.validation,
+          null,
+        );
         yield { kind: 'evaluation', round, isShared: true, split: 'validation', metrics: briefly(metrics), confusion };
         return;
       }
@@ -389,6 +369,7 @@ class HospitalRun {
   async #emit(event: HospitalEvent): Promise<void> {
     const atMs = Date.now();
     await this.#folder.append(event, atMs);
+    this.#counts.hear(event);
     this.#show(event, atMs);
   }
 

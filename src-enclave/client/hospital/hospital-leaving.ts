@@ -16,6 +16,7 @@ import { hospitalLink, toldOfLink } from './hospital-link.ts';
 import { writeLeft } from './hospital-status-file.ts';
 import { HospitalConnection } from './hospital-connection.ts';
 import { leaveSplit, takeBack } from './split-part.ts';
+import { leaveValidation } from '../../federation/counts/count-part.ts';
 
 /** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
 export async function tellLeaving(
@@ -32,8 +33,11 @@ export async function tellLeaving(
     emit(event, atMs);
   };
   const states = join(folder.path, hiddenStatesFolder);
-  const leave =
-    invitation.terms.recipe.split === undefined ? leaving({ id: invitation.hospital, termsHash }) : leaveSplit;
+  const leave = invitation.validates
+    ? leaveValidation
+    : invitation.terms.recipe.split === undefined
+      ? leaving({ id: invitation.hospital, termsHash })
+      : leaveSplit;
   try {
     // Whether or not the server can be reached.
     await removeParts(states);

@@ -12,7 +12,7 @@ import type { ModelDefinition } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
-import type { StudyTerms } from '../../protocol/study/study.ts';
+import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
 import { expectRoom } from '../../runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
@@ -28,6 +28,7 @@ import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
 import type { Evaluator } from '../../training/evaluation/evaluation.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { KeptRows } from './kept-rows.ts';
+import { rowCounts } from '../../federation/counts/row-counts.ts';
 
 export type HospitalModel = {
   readonly definition: ModelDefinition;
@@ -40,6 +41,8 @@ export type HospitalModel = {
   readonly labels: readonly string[];
   readonly evaluator: Evaluator;
   readonly inputsSha256: string;
+  /** What it adds to the feasibility. */
+  readonly rowCounts: Uint32Array;
   readonly masking: TaskDataset['masking'];
   /** What was noticed while the rows were read, in sentences: counts, never a value. */
   readonly notes: readonly string[];
@@ -148,10 +151,13 @@ export async function openStudyModel(
   }
 }
 
+/** `validates`: all rows are test rows. */
+type RowsJob = HospitalJob & Pick<ModelPlace, 'lender'> & Pick<InvitationBody, 'validates'>;
+
 /** With this hospital's rows. @throws Failure for everything that the terms and this computer disagree on. */
 export async function openHospitalModel(
   terms: StudyTerms,
-  job: HospitalJob & Pick<ModelPlace, 'lender'>,
+  job: RowsJob,
   data: Pick<DataQuestions, 'openData'>,
   kept: KeptRows | null = null,
 ): Promise<HospitalModel> {
@@ -170,15 +176,20 @@ export async function openHospitalModel(
 async function rowsFor(
   model: StudyModel,
   { recipe, steps, rounds }: StudyTerms,
-  {
-    job,
-    data,
-    kept,
-  }: { job: HospitalJob & Pick<ModelPlace, 'lender'>; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
+  { job, data, kept }: { job: RowsJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
 ): Promise<
   Pick<
     HospitalModel,
-    'notes' | 'toAnswer' | 'train' | 'validation' | 'test' | 'labels' | 'evaluator' | 'inputsSha256' | 'masking'
+    | 'notes'
+    | 'toAnswer'
+    | 'train'
+    | 'validation'
+    | 'test'
+    | 'labels'
+    | 'evaluator'
+    | 'inputsSha256'
+    | 'masking'
+    | 'rowCounts'
   >
 > {
   const { labels: asked } = recipe;
@@ -189,18 +200,20 @@ async function rowsFor(
     throw new Failure('label-unknown', `The study has the answers ${asked.join(', ')}. Check the label column.`);
   const encode = (examples: (typeof dataset.examples)['train']): readonly EncodedText[] =>
     encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, recipe).texts;
-  const { examples } = dataset;
+  const { examples: parts } = dataset;
+  const all = [...parts.train, ...parts.validation, ...parts.test];
+  const examples = job.validates ? { train: [], validation: [], test: all } : parts;
   // A virtual hospital has the rows that it was dealt, and leaves measuring to the run.
   const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;
   const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
   const { texts: train, truncated } = encodeExamples(own, checkpoint.tokenizer(), checkpoint.config, recipe);
-  if (train.length === 0)
+  if (train.length === 0 && !job.validates)
     throw new Failure('data-empty', 'There is nothing to train on. Check the data file and its split.');
   const inputsSha256 = await textsSha256(train);
   if (job.data.inputsSha256 !== undefined && job.data.inputsSha256 !== inputsSha256)
     throw new Failure('run-invalid', 'The data file changed since this run began. Start a new run.');
   // A virtual hospital computes with the engine of its run, which has looked at this.
-  const isOwnEngine = job.lender === undefined;
+  const isOwnEngine = job.lender === undefined && !job.validates;
   if (isOwnEngine)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
@@ -212,6 +225,7 @@ async function rowsFor(
     test: job.evaluatesShared ? encode(examples.test) : [],
     labels: dataset.labels,
     evaluator: evaluatorOf(dataset),
+    rowCounts: rowCounts(examples, asked.length),
     inputsSha256,
     masking: dataset.masking,
     notes: [

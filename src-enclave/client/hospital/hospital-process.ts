@@ -11,7 +11,7 @@ import {
   officeJobSchema,
   studyStartSchema,
 } from '../../protocol/study/hospital-job.ts';
-import type { FromEnclave, HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import type { FromEnclave, HospitalEvent, SentCounts } from '../../protocol/study/hospital-events.ts';
 import type { OfficeOrder } from '../../protocol/study/office.ts';
 import { confineHospital } from '../confined.ts';
 import { endOnBug, watchForBugs } from '../end-on-bugs.ts';
@@ -75,8 +75,8 @@ relay.onOther((message) => {
   }
 });
 
-function tellSent(): void {
-  post({ kind: 'counted', sent: relay.sent });
+function tellSent(counts?: SentCounts): void {
+  post({ kind: 'counted', sent: relay.sent, counts });
 }
 
 async function takeTurn(hasTurns: boolean): Promise<() => void> {
@@ -106,6 +106,7 @@ async function begin(given: unknown): Promise<void> {
         post({ kind: 'event', event, atMs });
         // A process that is killed says nothing of what it has sent since.
         if (event.kind === 'published' || event.kind === 'contributed') tellSent();
+        if (event.kind === 'counts-sent' && atMs >= performance.timeOrigin) tellSent(event);
       },
       signal: stop.signal,
     };

@@ -3,11 +3,13 @@
 import { allRoundsAreComplete, describeWait, isoTime } from '../../federation/coordinator-status.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { StudyProgress } from '../../protocol/study/study-record.ts';
+import { countAwaited } from '../../protocol/study/counts.ts';
+import { sayStanding } from '../../protocol/words/count-words.ts';
 
 export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;
 
 export function describeStanding(
-  { link, phase, phaseSinceMs, round, step, steps, deadlineMs, waiting }: StudyProgress,
+  { link, phase, phaseSinceMs, round, step, steps, deadlineMs, waiting, counts }: StudyProgress,
   { hospital, terms }: StudyPlace,
 ): string {
   if (phase === 'finished') return `${allRoundsAreComplete(round)}; ${hospital} waits for nobody.`;
@@ -19,6 +21,8 @@ export function describeStanding(
     return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} It tries again by itself; nothing is lost.`;
   if (phase === 'idle' || (link.state === 'checking' && !isWorking))
     return `${hospital} is connecting to the server and checking it, since ${isoTime(link.sinceMs)}.`;
+  const count = countAwaited(counts);
+  if (count !== undefined) return sayStanding(count, 'en');
   const place = `Round ${round} of ${terms.rounds}`;
   if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')
     return `${round === 0 ? '' : `${place}: `}${hospital} waits ${describeWait(waiting)}`;

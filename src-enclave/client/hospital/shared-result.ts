@@ -1,11 +1,11 @@
 // What the model of a study is worth to one hospital: calibrated on its own validation rows, and tested on its own test rows beside
-// counting the words of its own training rows. None of it leaves.
+// counting the words of its own training rows.
 
 import { isDeepStrictEqual } from 'node:util';
 import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import { scoreWriting } from '../../runs/evaluation/written-answers.ts';
-import { withBaseline } from '../../training/evaluation/baseline.ts';
+import { besideWords, judgeWords } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
@@ -46,12 +46,13 @@ export async function testShared(
   judge: Judge,
   { parameters, decision }: { readonly parameters: Float32Array; readonly decision: Decision | null },
   signal: AbortSignal,
-): Promise<Evaluation> {
+): Promise<{ readonly evaluation: Evaluation; readonly judgement: Judgement; readonly baseline: Judgement | null }> {
   const { test, initial } = model;
   const judgement = await judge(parameters, test, decision);
-  const metrics = await withBaseline(judgement, model, { signal });
+  const baseline = await judgeWords(judgement, model, { signal });
+  const metrics = baseline === null ? judgement.metrics : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
   const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);
   const beside = await besideUntrained(metrics, { parameters, initial, evaluate });
-  return { confusion: judgement.confusion, metrics: { ...beside, ...written } };
+  return { evaluation: { confusion: judgement.confusion, metrics: { ...beside, ...written } }, judgement, baseline };
 }

@@ -21,7 +21,7 @@ import { KeptRows } from './kept-rows.ts';
 import { ownPrivacyIn } from './own-privacy.ts';
 import { privacyHere } from './round-options.ts';
 
-type Opened = {
+export type Opened = {
   readonly invitation: InvitationBody;
   readonly folder: HospitalFolder;
   readonly model: HospitalModel;
@@ -98,6 +98,7 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
     const hasNoise = (privacy ?? terms.recipe.privacy) !== undefined;
     const own: LocalData = {
       ...job.data,
+      ...(terms.counts?.given?.isMasked && job.data.dataset === null && { maskIdentifiers: true }),
       maskStyle: job.data.maskStyle ?? (await folder.maskStyle()),
       ...(job.data.rows === null && (await folder.splitsByHash(hasNoise)) && { splitsByHash: true }),
     };
@@ -107,7 +108,7 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
     const kept = job.data.data === null || job.data.rows !== null ? null : await KeptRows.open(job.folder);
     const model = await openHospitalModel(
       terms,
-      { ...job, data: own, ...computing, ...(lender && { lender }) },
+      { ...job, data: own, ...computing, ...(lender && { lender }), validates: invitation.validates },
       data,
       kept,
     );

@@ -10,11 +10,15 @@ import { rename } from '../../base/rename.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import type { OfficeJob } from '../../protocol/study/hospital-job.ts';
-import { officeViewSchema, type OfficeRound, type OfficeView } from '../../protocol/study/office.ts';
+import { officeViewSchema, reportFiles, type OfficeRound, type OfficeView } from '../../protocol/study/office.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
 import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
 import { studyCard } from './study-card.ts';
+import { productVersion } from '../../base/assets.ts';
+import { termsHash } from '../../channel/invitation.ts';
+import { resultLanguages } from '../../protocol/words/result-numbers.ts';
+import { renderPaper } from '../../report/paper/render-paper.ts';
 
 const endFile = 'study-ended.json';
 
@@ -72,9 +76,14 @@ export class OfficeResults {
     return folder;
   }
 
-  /** How the study ended: its server may be gone when somebody asks again. */
-  async keepEnd(view: OfficeView): Promise<void> {
+  /** How the study ended: its server may be gone when somebody asks again. @returns The path of its report. */
+  async keepEnd(view: OfficeView): Promise<string> {
+    const { terms } = this.#study;
+    const facts = { terms, termsHash: termsHash(terms), view, version: productVersion(), atMs: Date.now() };
+    for (const language of resultLanguages)
+      await writeFileAtomically(join(this.#folder, reportFiles[language]), renderPaper({ ...facts, language }));
     await writeFileAtomically(join(this.#folder, endFile), `${JSON.stringify(view, null, 2)}\n`);
+    return join(this.#folder, reportFiles.en);
   }
 
   /** Null while there is something to ask the server for. */

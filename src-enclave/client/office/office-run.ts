@@ -10,6 +10,8 @@ import { makeRenewal } from '../../channel/policy-renewal.ts';
 import type { OfficeJob } from '../../protocol/study/hospital-job.ts';
 import type { OfficeNews, OfficeOrder, OfficeStudy, OfficeView } from '../../protocol/study/office.ts';
 import {
+  awaitValidator,
+  invitedValidators,
   expectInvitable,
   expectUsable,
   readOfficeFolder,
@@ -21,6 +23,8 @@ import type { Connect } from '../hospital/hospital-connection.ts';
 import { isOfNetwork } from '../hospital/relay-pipe.ts';
 import { openOfficeLink, type OfficeLink } from './office-link.ts';
 import { OfficeResults } from './office-results.ts';
+import { isCalledOff, pendingCount, type CountView } from '../../protocol/study/counts.ts';
+import { sayStanding } from '../../protocol/words/count-words.ts';
 
 /** Large studies take the server longer to describe: it is busy with that for a twentieth of its time at most. */
 const askEveryMs = { least: 2000, most: 60_000, ofAnswer: 20 } as const;
@@ -50,8 +54,8 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
     );
   const { order } = job;
   if (order?.kind === 'invite') {
-    const { hospital, days } = order;
-    return await invite(folder, { server, policy, hospital, days }, surroundings.tell);
+    const { kind: _kind, ...invited } = order;
+    return await invite(folder, { server, policy, ...invited }, surroundings.tell);
   }
   surroundings.tell({ kind: 'study', study: studyOf(folder, server) });
   const results = job.savesResults ? await OfficeResults.open(folder, job) : null;
@@ -59,7 +63,12 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   let attempts = 0;
   try {
     const end = (await results?.end()) ?? null;
-    if (end !== null) return surroundings.tell({ kind: 'view', view: end });
+    if (end !== null && results !== null) {
+      const view = withInvited(end, folder);
+      surroundings.tell({ kind: 'view', view });
+      surroundings.tell({ kind: 'reported', file: await results.keepEnd(end) });
+      if (isOver(view)) return;
+    }
     for (;;) {
       try {
         const link = await openOfficeLink(folder, { server, policy }, surroundings.connect, surroundings.signal);
@@ -83,19 +92,45 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   }
 }
 
+/** With the validators that were invited later, and that the server has not seen yet. */
+function withInvited(view: OfficeView, folder: OfficeFolder): OfficeView {
+  const names = Object.entries(invitedValidators(folder)).flatMap(([name, until]) =>
+    Date.parse(until) < Date.now() || view.hospitals.some(({ hospital }) => hospital === name) ? [] : name,
+  );
+  if (names.length === 0) return view;
+  const isAwaited = view.state === 'finished';
+  const invited = names.map(
+    (hospital) =>
+      ({ hospital, state: 'invited', isAwaited, validates: true, lastHeard: null, progress: null }) as const,
+  );
+  const hospitals = [...view.hospitals, ...invited];
+  const { counts = [] } = view;
+  if (!isAwaited || isCalledOff(counts)) return { ...view, hospitals };
+  const known = counts.find(({ topic }) => topic === 'validation');
+  const count: CountView = {
+    ...(known ?? { topic: 'validation', fewest: 0, deadline: null, hospitals: [], byHospital: [] }),
+    state: 'open',
+    awaited: [...(known?.awaited ?? []), ...names],
+  };
+  const all = [...counts.filter((one) => one !== known), count];
+  return { ...view, hospitals, counts: all, sentence: sayStanding(pendingCount(all) ?? count, 'en') };
+}
+
+const isOver = ({ state, counts }: OfficeView): boolean => state === 'finished' && pendingCount(counts) === undefined;
+
 function studyOf({ terms, officeKey }: OfficeFolder, server: string): OfficeStudy {
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
   const canServe = isSimulated && terms.channel !== 'pad' && server.startsWith('ws:');
-  return { study, title, office, isSimulated, hospitals, mayAddHospitals, server, canServe, officeKey };
+  return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, officeKey };
 }
 
 async function invite(
   folder: OfficeFolder,
-  given: { server: string; policy: string; hospital: string; days: number },
+  given: { server: string; policy: string; hospital: string; days: number; validates?: true | undefined },
   tell: OfficeSurroundings['tell'],
 ): Promise<void> {
   const { hospital } = given;
-  expectInvitable(folder.terms, hospital);
+  expectInvitable(folder.terms, hospital, given.validates);
   tell({ kind: 'invited', hospital, file: await writeInvitation(folder, given) });
 }
 
@@ -125,10 +160,12 @@ class Conversation {
   /** Until the study has ended; or once, where the office does not follow it. */
   async run(): Promise<void> {
     const { orders, signal } = this.#surroundings;
+    let kept: OfficeView | null = null;
     for (;;) {
       while (orders.length > 0) await this.#carryOut(await orders.next(signal));
       const askedAtMs = performance.now();
-      const view = await this.#link.view();
+      const told = await this.#link.view();
+      const view = withInvited(told, this.#folder);
       const answerMs = performance.now() - askedAtMs;
       this.#show(view);
       for (const round of view.completed) {
@@ -136,8 +173,11 @@ class Conversation {
         if (saved !== undefined && saved !== null)
           this.#surroundings.tell({ kind: 'saved', round: round.round, folder: saved });
       }
-      if (view.state === 'finished') await this.#results?.keepEnd(view);
-      if (!this.#job.follows || (view.state === 'finished' && this.#results !== null)) return;
+      if (view.state === 'finished' && this.#results !== null && !isDeepStrictEqual(told, kept)) {
+        this.#surroundings.tell({ kind: 'reported', file: await this.#results.keepEnd(told) });
+        kept = told;
+      }
+      if (!this.#job.follows || (isOver(view) && this.#results !== null)) return;
       const isOrdered = await this.#wait(answerMs);
       if (!isOrdered) signal.throwIfAborted();
     }
@@ -166,7 +206,11 @@ class Conversation {
   async #carryOut(order: OfficeOrder): Promise<void> {
     const { tell } = this.#surroundings;
     try {
-      this.#show(await this.#link.order(this.#signed(order)));
+      const isInvited = order.kind === 'without' && order.hospital in invitedValidators(this.#folder);
+      if (isInvited) await awaitValidator(this.#folder, order.hospital, null);
+      const isUnknown =
+        isInvited && (await this.#link.view()).hospitals.every(({ hospital }) => hospital !== order.hospital);
+      if (!isUnknown) this.#show(withInvited(await this.#link.order(this.#signed(order)), this.#folder));
       // Later invitations carry what the server has taken.
       if (order.kind === 'policy') await writeForOperator(this.#folder, this.#folder.server ?? '', order.renewal);
       tell({ kind: 'carried-out', order: order.kind });

@@ -21,7 +21,7 @@ function whoTookPart(last: OfficeRound, view: OfficeView): readonly string[] {
   if (parts.length === 0)
     return [
       `${last.hospitals} hospitals${last.examples === 0 ? '' : ` with ${last.examples} examples in all`}. The server does not know what each of them had.`,
-      `The rows of these can be in it, from this round or an earlier one: ${view.hospitals.map(({ hospital }) => cell(hospital)).join(', ')}.`,
+      `The rows of these can be in it, from this round or an earlier one: ${view.hospitals.flatMap(({ hospital, validates }) => (validates ? [] : cell(hospital))).join(', ')}.`,
     ];
   const names = [...new Set(parts.map(({ hospital }) => hospital))].toSorted();
   return [

@@ -41,6 +41,7 @@ const agreementSchema = z.strictObject({
   accelerator: studyAcceleratorSchema.nullable().default(null),
   /** This hospital hides the people in its rows at least so well, whatever the terms ask for. */
   epsilon: hidingEpsilonSchema.optional(),
+  showsOwn: z.literal(true).optional(),
   isPaused: z.boolean(),
 });
 export type Agreement = z.infer<typeof agreementSchema>;
@@ -183,6 +184,7 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
     // An accelerator multiplies integers.
     ...(accelerators === undefined ? { weights: 'stored' } : { weights: 'int8', accelerators }),
     ...ownPrivacy(agreement),
+    ...(agreement.showsOwn && { showsOwn: true }),
     data: localData(invitation.terms.recipe, agreement),
     hasTurns: false,
     ownRows: 64,

@@ -15,7 +15,7 @@ export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
   readonly study: string | null;
 };
 
-type ReadRows = Pick<Agreement, 'data' | 'labelMap' | 'trainRows' | 'testRows'>;
+type ReadRows = Pick<Agreement, 'data' | 'labelMap' | 'trainRows' | 'testRows'> & { readonly allRows: number };
 
 /** @throws Failure not-permitted, vault-locked, option-invalid, and those of reading the data. */
 export async function readStudyRows(
@@ -38,7 +38,7 @@ export async function readStudyRows(
       study: { labelOf: new Map(Object.entries(labelMap)), divide: (drawn) => drawn },
     },
   );
-  const { train, test } = rows.examples;
+  const { train, validation, test } = rows.examples;
   if (train.length === 0)
     throw new Failure(
       'data-empty',
@@ -50,6 +50,7 @@ export async function readStudyRows(
     labelMap,
     trainRows: train.length,
     testRows: test.length,
+    allRows: train.length + validation.length + test.length,
   };
 }
 

@@ -150,7 +150,7 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       return await labelsOfColumn(path, terms.recipe, columns);
     },
 
-    async agree({ id, termsHash, data, labelMap = {}, padBook, epsilon }) {
+    async agree({ id, termsHash, data, labelMap = {}, padBook, epsilon, showsOwn }) {
       const folder = new StudyFolder(dataRoot, id);
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
@@ -158,7 +158,8 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
         throw new Failure('not-approved', 'These are not the terms that were read. Read them again.');
       if ((await folder.leftAtMs()) !== null)
         throw new Failure('not-approved', 'This hospital has left the study. Ask the office for a new invitation.');
-      if ((await folder.agreement()) === null && Date.parse(invitation.expiresAt) < nowMs())
+      const before = await folder.agreement();
+      if (before === null && Date.parse(invitation.expiresAt) < nowMs())
         throw new Failure(
           'invitation-expired',
           `The invitation ended ${invitation.expiresAt}. Ask the study office for a new one.`,
@@ -169,7 +170,12 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
       privacyHere(terms, ownPrivacy({ epsilon }));
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
       const chosen = data !== null && 'path' in data ? tableOf(data) : data;
-      const rows = await readStudyRows(terms, termsHash, { data: chosen, labelMap, epsilon }, openDataset);
+      const { allRows, ...rows } = await readStudyRows(
+        terms,
+        termsHash,
+        { data: chosen, labelMap, epsilon },
+        openDataset,
+      );
       // With the terms, the first time. Later software has an approval of its own.
       const { software, agreement } = await recordOf(id);
       if (agreement === null && software?.isApproved === true)
@@ -180,12 +186,14 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
           termsHash,
           atMs: nowMs(),
           ...rows,
+          ...(invitation.validates && { trainRows: 0, testRows: allRows }),
           ...(data !== null && 'path' in data && data.isOwned
             ? { data: await keepOwn(folder.path, tableOf(data)) }
             : {}),
           pad,
           accelerator: null,
           ...(epsilon === undefined ? {} : { epsilon }),
+          ...((showsOwn ?? before?.showsOwn) && { showsOwn: true }),
           isPaused: false,
         });
       } catch (error) {
@@ -333,6 +341,7 @@ function toRecord(
   return {
     id,
     terms,
+    ...(invitation.validates && { validates: true }),
     hospital,
     server,
     officeKey,

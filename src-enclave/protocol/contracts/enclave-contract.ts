@@ -17,7 +17,7 @@ import {
 } from './app-records.ts';
 import { auditIdSchema } from '../datasets/audit-event.ts';
 import { invoke, notify } from './contract.ts';
-import { sealedBytesSchema } from '../study/hospital-events.ts';
+import { sealedBytesSchema, sentCountsSchema } from '../study/hospital-events.ts';
 import {
   auditCalls,
   datasetCalls,
@@ -247,6 +247,7 @@ export const enclaveContract = {
         labelMap: labelMapSchema.optional(),
         padBook: z.string().nullable(),
         epsilon: hidingEpsilonSchema.optional(),
+        showsOwn: z.literal(true).optional(),
       }),
       studyRecordSchema,
     ),
@@ -304,6 +305,7 @@ export const enclaveContract = {
         process: z.int().nonnegative(),
         enclave: sealedBytesSchema,
         relay: sealedBytesSchema,
+        counts: sentCountsSchema.optional(),
         received: z.int().nonnegative(),
       }),
       z.void(),

@@ -53,6 +53,7 @@ export const auditActions = [
   'privacy.limited',
   'privacy.spent',
   'contribution.sent',
+  'counts.sent',
   'model.received',
   'adapter.exported',
   'egress.counted',

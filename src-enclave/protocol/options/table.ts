@@ -252,6 +252,16 @@ export const studyOptions = {
   deadline: parsed('<seconds>', 'deadline', 'how long a round, or a step, waits for who is missing; none: for ever', {
     otherwise: 'a day for a round, 10 minutes for a step, 3 days for the first',
   }),
+  feasibility: toggle('before training, hospitals add up rows and cases under masks; it begins with: office resume'),
+  results: choice(
+    '<how>',
+    ['pooled', 'by-hospital'],
+    'figures of the test rows for the office: pooled under masks, or also by-hospital where one allows it',
+    { otherwise: 'none' },
+  ),
+  compareAlone: toggle('pooled too: what each hospital reaches on its own rows alone'),
+  validators: text('<a,b,…>', 'more hospitals, which only test the result on all their rows'),
+  validate: text('<adapter>', 'train nothing: all hospitals validate this adapter'),
   closed: toggle('the office cannot add hospitals later'),
   attestedHospitals: toggle('admit only hospitals that run the measured image (docs/server.md)'),
   channel: choice('<mode>', ['keystream', 'pad'], 'keystream, or pad for one-time pads', { default: 'keystream' }),

@@ -18,7 +18,7 @@ export type Pairs = { readonly onlyFirst: number; readonly onlySecond: number; r
 const z = 1.959964;
 
 /** Fewer rows than this say too little for any verdict: of 50 right and wrong alike the interval is 14 points to either side. */
-const fewTestRows = 50;
+export const fewTestRows = 50;
 export const areTooFewToTell = (testRows: number): boolean => testRows < fewTestRows;
 
 /** Answers from this probability on are called sure. */

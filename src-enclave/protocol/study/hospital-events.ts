@@ -6,6 +6,8 @@ import { officeNewsSchema, officeOrderSchema } from './office.ts';
 import { metricsSchema, metricsWithConfusion, statesSchema, stepNumbers } from '../results/run-events.ts';
 import { learningSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { waitNoteSchema } from './study.ts';
+import { countTopics } from './count-terms.ts';
+import { countViewSchema } from './counts.ts';
 
 const round = z.int().positive();
 
@@ -17,6 +19,10 @@ export const serverProofSchema = z.object({
   checks: z.array(z.object({ id: z.string(), verdict: z.string() })),
 });
 export type ServerProof = z.infer<typeof serverProofSchema>;
+
+/** Counts that leave: under masks, or by the name of this hospital. */
+export const sentCountsSchema = z.object({ topic: z.enum(countTopics), isMasked: z.boolean() });
+export type SentCounts = z.infer<typeof sentCountsSchema>;
 
 export const hospitalEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connecting'), server: z.string() }),
@@ -75,6 +81,8 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     split: z.enum(['validation', 'test']).default('validation'),
     ...metricsWithConfusion,
   }),
+  z.object({ kind: z.literal('count'), count: countViewSchema }),
+  sentCountsSchema.extend({ kind: z.literal('counts-sent') }),
   z.object({ kind: z.literal('contributed'), round, examples: z.int().positive(), loss: z.number() }),
   z.object({
     kind: z.literal('published'),
@@ -192,6 +200,6 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('event'), event: hospitalEventSchema, atMs: z.number() }),
   z.object({ kind: z.literal('failed'), code: z.string(), message: z.string() }),
   /** What it has handed to the relay so far, after each round and at the end: the relay's own count must be the same. */
-  z.object({ kind: z.literal('counted'), sent: sealedBytesSchema }),
+  z.object({ kind: z.literal('counted'), sent: sealedBytesSchema, counts: sentCountsSchema.optional() }),
 ]);
 export type FromEnclave = z.infer<typeof fromEnclaveSchema>;

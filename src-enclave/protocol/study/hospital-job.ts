@@ -98,6 +98,8 @@ export const hospitalJobSchema = z.strictObject({
   data: localDataSchema,
   /** This hospital hides the people in its data at least so well, whatever the terms ask for. Left out: as they ask. */
   privacy: wantedPrivacySchema.optional(),
+  /** The office may have this hospital's own figures, where the terms say so too. */
+  showsOwn: z.literal(true).optional(),
   padFolder: z.string().nullable(),
   /** Where the server is now, when it is no longer where the invitation says. */
   server: z.string().nullable().optional(),

@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 import { failureCodes } from '../../base/failure.ts';
-import { progressNoteSchema } from './study.ts';
+import { countViewSchema } from './counts.ts';
+import { progressNoteSchema, termsSchema } from './study.ts';
 
 const count = z.int().nonnegative();
 const round = z.int().positive();
@@ -51,6 +52,7 @@ const officeHospitalSchema = z.object({
   state: z.enum(['invited', 'excused', 'left', 'away', 'connected']),
   /** The open round waits for it. */
   isAwaited: z.boolean(),
+  validates: z.literal(true).optional(),
   lastHeard: time.nullable(),
   progress: progressNoteSchema.nullable(),
 });
@@ -83,6 +85,8 @@ export const officeViewSchema = z.object({
   completed: z.array(officeRoundSchema),
   /** The newest first. */
   refusals: z.array(officeRefusalSchema),
+  /** Where the terms have any. */
+  counts: z.array(countViewSchema).optional(),
 });
 export type OfficeView = z.infer<typeof officeViewSchema>;
 
@@ -114,9 +118,17 @@ export const officeClaimSchema = z.strictObject({
 export const officeTaskSchema = z.discriminatedUnion('kind', [
   ...officeOrderSchema.options,
   /** A new invitation, with the server and the policy of the last ones. */
-  z.strictObject({ kind: z.literal('invite'), hospital, days: z.number().positive().max(3650) }),
+  z.strictObject({
+    kind: z.literal('invite'),
+    hospital,
+    days: z.number().positive().max(3650),
+    validates: z.literal(true).optional(),
+  }),
 ]);
 export type OfficeTask = z.infer<typeof officeTaskSchema>;
+
+/** Among its results, once it has ended. */
+export const reportFiles = { en: 'report.html', de: 'report-de.html' } as const;
 
 /** What an office knows of its study without asking. */
 export const officeStudySchema = z.object({
@@ -126,6 +138,7 @@ export const officeStudySchema = z.object({
   isSimulated: z.boolean(),
   hospitals: z.array(z.string()),
   mayAddHospitals: z.boolean(),
+  terms: termsSchema,
   server: z.string(),
   /** The app can be its server: that proves nothing, and has neither a certificate nor pad books. */
   canServe: z.boolean(),
@@ -139,6 +152,7 @@ export const officeNewsSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('invited'), hospital: z.string(), file: z.string() }),
   z.object({ kind: z.literal('view'), view: officeViewSchema }),
   z.object({ kind: z.literal('saved'), round, folder: z.string() }),
+  z.object({ kind: z.literal('reported'), file: z.string() }),
   z.object({ kind: z.literal('carried-out'), order: z.string() }),
   /** An order that could not be carried out. */
   z.object({ kind: z.literal('refused'), code: refusalFailure, reason: z.string() }),

@@ -26,6 +26,7 @@ export function noProgress(nowMs: number): StudyProgress {
     confusion: null,
     compared: null,
     aloneStep: null,
+    counts: [],
     leftToldAtMs: null,
     warnings: [],
   };
@@ -100,6 +101,11 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     }
     case 'finished':
       return { ...progress, round: event.rounds, phase: 'finished', phaseSinceMs: atMs };
+    case 'count':
+      return {
+        ...progress,
+        counts: [...progress.counts.filter(({ topic }) => topic !== event.count.topic), event.count],
+      };
     case 'left':
       return { ...progress, leftToldAtMs: atMs };
     case 'compared': {
@@ -116,6 +122,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'step':
     case 'states':
     case 'server-step':
+    case 'counts-sent':
     case 'alone-step':
     case 'status':
     case 'waiting':
@@ -206,6 +213,8 @@ function withPresent(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'evaluation':
     case 'status':
     case 'finished':
+    case 'count':
+    case 'counts-sent':
     case 'left':
     case 'compared':
       return progress;

@@ -10,6 +10,7 @@ import { confusionSchema, metricsSchema, statesSchema } from '../results/run-eve
 import { failureSchema } from '../results/run-record.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { termsSchema, waitNoteSchema } from './study.ts';
+import { countViewSchema } from './counts.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -80,6 +81,8 @@ export type StudyAccelerator = z.infer<typeof studyAcceleratorSchema>;
 export const studyRecordSchema = z.object({
   id: studyIdSchema,
   terms: termsSchema,
+  /** This hospital trains nothing, and tests the result. */
+  validates: z.literal(true).optional(),
   hospital: z.string(),
   server: z.string(),
   /** Public key of the study office, 64 hexadecimal digits. */
@@ -181,6 +184,8 @@ const studyProgressSchema = z.object({
     .nullable(),
   /** Of that training alone, while it goes on. */
   aloneStep: z.object({ step: count, steps: count }).nullable(),
+  /** Of the counts that this hospital adds to: what the server said last. */
+  counts: z.array(countViewSchema),
   /** When the server had it that this hospital has left. */
   leftToldAtMs: timeMs.nullable(),
   warnings: z.array(z.object({ code: z.string(), atMs: timeMs })).max(20),

@@ -10,12 +10,11 @@ import { membershipSchema } from '../wire/masked-steps.ts';
 import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
 import { supports } from '../tasks/index.ts';
+import { countsProblem, countTermsSchema, nameInStudySchema } from './count-terms.ts';
+
+export { nameInStudySchema };
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
-/** Of a study, and of a hospital in it. */
-export const nameInStudySchema = z
-  .string()
-  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and hyphens, at most 63 of them');
 const line = z.string().trim().min(1).max(400);
 
 export const studyFiles = {
@@ -112,6 +111,8 @@ export const termsSchema = z
     attestsHospitals: z.literal(true).optional(),
     /** Hospitals train together step by step. Absent: each by itself, and they meet at the end of a round. */
     steps: stepsSchema.optional(),
+    /** What hospitals count and add up. Absent: nothing. */
+    counts: countTermsSchema.optional(),
     /** A round that ends at its deadline needs at least so many contributions. */
     minimumHospitals: z.int().positive(),
     rounds: z.int().min(1).max(1000),
@@ -156,6 +157,10 @@ export const termsSchema = z
     ({ recipe: { split, privacy, dpSgd, headFirst } }) => !split || !privacy || (dpSgd !== undefined && !headFirst),
     'a server that adds noise needs dpSgd, and fits no head first',
   )
+  .superRefine((terms, context) => {
+    const message = countsProblem(terms);
+    if (message !== null) context.addIssue({ code: 'custom', path: ['counts'], message });
+  })
   .superRefine(({ aggregation, minimumHospitals, recipe, steps }, context) => {
     const message = aggregationProblem(aggregation, {
       contributions: minimumHospitals,
@@ -179,6 +184,8 @@ const invitationBodySchema = z.strictObject({
     .max(300)
     .refine((address) => URL.canParse(address)),
   hospital: nameInStudySchema,
+  /** It trains nothing, and tests the result. */
+  validates: z.literal(true).optional(),
   /** A place that is freed is closed to all invitations that were made before. */
   issuedAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
@@ -210,6 +217,7 @@ export const claimSchema = z.strictObject({
   issuedAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
   nonce: base64Of(16),
+  validates: z.literal(true).optional(),
   /** Public key and signature over the report data, 96 bytes. */
   device: base64Of(96),
   /** Drawn at the start of its process: two that live at once are two computers. Left out by earlier versions. */

@@ -10,7 +10,8 @@ import { aggregationClauses } from '../wire/aggregation-clauses.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
-import { mostHeadRows, trainsWords, type Recipe, type StudyTerms } from './study.ts';
+import { mostHeadRows, trainsWords, type InvitationBody, type Recipe, type StudyTerms } from './study.ts';
+import { countsAlone, countTopics, fewestFor, namedFor, smallestCount } from './count-terms.ts';
 
 /** `terms.topics.<topic>` is its heading. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -18,8 +19,21 @@ export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; read
 /** A row that says nothing (false, undefined) is left out. */
 type Rows = readonly (readonly [TermRow['topic'], Argument])[];
 
+type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
+
+/** What is left of the terms for whoever trains nothing. */
+const ofValidators: ReadonlySet<TermRow['topic']> = new Set([
+  'purpose',
+  'hospitals',
+  'model',
+  'labels',
+  'texts',
+  'stays',
+  'channel',
+]);
+
 /** @param privacy What this hospital goes by, where it has asked for more than the terms do. */
-export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): readonly TermRow[] {
+export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, reader: Reader = {}): readonly TermRow[] {
   const { hospitals, model, recipe, flower, aggregation } = terms;
   const { split } = recipe;
   const isMasked = isSecure(aggregation);
@@ -40,6 +54,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
     ['texts', isReadWhole(recipe) ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens })],
     ...training(terms),
     ['leaves', leaves(terms, privacy !== undefined)],
+    ...ofCounts(terms, reader),
     ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
     ...(split ? ofSplit(terms, split) : ofAggregation(terms)),
@@ -66,7 +81,50 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy): rea
       ),
     ],
   ];
-  return rows.flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
+  const given = terms.counts?.given;
+  const tested: Rows = [
+    ['office', terms.office],
+    ...rows.filter(([topic]) => ofValidators.has(topic)),
+    ['trains', given ? sentence('counts.terms.given', { name: given.name }) : sentence('counts.terms.youValidate')],
+    ...ofCounts(terms, reader),
+  ];
+  return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
+}
+
+function ofCounts(terms: StudyTerms, { hospital, validates }: Reader): Rows {
+  const { counts, recipe, mayAddHospitals } = terms;
+  if (counts === undefined) return [];
+  const { feasibility, results, alone, validators, given } = counts;
+  const trains = !validates && !given;
+  const topics = countTopics.filter(
+    (topic) =>
+      (hospital === undefined || trains === (topic !== 'validation')) &&
+      (validates ?? namedFor(terms, topic).length > 0),
+  );
+  const single = topics.flatMap((topic) =>
+    (hospital === undefined ? namedFor(terms, topic) : [hospital]).filter((name) => countsAlone(terms, topic, name)),
+  );
+  const sums = topics.filter((topic) => !countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? ''));
+  const fewest = Math.min(...sums.map((topic) => fewestFor(terms, topic)));
+  return [
+    [
+      'counts',
+      (trains || sums.length > 0) &&
+        sentences(
+          trains && feasibility && sentence('counts.terms.feasibility', { smallest: smallestCount }),
+          trains && results && sentence(feasibility ? 'counts.terms.resultsToo' : 'counts.terms.results'),
+          trains && results && !recipe.privacy && sentence('counts.terms.baseline'),
+          trains && alone && sentence('counts.terms.alone'),
+          sums.length > 0 && sentence('counts.terms.masked', { fewest }),
+          sums.length > 0 && results === 'by-hospital' && sentence('counts.terms.byHospital'),
+          trains && validators && sentence('counts.terms.validators', { names: validators }),
+          trains && results && mayAddHospitals && sentence('counts.terms.mayValidate'),
+        ),
+    ],
+    ['caution', fewest === 2 && sentence('counts.terms.two')],
+    ['caution', single.length > 0 && sentence('counts.terms.single', { names: single })],
+    ['caution', recipe.privacy && sentence('counts.terms.noNoise')],
+  ];
 }
 
 /** In the order of the labels. */

@@ -40,17 +40,23 @@ export function besideWords(
 }
 
 /**
- * The same, with a word-count model that is fitted here. As they are for a model that writes.
+ * How a word-count model that is fitted here does on the test rows. Null for a model that writes.
  * @throws Failure cancelled.
  */
-export async function withBaseline(tested: Tested, rows: Rows, patience: Patience): Promise<Metrics> {
+export async function judgeWords(tested: Tested, rows: Rows, patience: Patience): Promise<Judgement | null> {
   const { train, test, evaluator } = rows;
-  if (evaluator.labels.length < 2 || train[0]?.words === undefined) return tested.metrics;
+  if (evaluator.labels.length < 2 || train[0]?.words === undefined) return null;
   const model = await fitWordModel(train, evaluator.labels.length, patience);
   // Calibration changes the labels that are given only where thresholds are fitted.
   const decision =
     tested.metrics.microF1 === undefined && rareFinding(tested.metrics) === null
       ? null
       : evaluator.fitDecision(await model.outOfFold(), train);
-  return besideWords(tested, evaluator.judge(test.map(model.logits), test, decision), rows);
+  return evaluator.judge(test.map(model.logits), test, decision);
+}
+
+/** The model's metrics beside that one's, where there is one. @throws Failure cancelled. */
+export async function withBaseline(tested: Tested, rows: Rows, patience: Patience): Promise<Metrics> {
+  const words = await judgeWords(tested, rows, patience);
+  return words === null ? tested.metrics : besideWords(tested, words, rows);
 }

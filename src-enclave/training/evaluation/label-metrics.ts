@@ -8,7 +8,7 @@ import type { LabelFigures } from '../../protocol/results/metrics.ts';
 /** Of one text: how many labels or spans were given, how many were wanted, and how many are both. */
 export type Matches = { readonly right: number; readonly given: number; readonly wanted: number };
 
-const share = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
+export const share = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
 /** @param weights How often each text counts. */
 export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>): number {
@@ -22,28 +22,37 @@ export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>):
 /**
  * Labels of one text go together, so texts are what is drawn: Wilson's interval for as many independent cases as give the variance
  * of this ratio (the delta method; Korn and Graubard 1998).
+ * @param all Given and wanted. @param squares Over texts, of 2 · right − f1 · (given + wanted).
  */
-function intervalOfF1(texts: readonly Matches[], f1: number): Interval {
-  const all = sumBy(texts, ({ given, wanted }) => given + wanted);
-  const squares = sumBy(texts, ({ right, given, wanted }) => (2 * right - f1 * (given + wanted)) ** 2);
+export function intervalOfF1(f1: number, all: number, squares: number): Interval {
   const examples = squares < 1e-9 ? all / 2 : Math.min(all / 2, (f1 * (1 - f1) * all ** 2) / squares);
   return intervalOf({ share: f1, examples });
 }
 
-export function labelMetrics(labels: readonly Omit<LabelFigures, 'f1'>[], texts: readonly Matches[]) {
-  const byLabel = labels.map((one) => ({ ...one, f1: share(2 * one.found, one.cases + one.found + one.falseAlarms) }));
+export const withF1 = (one: Omit<LabelFigures, 'f1'>): LabelFigures => ({
+  ...one,
+  f1: share(2 * one.found, one.cases + one.found + one.falseAlarms),
+});
+
+export function macroF1Of(byLabel: readonly LabelFigures[]): number {
   const occurring = byLabel.filter(({ cases, falseAlarms }) => cases + falseAlarms > 0);
+  return share(
+    sumBy(occurring, (one) => one.f1),
+    occurring.length,
+  );
+}
+
+export function labelMetrics(labels: readonly Omit<LabelFigures, 'f1'>[], texts: readonly Matches[]) {
+  const byLabel = labels.map(withF1);
   const sum = (name: keyof Matches): number => sumBy(texts, (text) => text[name]);
   const f1 = microF1(texts);
+  const squares = sumBy(texts, ({ right, given, wanted }) => (2 * right - f1 * (given + wanted)) ** 2);
   return {
     microF1: f1,
-    microF1Interval: intervalOfF1(texts, f1),
+    microF1Interval: intervalOfF1(f1, sum('given') + sum('wanted'), squares),
     microPrecision: share(sum('right'), sum('given')),
     microRecall: share(sum('right'), sum('wanted')),
-    macroF1: share(
-      sumBy(occurring, (one) => one.f1),
-      occurring.length,
-    ),
+    macroF1: macroF1Of(byLabel),
     byLabel,
   };
 }

@@ -8,7 +8,12 @@ import { dataFolders } from '../../../src-enclave/base/data-root.ts';
 import { asFailure, Failure } from '../../../src-enclave/base/failure.ts';
 import { startHospital, type HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
 import type { SealedClass } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import type { OfficeNews, OfficeOrder, OfficeTask } from '../../../src-enclave/protocol/study/office.ts';
+import {
+  reportFiles,
+  type OfficeNews,
+  type OfficeOrder,
+  type OfficeTask,
+} from '../../../src-enclave/protocol/study/office.ts';
 import type { OfficeRecord, OfficeWish } from '../../../src-enclave/protocol/study/office-record.ts';
 import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
 import { forgetOffice, knownOffices, rememberOffice, watchOffices } from '../../../src-enclave/host/known-offices.ts';
@@ -111,10 +116,18 @@ export class OfficeRuns {
   }
 
   /** A copy in `target`, under a name that is free. */
-  async save(id: string, what: 'send' | 'results' | { readonly file: string }, target: string): Promise<Saved> {
+  async save(
+    id: string,
+    what: 'send' | 'results' | { readonly file: string } | { readonly report: keyof typeof reportFiles },
+    target: string,
+  ): Promise<Saved> {
     const { folder, record } = await this.#find(id);
     const isFolder = typeof what === 'string';
-    const source = isFolder ? join(folder, officeFolders[what]) : await this.fileToSend(id, what.file);
+    const source = isFolder
+      ? join(folder, officeFolders[what])
+      : 'report' in what
+        ? join(folder, officeFolders.results, reportFiles[what.report])
+        : await this.fileToSend(id, what.file);
     const extension = extname(source);
     const fileName = freeName(
       target,
@@ -179,16 +192,22 @@ export class OfficeRuns {
   }
 
   /** Into `send`, in the folder of the study. */
-  async invite(id: string, hospital: string): Promise<Saved> {
+  async invite(id: string, hospital: string, validates = false): Promise<Saved> {
     const office = await this.#find(id);
     const { folder } = office;
     let file: string | null = null;
-    await this.#run(folder, { kind: 'invite', hospital, days: invitedDays }, (news) => {
-      if (news.kind === 'invited') ({ file } = news);
-    }).ended;
+    await this.#run(
+      folder,
+      { kind: 'invite', hospital, days: invitedDays, ...(validates && { validates }) },
+      (news) => {
+        if (news.kind === 'invited') ({ file } = news);
+      },
+    ).ended;
     const made = file as string | null;
     if (made === null) throw new TypeError('the office process made no invitation');
     this.#change(office, { files: await filesIn(folder) });
+    // A study that had ended waits for it.
+    if (office.record.state === 'over' && office.process === null) this.#start(office);
     return { folderName: basename(dirname(made)), fileName: basename(made), checkedAccuracy: null };
   }
 
@@ -314,6 +333,7 @@ export class OfficeRuns {
       case 'refused':
         return office.asked.shift()?.reject(new Failure(news.code, news.reason));
       case 'saved':
+      case 'reported':
       case 'invited':
     }
   }

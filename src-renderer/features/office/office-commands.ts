@@ -29,8 +29,8 @@ export async function give(id: string, wish: OfficeWish): Promise<void> {
   toasts.show({ message: i18next.t(`office.done.${wish.kind}`, { hospital }) });
 }
 
-export async function invite(id: string, hospital: string): Promise<boolean> {
-  const made = await attempt(api.office.invite({ id, hospital }));
+export async function invite(id: string, hospital: string, validates = false): Promise<boolean> {
+  const made = await attempt(api.office.invite({ id, hospital, ...(validates && { validates }) }));
   if (made !== undefined) await save(id, { file: made.fileName });
   return made !== undefined;
 }

@@ -12,7 +12,7 @@ import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { give, invite } from './office-commands.ts';
 
-type KnownHospital = Pick<OfficeHospital, 'hospital' | 'isAwaited' | 'lastHeard'> & {
+type KnownHospital = Pick<OfficeHospital, 'hospital' | 'isAwaited' | 'lastHeard' | 'validates'> & {
   readonly state: OfficeHospital['state'] | null;
 };
 const nameOf = ({ hospital }: KnownHospital): string => hospital;
@@ -32,7 +32,6 @@ export function OfficeHospitals({ record }: { readonly record: OfficeRecord }): 
   const { t, format } = useTexts();
   const { id, view, state } = record;
   const last = view?.completed.at(-1)?.contributions ?? [];
-  const canSteer = state === 'connected' && view?.state !== 'finished';
   return (
     <Card title={t('common.hospitals')} padding="none">
       <SimpleTable
@@ -44,9 +43,10 @@ export function OfficeHospitals({ record }: { readonly record: OfficeRecord }): 
             id: 'name',
             header: t('common.hospital'),
             isRowHeader: true,
-            cell: ({ hospital, isAwaited }) => (
+            cell: ({ hospital, isAwaited, validates }) => (
               <span className="name-with-tag">
                 <span className="med">{hospital}</span>
+                {validates ? <Tag>{t('counts.validates')}</Tag> : null}
                 {isAwaited ? <Tag tone="caution">{t('office.hospitals.awaited')}</Tag> : null}
               </span>
             ),
@@ -79,19 +79,23 @@ export function OfficeHospitals({ record }: { readonly record: OfficeRecord }): 
             header: t('common.more'),
             isHeaderHidden: true,
             align: 'end',
-            cell: ({ hospital, isAwaited }) => (
+            cell: ({ hospital, isAwaited, validates }) => (
               <MenuButton
                 icon="more"
                 size="sm"
                 label={t('office.hospitals.actions', { hospital })}
                 items={[
-                  { id: 'without', label: t('office.hospitals.without'), isDisabled: !canSteer || !isAwaited },
+                  {
+                    id: 'without',
+                    label: t('office.hospitals.without'),
+                    isDisabled: state !== 'connected' || !isAwaited,
+                  },
                   { id: 'invite', label: t('office.hospitals.invite') },
                   { id: 'free', label: t('office.hospitals.free'), isDisabled: state !== 'connected' },
                 ]}
                 onAction={(action) =>
                   void (action === 'invite'
-                    ? invite(id, hospital)
+                    ? invite(id, hospital, validates)
                     : give(id, { kind: action === 'free' ? 'free' : 'without', hospital }))
                 }
               />

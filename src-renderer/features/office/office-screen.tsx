@@ -23,6 +23,7 @@ import { InviteAnother, OfficeHospitals } from './office-hospitals.tsx';
 import { OfficeRefusals, OfficeRounds } from './office-rounds.tsx';
 import { officeStatus, type OfficeSentence } from './office-status.ts';
 import { OfficeTag } from './office-tag.tsx';
+import { CountStatus, leadingCount, OfficeCounts } from '../counts/office-counts.tsx';
 
 export function OfficeScreen({ id }: { readonly id: string }): ReactElement {
   const { t } = useTexts();
@@ -55,9 +56,14 @@ export function OfficeScreen({ id }: { readonly id: string }): ReactElement {
       ) : (
         <Status record={record} />
       )}
+      <OfficeCounts record={record} />
       <OfficeFiles record={record} />
       <OfficeHospitals record={record} />
-      {view === null || view.state === 'waiting' ? null : <OfficeRounds rounds={view.completed} />}
+      {view === null ||
+      view.state === 'waiting' ||
+      (view.state === 'finished' && view.completed.length === 0) ? null : (
+        <OfficeRounds rounds={view.completed} />
+      )}
       <OfficeRefusals refusals={view?.refusals ?? []} />
       <InviteAnother record={record} />
       <OfficeServer record={record} />
@@ -94,6 +100,8 @@ function Status({ record }: { readonly record: OfficeRecord }): ReactElement {
         return t(`office.status.${sentence.key}`);
     }
   };
+  const count = leadingCount(record);
+  if (count !== undefined) return <CountStatus id={record.id} count={count} />;
   const { tone, first, second } = officeStatus(record);
   return <StatusLine tone={tone} firstLine={words(first)} secondLine={second.map(words).join(' ') || undefined} />;
 }

@@ -1,6 +1,6 @@
 // How a study stands for its office, in two lines. Pure; the words are keys below `office.status` with their arguments.
 
-import type { OfficeRecord } from '../../../src-main/contract/index.ts';
+import { pendingCount, type OfficeRecord } from '../../../src-main/contract/index.ts';
 import type { StatusTone } from '../../components/status-line.tsx';
 
 export type OfficeSentence =
@@ -30,6 +30,7 @@ type OfficeStatus = {
 
 /** What the list and the head of the page say in a word. */
 export function officeState({ state, view }: Pick<OfficeRecord, 'state' | 'view'>) {
+  if (state === 'connected' && view?.state === 'finished' && pendingCount(view.counts)) return 'running';
   return state === 'connected' && view !== null ? view.state : state;
 }
 

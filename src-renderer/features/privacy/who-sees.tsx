@@ -67,8 +67,8 @@ export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | '
   const { t, format } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
   const seen = seenBy(terms, epsilon !== null);
-  const line = (who: 'server' | 'operator' | 'others' | 'office' | 'model', value: string): KeyValue => ({
-    term: t(`privacy.sees.${who}`),
+  const line = (who: 'server' | 'operator' | 'others' | 'office' | 'model' | 'counts', value: string): KeyValue => ({
+    term: t(who === 'counts' ? 'counts.seers' : `privacy.sees.${who}`),
     value,
   });
   const others = t(`privacy.sees.${seen.others}`);
@@ -80,6 +80,7 @@ export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | '
           line('operator', t(`privacy.sees.${seen.operator}`)),
           line('others', canWorkOutOthers(terms) ? `${others} ${t('privacy.sees.othersTwo')}` : others),
           ...(seen.office === null ? [] : [line('office', t(`privacy.sees.${seen.office}`))]),
+          ...(terms.counts ? [line('counts', t('counts.sees'))] : []),
           line(
             'model',
             epsilon === null

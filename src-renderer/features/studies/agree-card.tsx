@@ -2,7 +2,7 @@
 // says what is agreed to, and why it waits.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import { noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
+import { countsAlone, noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -27,8 +27,10 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
   const [isKeyCompared, setKeyCompared] = useState(false);
   const isOwnKey = useApp(({ offices }) => offices?.some((one) => one.study?.officeKey === study.officeKey) === true);
   const [mayAgree, setMayAgree] = useState(false);
+  const [showsOwn, setShowsOwn] = useState(false);
   const [isPending, setPending] = useState(false);
   const hasExpired = Date.parse(invitedUntil) < Date.now();
+  const isCountedAlone = countsAlone(terms, study.validates ? 'validation' : 'results', study.hospital);
   const hasModel = useHasModel(terms.model);
   const blockedReason =
     rows.problem ??
@@ -47,11 +49,13 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
         termsHash,
         padBook,
         ...(epsilon === null ? {} : { epsilon }),
+        ...(showsOwn && { showsOwn }),
       }),
     );
     setPending(false);
     if (agreed === undefined) return;
-    toasts.show({ message: t('studies.agree.done', { rows: format.count(agreed.agreement?.trainRows ?? 0) }) });
+    const count = format.count(agreed.agreement?.[study.validates ? 'testRows' : 'trainRows'] ?? 0);
+    toasts.show({ message: t(study.validates ? 'counts.agreed' : 'studies.agree.done', { rows: count }) });
     go({ kind: 'study', id, tab: 'progress' });
   };
   if (hasExpired)
@@ -74,7 +78,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
       <div className="stack loose">
         <RowsFields study={study} rows={rows} />
         {terms.channel === 'pad' ? <PadPick value={padBook} onChange={setPadBook} /> : null}
-        {terms.steps === undefined && terms.recipe.split === undefined ? (
+        {terms.steps === undefined && terms.recipe.split === undefined && !study.validates ? (
           <Disclosure title={t('studies.agree.moreNoise')}>
             <HidingChoice
               value={epsilon}
@@ -84,6 +88,11 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
               trained={noisyStudy(terms)}
             />
           </Disclosure>
+        ) : null}
+        {terms.counts?.results === 'by-hospital' && !isCountedAlone ? (
+          <Checkbox isSelected={showsOwn} onChange={setShowsOwn}>
+            {t('counts.showsOwn')}
+          </Checkbox>
         ) : null}
         {isOwnKey ? null : (
           <Checkbox

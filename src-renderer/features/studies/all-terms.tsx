@@ -14,8 +14,9 @@ import { Disclosure } from '../../components/disclosure.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { WhoSees } from '../privacy/who-sees.tsx';
+import type { TermsReader } from '../counts/study-count-words.ts';
 
-type AllTermsProps = { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'>; readonly more?: KeyValueList };
+type AllTermsProps = { readonly study: Pick<StudyView, 'hidingEpsilon'> & TermsReader; readonly more?: KeyValueList };
 
 export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
   const { t, language } = useTexts();
@@ -26,16 +27,18 @@ export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
     people: t('runs.meaning.epsilon'),
     ...(terms.channel === 'pad' && { channel: t('studies.terms.padMeaning') }),
   };
-  const rows = termRows(terms, privacy).map(({ topic, says }) => ({
+  const rows = termRows(terms, privacy, study).map(({ topic, says }) => ({
     term: inWords(sentence(`terms.topics.${topic}`), language),
     value: inWords(says, language),
     ...(meanings[topic] !== undefined && { meaning: meanings[topic] }),
   }));
   return (
     <>
-      <Disclosure title={t('privacy.sees.title')}>
-        <WhoSees study={study} />
-      </Disclosure>
+      {study.validates ? null : (
+        <Disclosure title={t('privacy.sees.title')}>
+          <WhoSees study={study} />
+        </Disclosure>
+      )}
       <Disclosure title={t('studies.terms.details')}>
         <Card label={t('studies.terms.details')}>
           <p className="t2 sm">{t('studies.agree.help')}</p>

@@ -7,6 +7,7 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { guessedOf } from '../privacy/hiding-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
+import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
 
 /** More would push the agreement off the screen. */
 const meaningsShown = 8;
@@ -14,7 +15,7 @@ const meaningsShown = 8;
 export function PlainTerms({
   study,
 }: {
-  readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | 'software'>;
+  readonly study: Pick<StudyView, 'hidingEpsilon' | 'software'> & TermsReader;
 }): ReactElement {
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon, software } = study;
@@ -28,7 +29,8 @@ export function PlainTerms({
       ? t('studies.plain.leavesRounds', { count: terms.rounds, rounds: format.count(terms.rounds), size })
       : t('studies.plain.leavesSteps', { size, rows: format.count(steps.leastRows) });
   })();
-  const sentences = [
+  const counted = useCountSentences(study);
+  const trained = [
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
     epsilon === null
@@ -36,6 +38,10 @@ export function PlainTerms({
       : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) }),
     ...(trainsWords(recipe) ? [t('studies.plain.words')] : []),
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
+  ];
+  const sentences = [
+    ...(study.validates ? [] : trained),
+    ...counted,
     // The banner says it of a simulated one.
     ...(isSimulated ? [] : [t(flower === undefined ? 'studies.plain.proves' : 'studies.plain.flower')]),
     ...(isSimulated || software === undefined

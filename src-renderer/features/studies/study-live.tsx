@@ -35,6 +35,7 @@ import { StatesLine } from './states-line.tsx';
 import { StudyStatusLine } from './study-status-line.tsx';
 import { goOnWithout, resumeStudy } from './study-commands.ts';
 import { heldOutRows, measureOfStudy, roundsDone, studyLines, valueBy } from './study-numbers.ts';
+import { CountCards } from '../counts/count-cards.tsx';
 
 export function StudyLive({ study }: { readonly study: StudyView }): ReactElement {
   const { t } = useTexts();
@@ -94,14 +95,15 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
           <Figures study={study} />
           <CasesCards metrics={progress.test} tried={{ id, from: 'study' }} isSimulated={study.terms.isSimulated} />
           <WrittenCard metrics={progress.test} tried={hasOwnAdapter(study) ? { id, from: 'study' } : null} />
-          <JoiningCard study={study} />
+          <CountCards counts={progress.counts} terms={study.terms} />
+          {study.validates ? null : <JoiningCard study={study} />}
           <RoundsChart study={study} />
           {progress.test === null || progress.confusion === null ? null : (
             <WrongCard confusion={progress.confusion} metrics={progress.test}>
               {hasOwnAdapter(study) ? <SurestMistakes tried={{ id, from: 'study' }} /> : null}
             </WrongCard>
           )}
-          <RoundsCard study={study} />
+          {study.validates ? null : <RoundsCard study={study} />}
         </>
       )}
     </div>
@@ -184,7 +186,7 @@ function Figures({ study }: { readonly study: StudyView }): ReactElement {
     <KeyFigures
       label={t('studies.progress.figures')}
       figures={[
-        {
+        !study.validates && {
           id: 'rounds',
           label: t('common.rounds'),
           figure: format.count(roundsDone(study)),

@@ -6,6 +6,7 @@ import { StatusLine } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useStatusWords } from '../home/status-words.ts';
 import { studyStatus } from './study-status.ts';
+import { useCountStatus } from '../counts/study-count-words.ts';
 
 export function StudyStatusLine({
   study,
@@ -16,6 +17,9 @@ export function StudyStatusLine({
 }): ReactElement {
   const words = useStatusWords('studies.status');
   const { tone, lead, first, second } = studyStatus(study, useNow());
+  const counting = useCountStatus(study);
+  if (counting !== null)
+    return <StatusLine tone={study.state === 'finished' ? tone : 'onTime'} firstLine={counting} action={action} />;
   return (
     <StatusLine
       tone={tone}

@@ -156,6 +156,7 @@ export const activity: Texts<typeof english> = {
       'study-paused': 'Studie pausiert',
       'evidence-checked': 'Server geprüft',
       'accelerator-used': 'Beschleuniger eines anderen Prozesses benutzt',
+      'counts-sent': 'Fallzahlen gesendet',
       'accelerator-refused': 'Beschleuniger hat falsch gerechnet',
       'pad-created': 'Schlüsselbuch erzeugt',
       'pad-burned': 'Schlüsselbuch vernichtet',

@@ -14,6 +14,7 @@ import { home } from './home.ts';
 import { labelling } from './labelling.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
+import { counts } from './counts.ts';
 import { data } from './data.ts';
 import { shielding } from './shielding.ts';
 import { studies } from './studies.ts';
@@ -45,6 +46,7 @@ export const de = {
   labelling,
   method,
   models,
+  counts,
   data,
   shielding,
   studies,

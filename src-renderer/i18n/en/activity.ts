@@ -154,6 +154,7 @@ export const activity = defineTexts({
       'study-paused': 'Study paused',
       'evidence-checked': 'Server checked',
       'accelerator-used': 'Accelerator of another process used',
+      'counts-sent': 'Counts sent',
       'accelerator-refused': 'Accelerator gave a wrong answer',
       'pad-created': 'Pad book created',
       'pad-burned': 'Pad book burned',

@@ -15,6 +15,7 @@ import { joining } from './joining.ts';
 import { labelling } from './labelling.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
+import { counts } from './counts.ts';
 import { data } from './data.ts';
 import { shielding } from './shielding.ts';
 import { studies } from './studies.ts';
@@ -46,6 +47,7 @@ export const en = {
   labelling,
   method,
   models,
+  counts,
   data,
   shielding,
   studies,

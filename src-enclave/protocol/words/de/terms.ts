@@ -21,6 +21,7 @@ export const terms = {
     trained: 'Trainiert wird',
     begins: 'Beginn',
     result: 'Ergebnis',
+    counts: 'Zahlen',
     cost: 'Einbußen',
     caution: 'Vorsicht',
     people: 'Personen',

@@ -23,6 +23,7 @@ export const terms = {
     trained: 'Trained',
     begins: 'Begins',
     result: 'Result',
+    counts: 'Counts',
     cost: 'Cost',
     caution: 'Caution',
     people: 'People',

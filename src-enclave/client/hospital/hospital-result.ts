@@ -1,0 +1,134 @@
+// The model of a study at one hospital: kept as a folder, calibrated on its own validation rows, and tested on its own test rows beside
+// what it would have without the study. Only counts of this leave, and only where the terms say so (hospital-counts.ts).
+
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../base/atomic-file.ts';
+import { Failure, whileDoing } from '../../base/failure.ts';
+import type { NamedTensors } from '../../base/named-tensors.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
+import { adapterHash } from '../../federation/adapter-hash.ts';
+import { unpackFiles } from '../../federation/counts/model-files.ts';
+import type { Tested } from '../../federation/counts/test-counts.ts';
+import { hasOnlyFiniteValues, hasShapes } from '../../federation/tensor-checks.ts';
+import { readDecision } from '../../model/adapters/decision-file.ts';
+import { asTrained, type Decision } from '../../protocol/results/decision.ts';
+import type { Contender } from '../../protocol/study/counts.ts';
+import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
+import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
+import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
+import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
+import { aloneFolder, judgeAlone, judgeSaved } from './compare-alone.ts';
+import { adapterShapes } from './hospital-model.ts';
+import { privacyHere } from './round-options.ts';
+import { ownDecision, testShared, type Judge } from './shared-result.ts';
+import { adapterFolderIn, type Opened } from './while-open.ts';
+
+type Surroundings = Parameters<typeof judgeAlone>[1] & { readonly takeTurn: () => Promise<() => void> };
+
+export type TestedResult = {
+  readonly evaluation: Evaluation;
+  /** For the counts of the study; `alone` is trained when they are asked for. */
+  readonly contenders: () => Promise<Partial<Record<Contender, Tested | null>>>;
+};
+
+export class HospitalResult {
+  readonly folder: string;
+  readonly #opened: Opened;
+  readonly #surroundings: Surroundings;
+
+  constructor(opened: Opened, surroundings: Surroundings) {
+    this.#opened = opened;
+    this.#surroundings = surroundings;
+    this.folder = adapterFolderIn(opened.folder.path, opened.invitation.terms.isSimulated);
+  }
+
+  readonly judge: Judge = async (parameters, texts, decision) => {
+    const { takeTurn, signal } = this.#surroundings;
+    const endTurn = await takeTurn();
+    try {
+      const { evaluator, session } = this.#opened.model;
+      return await judgeModel(session(), texts, evaluator, parameters, evaluationBatch, signal, undefined, decision);
+    } finally {
+      endTurn();
+    }
+  };
+
+  flat(adapter: NamedTensors): Float32Array {
+    return flatParameters(this.#opened.model.definition.layout, adapter);
+  }
+
+  async save(adapter: NamedTensors, decision: Decision | null = null): Promise<void> {
+    const { invitation, job, model: own } = this.#opened;
+    const { definition, labels, masking, train } = own;
+    const { recipe, model, isSimulated } = invitation.terms;
+    const { splitsByHash } = job.data;
+    const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
+    const trained = { definition, session: own.session(), baseModel: model.name };
+    await saveTrainedAdapter(this.folder, trained, facts, this.flat(adapter), decision);
+    await writeProfile(this.folder, profileOf(train, this.#isPrivate));
+  }
+
+  /** Null without test rows. Under DP-SGD without a decision: what is fitted on held-out rows has no noise. */
+  async saveAndTest(adapter: NamedTensors): Promise<TestedResult | null> {
+    const { invitation, job, model } = this.#opened;
+    const { counts } = invitation.terms;
+    if (counts?.given !== undefined) return await this.#testGiven(adapter);
+    if (invitation.validates && !(hasShapes(adapter, adapterShapes(model)) && hasOnlyFiniteValues(adapter)))
+      throw another();
+    const parameters = this.flat(adapter);
+    const isFitted = job.evaluatesShared && !this.#isPrivate;
+    const decision = isFitted ? await ownDecision(model, this.judge, parameters, readDecision(this.folder)) : null;
+    await this.save(adapter, decision);
+    if (!job.evaluatesShared || model.test.length === 0) return null;
+    const { signal } = this.#surroundings;
+    const { evaluation, judgement, baseline } = await testShared(model, this.judge, { parameters, decision }, signal);
+    const { metrics } = evaluation;
+    const decided = (by: Decision | null): Tested =>
+      model.evaluator.judge(judgement.logits, model.test, by, metrics.loss);
+    const untrained = metrics.untrained && {
+      ...judgement,
+      metrics: { ...metrics.untrained, answers: metrics.answers },
+    };
+    return {
+      evaluation,
+      contenders: async () => ({
+        model: decision === null ? { ...judgement, metrics } : decided(null),
+        tuned: model.labels.length > 0 && !invitation.validates ? decided(asTrained(decision)) : null,
+        // Both have learned from the training rows without noise.
+        baseline: untrained ?? (this.#isPrivate ? null : baseline),
+        alone:
+          counts?.alone && !invitation.validates && !this.#isPrivate
+            ? await judgeAlone(this.#opened, this.#surroundings)
+            : null,
+      }),
+    };
+  }
+
+  /** The model of this hospital alone is kept until its counts are in the sum. */
+  async forgetAlone(): Promise<void> {
+    await rm(aloneFolder(this.#opened.folder.path), { recursive: true, force: true });
+  }
+
+  get #isPrivate(): boolean {
+    return privacyHere(this.#opened.invitation.terms, this.#opened.job) !== null;
+  }
+
+  /** An adapter from elsewhere, as it was published: with its own thresholds. */
+  async #testGiven(files: NamedTensors): Promise<TestedResult> {
+    const { invitation, job, model } = this.#opened;
+    if (adapterHash(files) !== invitation.terms.initialAdapter) throw another();
+    const write = async (): Promise<void> => {
+      await mkdir(this.folder, { recursive: true, mode: 0o700 });
+      for (const [name, bytes] of unpackFiles(files)) await writeFileAtomically(join(this.folder, name), bytes, 0o600);
+    };
+    await whileDoing('keeping the adapter', write(), 'join again');
+    const saved = { adapter: this.folder, model: invitation.terms.model.name, test: model };
+    const judged = await judgeSaved(job, saved, this.#surroundings.signal, (decision) => decision);
+    const { metrics, confusion } = judged;
+    return { evaluation: { metrics, confusion }, contenders: async () => await Promise.resolve({ model: judged }) };
+  }
+}
+
+const another = (): Failure =>
+  new Failure('adapter-mismatch', 'The server sent another adapter than the terms name. Tell the study office.');

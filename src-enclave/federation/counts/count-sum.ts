@@ -1,0 +1,204 @@
+// The server's side of one topic's counts: who has offered them, SecAgg+ among those (secagg/sum-server.ts), and what came of it. A sum
+// lives in memory: when a hospital drops out too early, or the server restarts, it is begun again as the next attempt.
+
+import { z } from 'zod';
+import { termsHash } from '../../channel/invitation.ts';
+import { countsAlone, fewestFor, type CountTopic } from '../../protocol/study/count-terms.ts';
+import { countViewSchema, type CountView } from '../../protocol/study/counts.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+import type { CountMessage } from '../../protocol/wire/count-messages.ts';
+import { contextOf } from '../../secagg/sum-hospital.ts';
+import { SecureSum } from '../../secagg/sum-server.ts';
+import { pooledFigures } from './pooled-figures.ts';
+import { feasibilityOf, rowCountsLength } from './row-counts.ts';
+import { testCountsLength } from './test-counts.ts';
+
+const names = z.array(z.string());
+
+export const keptSumSchema = z.object({
+  attempt: z.int().nonnegative(),
+  untilMs: z.number().nullable(),
+  /** They add nothing. */
+  abstained: names,
+  /** Null while it is open; without hospitals where they were too few. */
+  outcome: countViewSchema.pick({ hospitals: true, feasibility: true, pooled: true }).nullable(),
+  /** Who is asked for its own counts. */
+  owing: names,
+  byHospital: countViewSchema.shape.byHospital,
+});
+export type KeptSum = z.infer<typeof keptSumSchema>;
+
+export const unopened: KeptSum = { attempt: 0, untilMs: null, abstained: [], outcome: null, owing: [], byHospital: [] };
+
+/** Whoever lost its connection has so long to come back, also past the deadline. */
+const returnMs = 60_000;
+
+type CountSumOptions = {
+  readonly terms: StudyTerms;
+  readonly topic: CountTopic;
+  readonly nowMs: () => number;
+  readonly kept: () => KeptSum;
+  /** On disk when it returns. */
+  readonly keep: (kept: KeptSum) => void;
+  /** Who could still offer counts, and is waited for. */
+  readonly expected: () => readonly string[];
+  readonly send: (hospital: string, message: CountMessage) => void;
+};
+
+export class CountSum {
+  readonly #options: CountSumOptions;
+  /** Over the connections that there are now. */
+  readonly #offers = new Map<string, 'masked' | 'own'>();
+  #sum: SecureSum | null = null;
+  #patientUntilMs: number;
+
+  constructor(options: CountSumOptions) {
+    this.#options = options;
+    this.#patientUntilMs = options.kept().untilMs === null ? 0 : options.nowMs() + returnMs;
+  }
+
+  get isOpen(): boolean {
+    return this.#options.kept().outcome === null && this.#fewest > 1;
+  }
+
+  get hasEnough(): boolean {
+    return this.#offers.size >= this.#fewest;
+  }
+
+  offer(hospital: string, gives: 'none' | 'masked' | 'own'): void {
+    const { terms, topic, kept } = this.#options;
+    const { abstained, owing, byHospital } = kept();
+    const without = (all: readonly string[]): string[] => all.filter((other) => other !== hospital);
+    this.forget(hospital, false);
+    if (gives === 'none') return this.change({ abstained: [...without(abstained), hospital], owing: without(owing) });
+    if (abstained.includes(hospital)) this.change({ abstained: without(abstained) });
+    if (!countsAlone(terms, topic, hospital)) this.#offers.set(hospital, gives);
+    else if (!byHospital.some((one) => one.hospital === hospital))
+      this.change({ owing: [...without(owing), hospital] });
+  }
+
+  /** Its connection has ended, or it offers anew. */
+  forget(hospital: string, mayReturn = true): void {
+    if (this.#offers.delete(hospital) && mayReturn) this.#patientUntilMs = this.#options.nowMs() + returnMs;
+    if (this.#sum?.has(hospital) !== true) return;
+    // Once all parts have come, the others can open the sum without it.
+    if (this.#sum.isClosed) this.#sum.drop(hospital);
+    if (!this.#sum.isClosed || !this.#sum.hasHope()) this.#sum = null;
+  }
+
+  answer(
+    hospital: string,
+    { attempt, answer }: Extract<CountMessage, { kind: 'answer' }>,
+    words: Uint32Array | null,
+  ): void {
+    const sum = this.#sum;
+    if (sum === null || attempt !== this.#options.kept().attempt || !sum.has(hospital)) return;
+    // Its rows have changed since it helped to open a sum, or it sends nonsense.
+    if (answer.kind === 'forgotten' || sum.take(hospital, answer, words) === 'malformed') this.offer(hospital, 'none');
+  }
+
+  own(hospital: string, words: Uint32Array | null): void {
+    const { owing, byHospital } = this.#options.kept();
+    if (!owing.includes(hospital)) return;
+    const pooled = words?.length === this.#length ? pooledFigures(this.#options.terms.recipe, words) : null;
+    if (pooled === null) return this.offer(hospital, 'none');
+    const all = [...byHospital, { hospital, pooled }].toSorted((a, b) => (a.hospital < b.hospital ? -1 : 1));
+    this.change({ owing: owing.filter((other) => other !== hospital), byHospital: all });
+  }
+
+  /** Goes on where nothing is waited for. */
+  tick(): void {
+    if (!this.isOpen) return;
+    const sum = this.#sum;
+    if (sum === null) return this.#begin();
+    if (sum.awaited().length > 0) return;
+    if (sum.stage !== 'open' && sum.canGoOn()) {
+      sum.goOn();
+      return this.#ask(sum);
+    }
+    const words = sum.open();
+    this.#sum = null;
+    this.close(words && { words, hospitals: sum.hospitals });
+  }
+
+  /** @param added Null: without a sum. */
+  close(added: { readonly words: Uint32Array; readonly hospitals: readonly string[] } | null): void {
+    if (added === null) return this.change({ outcome: { hospitals: [] } });
+    const { terms, topic, kept } = this.#options;
+    const hospitals = added.hospitals.toSorted();
+    const pooled = topic === 'feasibility' ? null : pooledFigures(terms.recipe, added.words);
+    const feasibility = topic === 'feasibility' ? feasibilityOf(added.words) : null;
+    const willing = hospitals.filter((hospital) => this.#offers.get(hospital) === 'own');
+    // The figures of a single hospital that has not allowed it would be the sum less those of the others.
+    const named = hospitals.length - willing.length === 1 ? [] : willing;
+    const outcome = { hospitals, ...(pooled && { pooled }), ...(feasibility && { feasibility }) };
+    this.change({ outcome, owing: [...kept().owing, ...named] });
+  }
+
+  change(change: Partial<KeptSum>): void {
+    this.#options.keep({ ...this.#options.kept(), ...change });
+  }
+
+  /** Nobody waits for it any more. */
+  leaveOut(hospital: string): void {
+    this.forget(hospital, false);
+    this.#patientUntilMs = 0;
+  }
+
+  view(): CountView {
+    const { topic, kept } = this.#options;
+    const { outcome, untilMs, byHospital } = kept();
+    const awaited = this.#awaited();
+    const isEmpty = (outcome?.hospitals.length ?? 0) + byHospital.length === 0;
+    return {
+      topic,
+      state: this.isOpen || awaited.length > 0 ? 'open' : isEmpty ? 'too-few' : 'done',
+      fewest: this.#fewest,
+      awaited,
+      deadline: untilMs === null || !this.isOpen ? null : new Date(untilMs).toISOString(),
+      hospitals: [],
+      ...outcome,
+      byHospital,
+    };
+  }
+
+  #awaited(): string[] {
+    const { terms, topic, kept, expected, nowMs } = this.#options;
+    const { abstained, owing, byHospital, untilMs } = kept();
+    const isPast = untilMs !== null && nowMs() >= Math.max(untilMs, this.#patientUntilMs);
+    return expected().filter((hospital) => {
+      if (abstained.includes(hospital) || isPast) return false;
+      if (countsAlone(terms, topic, hospital)) return !byHospital.some((one) => one.hospital === hospital);
+      return this.isOpen ? !this.#offers.has(hospital) : owing.includes(hospital);
+    });
+  }
+
+  #begin(): void {
+    const { terms, topic, kept } = this.#options;
+    if (this.#awaited().some((hospital) => !countsAlone(terms, topic, hospital))) return;
+    if (!this.hasEnough) return this.close(null);
+    const attempt = kept().attempt + 1;
+    this.change({ attempt });
+    const context = contextOf(`${termsHash(terms)} ${topic}`, { round: 1, attempt });
+    const sizes = { fewest: this.#fewest, length: this.#length, usual: null, mostRows: 1 };
+    this.#sum = new SecureSum({ context, hospitals: [...this.#offers.keys()], ...sizes });
+    this.#ask(this.#sum);
+  }
+
+  #ask(sum: SecureSum): void {
+    const { topic, kept, send } = this.#options;
+    for (const hospital of sum.awaited()) {
+      const question = sum.questionFor(hospital);
+      if (question !== null) send(hospital, { kind: 'question', topic, attempt: kept().attempt, question });
+    }
+  }
+
+  get #fewest(): number {
+    return fewestFor(this.#options.terms, this.#options.topic);
+  }
+
+  get #length(): number {
+    const { terms, topic } = this.#options;
+    return topic === 'feasibility' ? rowCountsLength(terms.recipe.labels.length) : testCountsLength(terms.recipe);
+  }
+}

@@ -1,0 +1,94 @@
+// The figures of all test rows from the sum of their counts, by the definitions that hold for rows in one place (training/evaluation).
+
+import { meanOf, sumBy } from '../../base/sums.ts';
+import { caseFigures } from '../../protocol/results/case-figures.ts';
+import { findingLabel } from '../../protocol/results/decision.ts';
+import { contenders, type Figures, type Pooled } from '../../protocol/study/counts.ts';
+import { specOf } from '../../protocol/tasks/index.ts';
+import { intervalOfF1, macroF1Of, share, withF1 } from '../../training/evaluation/label-metrics.ts';
+import { areaOf, calibrationOf, mirrored } from './score-histogram.ts';
+import { readTestCounts, writtenNames, type Counted, type ReadCounts } from './test-counts.ts';
+
+type Part = Partial<Figures>;
+
+/** The mean over labels. @param needsAll Classes have none where one of them has no row. */
+function aurocOf({ histograms }: ReadCounts, needsAll: boolean): Part {
+  const areas = histograms.flatMap((histogram) => areaOf(histogram) ?? []);
+  if (areas.length === 0 || (needsAll && areas.length < histograms.length)) return { auroc: null };
+  return { auroc: meanOf(areas.map(({ area }) => area)), aurocError: meanOf(areas.map(({ error }) => error)) };
+}
+
+function ofTwoLabels({ sum, byLabel, histograms: [histogram] }: ReadCounts): Part {
+  const place = findingLabel(
+    byLabel.map(({ label }) => label),
+    byLabel.map(({ cases }) => cases),
+  );
+  const sought = byLabel[place];
+  if (sought === undefined || histogram === undefined) return {};
+  const { area = 0, variance = 0 } = areaOf(histogram) ?? {};
+  const margin = 1.96 * Math.sqrt(variance);
+  return {
+    finding: caseFigures({ ...sought, others: sum('rows') - sought.cases }),
+    calibration: calibrationOf(place === 1 ? histogram : mirrored(histogram)),
+    // Without a variance, as where no pair is in the wrong order, there is none.
+    ...(margin > 0 && { aurocInterval: { low: Math.max(0, area - margin), high: Math.min(1, area + margin) } }),
+  };
+}
+
+function ofClasses(counts: ReadCounts): Part {
+  const { sum, byLabel } = counts;
+  const rows = sum('rows');
+  return {
+    accuracy: sumBy(byLabel, ({ found }) => found) / rows,
+    commonest: Math.max(...byLabel.map(({ cases }) => cases)) / rows,
+    brier: sum('brier') / rows,
+    ...aurocOf(counts, true),
+    ...(byLabel.length === 2 && ofTwoLabels(counts)),
+  };
+}
+
+function ofMatches(counts: ReadCounts): Part {
+  const { sum, byLabel, histograms } = counts;
+  const [right, wanted] = [sumBy(byLabel, ({ found }) => found), sumBy(byLabel, ({ cases }) => cases)];
+  const given = right + sumBy(byLabel, ({ falseAlarms }) => falseAlarms);
+  const f1 = share(2 * right, given + wanted);
+  const squares = 4 * sum('rightSquared') - 4 * f1 * sum('rightByAll') + f1 ** 2 * sum('allSquared');
+  return {
+    microF1: f1,
+    ...(given + wanted > 0 && { microF1Interval: intervalOfF1(f1, given + wanted, squares) }),
+    microPrecision: share(right, given),
+    microRecall: share(right, wanted),
+    ...(histograms.length > 0 && aurocOf(counts, false)),
+  };
+}
+
+function figuresOf({ task }: Counted, counts: ReadCounts): Figures {
+  const { sum } = counts;
+  const loss = sum('lossRows') === 0 ? null : sum('loss') / sum('lossRows');
+  const common = { examples: sum('rows'), ...(loss !== null && { loss }) };
+  const { kind } = specOf(task).target;
+  if (kind === 'text') {
+    const answers = sum('answers');
+    const written = Object.fromEntries(writtenNames.map((name) => [name, sum(name) / answers]));
+    const perplexity = loss === null ? Infinity : Math.exp(loss);
+    return {
+      ...common,
+      ...(Number.isFinite(perplexity) && { perplexity }),
+      ...(answers > 0 && { answers, ...written }),
+    };
+  }
+  const byLabel = counts.byLabel.map(withF1);
+  return { ...common, byLabel, macroF1: macroF1Of(byLabel), ...(kind === 'class' ? ofClasses : ofMatches)(counts) };
+}
+
+/** Null without rows. A contender that was not tested on all of them is left out: it would be another comparison, and of fewer hospitals. */
+export function pooledFigures(counted: Counted, sum: Uint32Array): Pooled | null {
+  const model = readTestCounts(counted, sum, 'model');
+  const rows = model.sum('rows');
+  if (rows === 0) return null;
+  const others = contenders.slice(1).flatMap((name) => {
+    const counts = readTestCounts(counted, sum, name);
+    return counts.sum('rows') === rows ? [[name, figuresOf(counted, counts)] as const] : [];
+  });
+  return { model: figuresOf(counted, model), ...Object.fromEntries(others) };
+}

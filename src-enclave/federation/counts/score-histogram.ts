@@ -1,0 +1,62 @@
+// Scores of one label in bins, for the rows that have it and for the others. Histograms add up over hospitals, and the AUROC of the sum is
+// that of all rows, but for pairs of a case and another row in one bin: they count half, and their share bounds the difference.
+
+import { sumOf } from '../../base/sums.ts';
+import type { Figures } from '../../protocol/study/counts.ts';
+
+/** Bins are even in asinh(log-odds / `fine`): narrow where a model that is unsure has all its scores, and reaching to ±`widest`. */
+const [fine, widest] = [0.01, 30];
+const reach = Math.asinh(widest / fine);
+const fewestInTenth = 10;
+
+export type Histogram = { readonly cases: readonly number[]; readonly others: readonly number[] };
+
+export function binOf(probability: number, bins: number): number {
+  const place = Math.asinh(Math.log(probability / (1 - probability)) / fine) / reach;
+  return Math.max(0, Math.min(bins - 1, Math.floor(((place + 1) / 2) * bins))) || 0;
+}
+
+const probabilityOf = (bin: number, bins: number): number =>
+  1 / (1 + Math.exp(-fine * Math.sinh(((2 * bin + 1) / bins - 1) * reach)));
+
+/** For each bin, the share of these rows below it, and half of those in it. */
+function placements(rows: readonly number[]): number[] {
+  const all = sumOf(rows);
+  let below = 0;
+  return rows.map((here) => ((below += here) - here / 2) / all);
+}
+
+const weighted = (rows: readonly number[], value: (bin: number) => number): number =>
+  sumOf(rows.map((count, bin) => count * value(bin)));
+
+/** Null where all rows are of one kind. The variance is that of DeLong, DeLong and Clarke-Pearson (1988). */
+export function areaOf({ cases, others }: Histogram): { area: number; error: number; variance: number } | null {
+  const [m, n] = [sumOf(cases), sumOf(others)];
+  if (m === 0 || n === 0) return null;
+  const [amongOthers, amongCases] = [placements(others), placements(cases)];
+  const area = weighted(cases, (bin) => amongOthers[bin] ?? 0) / m;
+  const ofCases = weighted(cases, (bin) => ((amongOthers[bin] ?? 0) - area) ** 2) / (m * (m - 1));
+  const ofOthers = weighted(others, (bin) => (1 - (amongCases[bin] ?? 0) - area) ** 2) / (n * (n - 1));
+  return { area, error: weighted(cases, (bin) => others[bin] ?? 0) / (2 * m * n), variance: ofCases + ofOthers };
+}
+
+/** Of the label that these rows lack. */
+export const mirrored = ({ cases, others }: Histogram): Histogram => ({
+  cases: others.toReversed(),
+  others: cases.toReversed(),
+});
+
+export function calibrationOf({ cases, others }: Histogram): NonNullable<Figures['calibration']> {
+  const tenths = Array.from({ length: 10 }, () => ({ rows: 0, predicted: 0, observed: 0 }));
+  for (const [bin, here] of cases.entries()) {
+    const [probability, rows] = [probabilityOf(bin, cases.length), here + (others[bin] ?? 0)];
+    const tenth = tenths[Math.min(9, Math.floor(10 * probability))];
+    if (tenth === undefined) continue;
+    tenth.rows += rows;
+    tenth.predicted += rows * probability;
+    tenth.observed += here;
+  }
+  return tenths
+    .filter(({ rows }) => rows >= fewestInTenth)
+    .map(({ rows, predicted, observed }) => ({ rows, predicted: predicted / rows, observed: observed / rows }));
+}

@@ -1,0 +1,143 @@
+// How models did on the test rows of one hospital, as integers that add up to those of all rows in one place. The layout follows from the
+// task and the labels alone: for each contender some sums, three counts for each label, and histograms of the scores.
+
+import { sumBy } from '../../base/sums.ts';
+import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
+import type { Metrics } from '../../protocol/results/metrics.ts';
+import { contenders, type Contender } from '../../protocol/study/counts.ts';
+import type { Recipe } from '../../protocol/study/study.ts';
+import { specOf } from '../../protocol/tasks/index.ts';
+import type { Judgement } from '../../training/evaluation/evaluation.ts';
+import { binOf, type Histogram } from './score-histogram.ts';
+
+export type Counted = Pick<Recipe, 'task' | 'labels'>;
+
+export const writtenNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
+/** The three of matches are over texts: right², right · all and all², where all is given + wanted. The variance of micro-F1 needs them. */
+const sumNames = [
+  'rows',
+  'loss',
+  'lossRows',
+  'brier',
+  'rightSquared',
+  'rightByAll',
+  'allSquared',
+  'answers',
+  ...writtenNames,
+] as const;
+type SumName = (typeof sumNames)[number];
+
+/** A sum is two words, its whole part and its fraction in these units: those of 10,000 hospitals do not wrap around. */
+const unitsInOne = 2 ** 18;
+const [fewestBins, mostBins, binsInAll] = [64, 4096, 65_536];
+
+function layoutOf({ task, labels: { length: labels } }: Counted) {
+  const { kind } = specOf(task).target;
+  const isBinary = kind === 'class' && labels === 2;
+  /** The labels that have a histogram. */
+  const scored = isBinary
+    ? [1]
+    : kind === 'class' || kind === 'labels'
+      ? Array.from({ length: labels }, (_, at) => at)
+      : [];
+  const bins = Math.max(fewestBins, Math.min(mostBins, Math.floor(binsInAll / Math.max(1, scored.length))));
+  const byLabel = 2 * sumNames.length;
+  const histograms = byLabel + 3 * labels;
+  return { scored, bins, byLabel, histograms, length: histograms + 2 * bins * scored.length };
+}
+
+export const testCountsLength = (counted: Counted): number => contenders.length * layoutOf(counted).length;
+
+export type Tested = Pick<Judgement, 'confusion' | 'probabilities' | 'said'> & {
+  readonly metrics: Partial<Metrics>;
+};
+
+type TestRows = {
+  readonly texts: readonly Targeted[];
+  /** What the loss is the mean of: texts, or their tokens. */
+  readonly lossRows: number;
+};
+
+function sumsOf({ metrics, said }: Tested, { texts, lossRows }: TestRows): Readonly<Record<SumName, number>> {
+  const { loss, brier = 0, answers = 0, exactMatch = 0, rouge1 = 0, rouge2 = 0, rougeL = 0 } = metrics;
+  const matches = said.flatMap((one) => (typeof one === 'number' ? [] : { ...one, all: one.given + one.wanted }));
+  return {
+    rows: texts.length,
+    loss: (loss ?? 0) * lossRows,
+    lossRows: loss === undefined ? 0 : lossRows,
+    brier: brier * texts.length,
+    rightSquared: sumBy(matches, ({ right }) => right ** 2),
+    rightByAll: sumBy(matches, ({ right, all }) => right * all),
+    allSquared: sumBy(matches, ({ all }) => all ** 2),
+    answers,
+    exactMatch: exactMatch * answers,
+    rouge1: rouge1 * answers,
+    rouge2: rouge2 * answers,
+    rougeL: rougeL * answers,
+  };
+}
+
+/** Cases, found and false alarms of each label. */
+function labelCountsOf({ confusion, metrics }: Tested): readonly number[] {
+  if (confusion === null)
+    return (metrics.byLabel ?? []).flatMap(({ cases, found, falseAlarms }) => [cases, found, falseAlarms]);
+  return confusion.counts.flatMap((row, label) => {
+    const found = row[label] ?? 0;
+    return [sumBy(row, (count) => count), found, sumBy(confusion.counts, (other) => other[label] ?? 0) - found];
+  });
+}
+
+/** A contender that is left out has zeros. */
+export function testCounts(
+  counted: Counted,
+  rows: TestRows,
+  tested: Readonly<Partial<Record<Contender, Tested | null>>>,
+): Uint32Array {
+  const { scored, bins, byLabel, histograms, length } = layoutOf(counted);
+  const all = new Uint32Array(contenders.length * length);
+  for (const [place, name] of contenders.entries()) {
+    const one = tested[name];
+    if (!one) continue;
+    const words = all.subarray(place * length, (place + 1) * length);
+    const sums = sumsOf(one, rows);
+    words.set(sumNames.flatMap((sum) => [Math.floor(sums[sum]), Math.round((sums[sum] % 1) * unitsInOne)]));
+    words.set(labelCountsOf(one), byLabel);
+    for (const [row, text] of rows.texts.entries()) {
+      const wanted = labelsOf(text);
+      for (const [curve, label] of scored.entries()) {
+        const start = histograms + (2 * curve + (wanted.includes(label) ? 0 : 1)) * bins;
+        const at = start + binOf(one.probabilities[row]?.[label] ?? 0, bins);
+        words[at] = (words[at] ?? 0) + 1;
+      }
+    }
+  }
+  return all;
+}
+
+export type ReadCounts = {
+  readonly sum: (name: SumName) => number;
+  readonly byLabel: readonly { label: string; cases: number; found: number; falseAlarms: number }[];
+  readonly histograms: readonly Histogram[];
+};
+
+export function readTestCounts(counted: Counted, all: Uint32Array, contender: Contender): ReadCounts {
+  const { scored, bins, byLabel, histograms, length } = layoutOf(counted);
+  const from = (start: number, count: number): number[] => {
+    const at = contenders.indexOf(contender) * length + start;
+    return [...all.subarray(at, at + count)];
+  };
+  return {
+    sum: (name) => {
+      const [whole = 0, fraction = 0] = from(2 * sumNames.indexOf(name), 2);
+      return whole + fraction / unitsInOne;
+    },
+    byLabel: counted.labels.map((label, at) => {
+      const [cases = 0, found = 0, falseAlarms = 0] = from(byLabel + 3 * at, 3);
+      return { label, cases, found, falseAlarms };
+    }),
+    histograms: scored.map((_, curve) => ({
+      cases: from(histograms + 2 * curve * bins, bins),
+      others: from(histograms + (2 * curve + 1) * bins, bins),
+    })),
+  };
+}

@@ -1,0 +1,217 @@
+// What came of adding up the counts of hospitals, as sentences and a table: the terminal, the app and the report draw the same.
+
+import { costSentence, sizeSentence } from '../dp/noise-costs.ts';
+import { fewCases, measureOf, rareFinding } from '../results/case-figures.ts';
+import { areTooFewToTell, fewTestRows, intervalOf, type Interval } from '../results/certainty.ts';
+import { smallestCount } from '../study/count-terms.ts';
+import { contenders, type CountView, type Feasibility, type Figures } from '../study/counts.ts';
+import type { StudyTerms } from '../study/study.ts';
+import { noisyStudy } from '../study/term-rows.ts';
+import { writes } from '../tasks/index.ts';
+import { formatIn } from './number-format.ts';
+import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
+import { inWords, wordsOf } from './sentence.ts';
+
+const words = wordsOf('counts');
+const mostNamed = 5;
+
+/** The first cell of a row is its heading. */
+export type WordedTable = { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
+
+export type WordedCount = {
+  readonly title: string;
+  readonly headline: string;
+  readonly table: WordedTable | null;
+  readonly notes: readonly string[];
+};
+
+/** Where it stands, without figures. */
+export function sayStanding({ topic, state, awaited, training }: CountView, language: ResultLanguage): string {
+  const say = words[language];
+  if (training === 'called-off') return say.calledOff;
+  if (state === 'open') return awaited.length === 0 ? say.adding : say.waits[topic]({ names: awaited });
+  return training === 'held' ? say.held : state === 'later' ? say.later : state === 'done' ? say.done : say.tooFew;
+}
+
+type Described = Omit<WordedCount, 'title'>;
+const given = (notes: readonly (string | false | null | undefined)[]): string[] =>
+  notes.filter((note) => typeof note === 'string');
+
+function ofFeasibility(
+  { training, test, people, isRounded }: Feasibility,
+  hospitals: readonly string[],
+  terms: StudyTerms,
+  language: ResultLanguage,
+): Described {
+  const say = words[language];
+  const { count, interval } = resultNumbers(language);
+  const { labels, privacy } = terms.recipe;
+  const shown = (value: number | null = null): string => (value === null ? `< ${smallestCount}` : count(value));
+  const scarce = ({ byLabel }: Feasibility['test']): string[] => {
+    const all = labels.filter((_, at) => (byLabel[at] ?? 0) < fewCases);
+    return all.length > mostNamed ? [...all.slice(0, mostNamed), say.more({ count: all.length - mostNamed })] : all;
+  };
+  const sizes = { test: shown(test.rows), hospitals: hospitals.length };
+  const [fewRows, fewOf] = [areTooFewToTell(test.rows ?? 0), scarce(test)];
+  const rarest = Math.min(...test.byLabel.map((cases) => cases ?? 0));
+  const label = labels[test.byLabel.indexOf(rarest)];
+  const run = privacy && { ...noisyStudy(terms), epsilon: privacy.epsilon };
+  return {
+    headline: fewRows
+      ? say.fewRows(sizes)
+      : fewOf.length > 0
+        ? say.fewCases({ labels: fewOf })
+        : say.enough({ ...sizes, rows: say.rows({ count: (training.rows ?? 0) + (test.rows ?? 0) }) }),
+    table: {
+      head: [say.columns.label, say.columns.training, say.columns.test],
+      rows: [
+        [say.columns.all, shown(training.rows), shown(test.rows)],
+        ...labels.map((name, at) => [name, shown(training.byLabel[at]), shown(test.byLabel[at])]),
+      ],
+    },
+    notes: given([
+      (fewRows || fewOf.length > 0) && labels.length > 0 && say.needed({ cases: fewCases, rows: fewTestRows }),
+      label !== undefined &&
+        rarest > 0 &&
+        say.margin({ label, interval: interval(intervalOf({ share: 0.8, examples: rarest })) }),
+      scarce(training).length > 0 && say.fewToLearn({ cases: fewCases, labels: scarce(training) }),
+      run && inWords(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
+      isRounded && say.rounded({ smallest: smallestCount }),
+      say.inSum({ names: hospitals }),
+    ]),
+  };
+}
+
+type Column = keyof (typeof words)['en']['columns'];
+
+/** Null where these figures do not have it. */
+function cellsOf(figures: Figures, language: ResultLanguage) {
+  const { percent, interval, perplexity } = resultNumbers(language);
+  const { number } = formatIn(language);
+  const share = (value: number | undefined, range?: Interval | null): string | null =>
+    value === undefined ? null : `${percent(value)}${range ? ` (${interval(range)})` : ''}`;
+  const { finding, accuracy, examples, auroc, aurocInterval: range } = figures;
+  const isRare = rareFinding(figures) !== null;
+  return {
+    sensitivity: share(finding?.sensitivity?.value, finding?.sensitivity),
+    specificity: share(finding?.specificity?.value, finding?.specificity),
+    ppv: isRare ? share(finding?.ppv?.value, finding?.ppv) : null,
+    accuracy: isRare || accuracy === undefined ? null : share(accuracy, intervalOf({ share: accuracy, examples })),
+    microF1: share(figures.microF1, figures.microF1Interval),
+    precision: share(figures.microPrecision),
+    recall: share(figures.microRecall),
+    macroF1: finding === undefined ? share(figures.macroF1) : null,
+    auroc:
+      typeof auroc === 'number'
+        ? `${number(auroc, 3)}${range ? ` (${number(range.low, 2)}–${number(range.high, 2)})` : ''}`
+        : null,
+    rouge1: share(figures.rouge1),
+    rougeL: share(figures.rougeL),
+    perplexity: figures.perplexity === undefined ? null : perplexity(figures.perplexity),
+  } satisfies Partial<Record<Column, string | null>>;
+}
+
+const figureColumns = [
+  'accuracy',
+  'sensitivity',
+  'specificity',
+  'ppv',
+  'microF1',
+  'precision',
+  'recall',
+  'macroF1',
+  'auroc',
+  'rouge1',
+  'rougeL',
+  'perplexity',
+] as const;
+
+function leadOf(figures: Figures, language: ResultLanguage): string {
+  const say = words[language];
+  const rare = rareFinding(figures);
+  if (rare !== null) return say.found({ ...rare, alarms: rare.falseAlarms });
+  const cells = cellsOf(figures, language);
+  const column = (['rouge1', 'perplexity'] as const).find((name) => cells[name] !== null) ?? measureOf(figures);
+  if (column === 'f1') return '';
+  return `${say.columns[column]} ${cells[column] ?? resultNumbers(language).percent(figures.macroF1 ?? 0)}`;
+}
+
+function ofFigures(
+  { pooled, byHospital, hospitals }: CountView,
+  terms: StudyTerms,
+  language: ResultLanguage,
+): Described | null {
+  const say = words[language];
+  const [first] = byHospital;
+  const whole = pooled ?? (byHospital.length === 1 ? first?.pooled : undefined);
+  const lead = whole?.model ?? first?.pooled.model;
+  if (lead === undefined) return null;
+  const nameOf = (contender: (typeof contenders)[number]): string =>
+    say.contenders[contender === 'baseline' && writes(terms.recipe.task) ? 'untrained' : contender];
+  const rows = [
+    ...contenders.flatMap((name) => (whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [])),
+    ...byHospital
+      .filter((one) => one.pooled !== whole)
+      .map(({ hospital, pooled: own }) => ({ name: say.contenders.at({ hospital }), figures: own.model })),
+  ]
+    .map(({ name, figures }) => ({ name, rows: figures.examples, cells: cellsOf(figures, language) }))
+    // Thresholds that change nothing are no news.
+    .filter(
+      ({ name, cells }, _, [model]) =>
+        name !== say.contenders.tuned ||
+        figureColumns.some((column) => column !== 'auroc' && cells[column] !== model?.cells[column]),
+    );
+  const columns = figureColumns.filter((column) => rows.some(({ cells }) => cells[column] !== null));
+  const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
+  const cases = rareFinding(lead)?.cases ?? fewCases;
+  return {
+    headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
+    table: {
+      head: [say.columns.what, say.columns.rows, ...columns.map((column) => say.columns[column])],
+      rows: rows.map(({ name, rows: count, cells }) => [
+        name,
+        inWords(count, language),
+        ...columns.map((column) => cells[column] ?? '–'),
+      ]),
+    },
+    notes: given([
+      (areTooFewToTell(lead.examples) || cases < fewCases) && say.fewToTell,
+      terms.recipe.privacy && say.exact,
+      !writes(terms.recipe.task) && say.intervals,
+      pooled && say.inSum({ names: hospitals }),
+    ]),
+  };
+}
+
+export function describeCount(count: CountView, terms: StudyTerms, language: ResultLanguage): WordedCount {
+  const say = words[language];
+  const { topic, feasibility, hospitals, deadline, state } = count;
+  const title = say.titles[topic];
+  const described = feasibility
+    ? ofFeasibility(feasibility, hospitals, terms, language)
+    : ofFigures(count, terms, language);
+  if (described !== null) return { title, ...described };
+  const until = deadline !== null && say.until({ time: formatIn(language).dateTime(Date.parse(deadline)) });
+  const headline = state === 'too-few' ? say.tooFew : sayStanding(count, language);
+  return { title, headline, table: null, notes: given([until]) };
+}
+
+/** For the report: of each label, and how well the probabilities hold. */
+export function detailTables({ byLabel, calibration = [] }: Figures, language: ResultLanguage): readonly WordedTable[] {
+  const { columns } = words[language];
+  const { count, percent } = resultNumbers(language);
+  return [
+    {
+      head: [columns.label, columns.cases, columns.found, columns.falseAlarms, 'F1'],
+      rows: (byLabel ?? []).map((one) => [
+        one.label,
+        ...[one.cases, one.found, one.falseAlarms].map(count),
+        percent(one.f1),
+      ]),
+    },
+    {
+      head: [columns.predicted, columns.observed, columns.rows],
+      rows: calibration.map(({ rows, predicted, observed }) => [percent(predicted), percent(observed), count(rows)]),
+    },
+  ].filter(({ rows }) => rows.length > 0);
+}

@@ -1,0 +1,19 @@
+// What came of adding up the counts of hospitals, in lines of text.
+
+import type { CountView } from '../protocol/study/counts.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { describeCount, type WordedTable } from '../protocol/words/count-words.ts';
+
+function linesOf({ head, rows }: WordedTable): readonly string[] {
+  const all = [head, ...rows];
+  const widths = head.map((_, column) => Math.max(...all.map((row) => row[column]?.length ?? 0)));
+  const padded = (cell: string, column: number): string =>
+    cell[column === 0 ? 'padEnd' : 'padStart'](widths[column] ?? 0);
+  return all.map((row) => `  ${row.map(padded).join('  ')}`);
+}
+
+export function countLines(count: CountView, terms: StudyTerms): readonly string[] {
+  const { title, headline, table, notes } = describeCount(count, terms, 'en');
+  const heading = `${title}${title.endsWith('?') ? '' : ':'} ${headline}`;
+  return [heading, ...(table === null ? [] : linesOf(table)), ...notes.map((note) => `  ${note}`)];
+}

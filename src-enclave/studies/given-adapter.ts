@@ -1,0 +1,60 @@
+// A study that only validates (`--validate ADAPTER`): model, task, labels and the way of reading are the adapter's own.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { Failure } from '../base/failure.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
+import { modelFileNames, packFiles } from '../federation/counts/model-files.ts';
+import { plainReading, readingOf, type Reading } from '../protocol/options/reading.ts';
+import type { CountTerms } from '../protocol/study/count-terms.ts';
+import type { Recipe } from '../protocol/study/study.ts';
+import { classesOf } from '../model/model-definition.ts';
+import { adapterFolder, namedBaseModel, openAdapter } from '../runs/open-adapter.ts';
+
+async function factsOf(adapter: string, model: string | null, storeRoot: string) {
+  const { checkpoint, sidecar, definition } = await openAdapter({ adapter, model, weights: 'stored', storeRoot });
+  checkpoint.close();
+  return { sidecar, classes: classesOf(definition.head) };
+}
+
+type Flags = Readonly<Record<string, unknown>>;
+
+/** @throws Failure option-invalid, and those of opening an adapter. */
+export async function withGivenFlags<Given extends Flags>(given: Given, storeRoot: string): Promise<Given> {
+  const { validate, model: named } = given;
+  if (typeof validate !== 'string') return given;
+  const model = typeof named === 'string' ? named : null;
+  const { sidecar } = await factsOf(validate, model, storeRoot);
+  if (sidecar === null && given['task'] === undefined)
+    throw new Failure('option-invalid', 'This adapter does not say what it has learned. Give --task and --labels.');
+  const labels = sidecar !== null && sidecar.labels.length > 0 && { labels: sidecar.labels.join(',') };
+  const own = sidecar && { task: sidecar.task, ...labels };
+  return { ...given, ...own, model: model ?? namedBaseModel(adapterFolder(validate)), together: 'rounds' };
+}
+
+type GivenAdapter = {
+  readonly terms: { readonly counts: CountTerms; readonly recipe: Recipe };
+  readonly files: NamedTensors;
+};
+
+/** Null for a study that trains. @param counts With the path of the adapter. @throws Failure option-invalid. */
+export async function givenAdapter(
+  counts: CountTerms | undefined,
+  { whole: _whole, window: _window, system: _system, ...recipe }: Recipe,
+  { model, storeRoot }: { readonly model: string; readonly storeRoot: string },
+): Promise<GivenAdapter | null> {
+  if (counts?.given === undefined) return null;
+  const path = counts.given.name;
+  const { sidecar, classes } = await factsOf(path, model, storeRoot);
+  if (sidecar === null && classes !== recipe.labels.length)
+    throw new Failure('option-invalid', `This adapter has ${classes} labels. Name them in order with --labels.`);
+  const reading: Reading = readingOf(sidecar ?? plainReading);
+  const there = modelFileNames.map((name) => join(adapterFolder(path), name)).filter((file) => existsSync(file));
+  return {
+    terms: {
+      counts: { ...counts, given: { name: basename(resolve(path)), ...(sidecar?.masking && { isMasked: true }) } },
+      recipe: { ...recipe, ...reading, labels: sidecar?.labels ?? recipe.labels },
+    },
+    files: packFiles(new Map(there.map((file) => [basename(file), readFileSync(file)]))),
+  };
+}

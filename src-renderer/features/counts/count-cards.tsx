@@ -1,0 +1,50 @@
+// What came of adding up the counts of hospitals, for the office and for a hospital alike: the answer, then its table.
+
+import type { ReactElement } from 'react';
+import { describeCount, type CountView, type StudyView } from '../../../src-main/contract/index.ts';
+import { Card } from '../../components/card.tsx';
+import { SimpleTable } from '../../components/simple-table.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+type CountCardsProps = { readonly counts: readonly CountView[]; readonly terms: StudyView['terms'] };
+
+const order: readonly CountView['topic'][] = ['results', 'validation', 'feasibility'];
+
+/** The status line says what is still waited for. */
+export function CountCards({ counts, terms }: CountCardsProps): ReactElement {
+  const { language } = useTexts();
+  const cards = order.flatMap((topic) =>
+    counts
+      .filter((count) => count.topic === topic && count.training !== 'called-off')
+      .map((count) => ({ ...describeCount(count, terms, language), isRefused: count.state === 'too-few' }))
+      .filter(({ table, isRefused }) => table !== null || isRefused),
+  );
+  return (
+    <>
+      {cards.map(({ title, headline, table, notes }) => (
+        <Card key={title} title={title}>
+          <div className="stack">
+            <p>
+              <strong>{headline}</strong>
+            </p>
+            {table === null ? null : (
+              <SimpleTable
+                label={title}
+                density="compact"
+                rows={table.rows}
+                rowKey={(row) => row.join(' ')}
+                columns={table.head.map((header, at) => ({
+                  id: header,
+                  header,
+                  ...(at === 0 ? { isRowHeader: true } : { align: 'end' }),
+                  cell: (row: readonly string[]) => (at === 0 ? row[at] : <span className="num">{row[at]}</span>),
+                }))}
+              />
+            )}
+            {notes.length === 0 ? null : <p className="t2 sm">{notes.join(' ')}</p>}
+          </div>
+        </Card>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+// The counts of a study on the page of its office: what they wait for, the decision after the feasibility, the figures, the report, and
+// hospitals that are invited to validate.
+
+import { useState, type ReactElement } from 'react';
+import {
+  isCalledOff,
+  namesInStudy,
+  pendingCount,
+  sayStanding,
+  type CountView,
+  type OfficeRecord,
+} from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
+import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
+import { Disclosure } from '../../components/disclosure.tsx';
+import { Form } from '../../components/form.tsx';
+import { StatusLine } from '../../components/status-line.tsx';
+import { TextField } from '../../components/text-field.tsx';
+import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { invite, save } from '../office/office-commands.ts';
+import { CountCards } from './count-cards.tsx';
+
+/** The count that says how the study stands; undefined where its rounds do, or the connection. */
+export function leadingCount({ state, view, study }: OfficeRecord): CountView | undefined {
+  if (view === null || view.trouble !== null || (state !== 'connected' && state !== 'over')) return undefined;
+  const isUntrained = isCalledOff(view.counts) || study?.terms.counts?.given !== undefined;
+  return pendingCount(view.counts) ?? (isUntrained ? view.counts?.[0] : undefined);
+}
+
+export function CountStatus({ id, count }: { readonly id: string; readonly count: CountView }): ReactElement {
+  const { t, language } = useTexts();
+  const [isAsking, setAsking] = useState(false);
+  const { state, training } = count;
+  const isYours = training === 'held' && state !== 'open';
+  const order = (wish: Parameters<typeof api.office.order>[0]['wish']): void =>
+    void attempt(api.office.order({ id, wish }));
+  const actions = isYours ? (
+    <div className="row wrap">
+      <Button variant="quiet" onPress={() => setAsking(true)}>
+        {t('counts.callOff')}
+      </Button>
+      <Button variant="primary" onPress={() => order({ kind: 'resume' })}>
+        {t('counts.begin')}
+      </Button>
+    </div>
+  ) : undefined;
+  return (
+    <>
+      <StatusLine
+        tone={state === 'open' ? 'onTime' : training === undefined ? 'finished' : 'idle'}
+        firstLine={isYours ? t('counts.yours') : sayStanding(count, language)}
+        action={actions}
+      />
+      {isAsking ? (
+        <ConfirmDialog
+          isDanger
+          title={t('counts.callOffTitle')}
+          confirmLabel={t('counts.callOffConfirm')}
+          onCancel={() => setAsking(false)}
+          onConfirm={() => {
+            setAsking(false);
+            order({ kind: 'end' });
+          }}
+        >
+          {t('counts.callOffText')}
+        </ConfirmDialog>
+      ) : null}
+    </>
+  );
+}
+
+export function OfficeCounts({ record }: { readonly record: OfficeRecord }): ReactElement | null {
+  const { t, language } = useTexts();
+  const { id, study, view } = record;
+  if (study === null || view === null) return null;
+  const hasEnded = view.state === 'finished' && !isCalledOff(view.counts);
+  return (
+    <>
+      <CountCards counts={view.counts ?? []} terms={study.terms} />
+      {hasEnded ? (
+        <div>
+          <Button icon="download" onPress={() => void save(id, { report: language })}>
+            {t('counts.report')}
+          </Button>
+        </div>
+      ) : null}
+      {hasEnded && study.mayAddHospitals && study.terms.counts?.results !== undefined ? (
+        <InviteValidator id={id} />
+      ) : null}
+    </>
+  );
+}
+
+function InviteValidator({ id }: { readonly id: string }): ReactElement {
+  const { t } = useTexts();
+  const [name, setName] = useState('');
+  const [hospital = ''] = namesInStudy(name.replaceAll(/[,;]/g, ' '));
+  const make = async (): Promise<void> => {
+    if (hospital !== '' && (await invite(id, hospital, true))) setName('');
+  };
+  return (
+    <Disclosure title={t('counts.invite.title')}>
+      <Form onSubmit={() => void make()}>
+        <TextField label={t('counts.invite.name')} value={name} onChange={setName} />
+        <div>
+          <Button
+            type="submit"
+            blockedReason={hospital === '' ? t('office.add.nameHelp') : undefined}
+            reasonPlacement="hidden"
+          >
+            {t('counts.invite.button')}
+          </Button>
+        </div>
+      </Form>
+    </Disclosure>
+  );
+}

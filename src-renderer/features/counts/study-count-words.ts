@@ -1,0 +1,49 @@
+// What the page of a hospital says of the counts of its study: in the plain terms, and in the status line.
+
+import {
+  countAwaited,
+  countsAlone,
+  inWords,
+  sayStanding,
+  termRows,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { roundsDone } from '../studies/study-numbers.ts';
+
+export type TermsReader = Pick<StudyView, 'terms'> & Partial<Pick<StudyView, 'hospital' | 'validates'>>;
+
+/** What is counted, and where a sum hides little. */
+export function useCountSentences(study: TermsReader): readonly string[] {
+  const { t, language } = useTexts();
+  const { terms, validates, hospital = '' } = study;
+  if (terms.counts === undefined) return [];
+  const { feasibility, results } = terms.counts;
+  const cautions = termRows(terms, undefined, study).flatMap(({ says }) =>
+    typeof says === 'object' &&
+    says !== null &&
+    'code' in says &&
+    /^counts\.terms\.(?:two|single|noNoise)$/.test(says.code)
+      ? inWords(says, language)
+      : [],
+  );
+  const isByName = countsAlone(terms, validates ? 'validation' : 'results', hospital) && results !== undefined;
+  return [
+    ...(validates ? [t('counts.plain.validates')] : []),
+    ...(isByName
+      ? []
+      : [t(`counts.plain.${validates || !feasibility ? 'results' : results ? 'both' : 'feasibility'}`)]),
+    ...cautions.map((said) => `${said.charAt(0).toUpperCase()}${said.slice(1)}.`),
+  ];
+}
+
+/** In the place of the first line of the status; null where the rounds say how it stands. */
+export function useCountStatus(study: StudyView): string | null {
+  const { t, language } = useTexts();
+  const { state, isRunning, progress, terms, validates } = study;
+  if (state === 'finished') return validates ? t('counts.validated') : null;
+  if (state !== 'running' || !isRunning || progress.link.state !== 'open') return null;
+  const count = countAwaited(progress.counts);
+  if (count !== undefined) return sayStanding(count, language);
+  return terms.counts?.results !== undefined && roundsDone(study) >= terms.rounds ? t('counts.testing') : null;
+}

@@ -1,0 +1,118 @@
+// Counts that add up over hospitals: their figures are those of all rows in one place.
+
+import { describe, expect, it } from 'vitest';
+import { packFiles, unpackFiles } from '../../src-enclave/federation/counts/model-files.ts';
+import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
+import { feasibilityOf, rowCounts } from '../../src-enclave/federation/counts/row-counts.ts';
+import { testCounts, testCountsLength } from '../../src-enclave/federation/counts/test-counts.ts';
+import { addTo } from '../../src-enclave/secagg/masks.ts';
+import { countsOfRows, judged, madeUpRows } from '../support/counted-rows.ts';
+
+describe('pooled figures', () => {
+  it.each([
+    ['classification', 2, ['accuracy', 'macroF1', 'commonest']],
+    ['classification', 5, ['accuracy', 'macroF1', 'commonest']],
+    ['multi-label', 4, ['microF1', 'macroF1', 'microPrecision', 'microRecall']],
+    ['spans', 2, ['microF1', 'macroF1', 'microPrecision', 'microRecall']],
+  ] as const)('of %s with %i labels are those of all rows in one place', (task, size, exact) => {
+    const counted = { task, labels: Array.from({ length: size }, (_, at) => `label ${at}`) };
+    const hospitals = [7, 60, 233].map((rows) => madeUpRows(counted, rows, rows));
+    const sum = new Uint32Array(testCountsLength(counted));
+    for (const rows of hospitals) addTo(sum, countsOfRows(counted, rows));
+    const pooled = pooledFigures(counted, sum)?.model;
+    const { metrics } = judged(counted, hospitals.flat());
+    expect(pooled?.examples).toBe(300);
+    for (const name of exact) expect(pooled?.[name], name).toBe(metrics[name] ?? Number.NaN);
+    expect(pooled?.loss).toBeCloseTo(metrics.loss, 6);
+    expect(pooled?.brier ?? 0).toBeCloseTo(metrics.brier ?? 0, 6);
+    expect(pooled?.microF1Interval?.low ?? 0).toBeCloseTo(metrics.microF1Interval?.low ?? 0, 9);
+    expect(metrics.finding ?? {}).toMatchObject(pooled?.finding ?? {});
+    expect(Math.abs((pooled?.auroc ?? 0) - (metrics.auroc ?? 0))).toBeLessThanOrEqual(
+      (pooled?.aurocError ?? 0) + 1e-12,
+    );
+    expect(pooled?.aurocError ?? 0).toBeLessThan(0.001);
+  });
+
+  it('have DeLong’s interval', () => {
+    const counted = { task: 'classification', labels: ['no', 'yes'] } as const;
+    const rows = [-2, -1, 0.5, 1.5, 1, 2, 3, -0.5].map((score, at) => ({
+      logits: [0, score],
+      text: {
+        ids: Int32Array.of(1),
+        typeIds: Int32Array.of(0),
+        target: { kind: 'class', label: at < 4 ? 0 : 1 },
+      } as const,
+    }));
+    const two = { ...counted, labels: [...counted.labels] };
+    const { auroc, aurocInterval } = pooledFigures(two, countsOfRows(two, rows))?.model ?? {};
+    // Placements are 3/4, 1, 1, 1/2 of the cases and 1, 1, 3/4, 1/2 of the others: each with a variance of 11/192.
+    expect(auroc).toBe(13 / 16);
+    expect(aurocInterval?.low).toBeCloseTo(13 / 16 - 1.96 * Math.sqrt(11 / 192 / 2), 12);
+  });
+
+  it('of written answers are means over answers and tokens, not over hospitals', () => {
+    const counted = { task: 'generation' as const, labels: [] };
+    const of = (rows: number, lossRows: number, loss: number, rouge1: number): Uint32Array => {
+      const texts = Array.from({ length: rows }, () => ({ target: { kind: 'completion', start: 1 } as const }));
+      const metrics = { loss, answers: rows, rouge1 };
+      return testCounts(
+        counted,
+        { texts, lossRows },
+        { model: { metrics, confusion: null, probabilities: [], said: [] } },
+      );
+    };
+    const sum = of(10, 100, 2, 0.25);
+    addTo(sum, of(30, 700, 1, 0.75));
+    expect(pooledFigures(counted, sum)).toMatchObject({
+      model: { examples: 40, answers: 40, rouge1: 0.625, perplexity: Math.exp(900 / 800) },
+    });
+  });
+
+  it('leave out a baseline that one hospital has not tested', () => {
+    const counted = { task: 'classification' as const, labels: ['no', 'yes'] };
+    const rows = madeUpRows(counted, 20, 1);
+    const model = judged(counted, rows);
+    const sum = testCounts(counted, { texts: rows.map(({ text }) => text), lossRows: 20 }, { model, baseline: model });
+    expect(pooledFigures(counted, sum)).toHaveProperty('baseline');
+    addTo(sum, countsOfRows(counted, rows));
+    expect(pooledFigures(counted, sum)).not.toHaveProperty('baseline');
+  });
+});
+
+describe('the feasibility', () => {
+  const rows = (others: number, cases: number) =>
+    Array.from({ length: others + cases }, (_, at) => ({
+      label: at < others ? 0 : 1,
+      answer: null,
+      person: `${at % 50}`,
+    }));
+
+  it('is exact where no count is small', () => {
+    expect(feasibilityOf(rowCounts({ train: rows(203, 31), validation: rows(20, 2), test: rows(28, 5) }, 2))).toEqual({
+      training: { rows: 256, byLabel: [223, 33] },
+      test: { rows: 33, byLabel: [28, 5] },
+      people: 50,
+      isRounded: false,
+    });
+  });
+
+  it('shows no small count, nor the others so that it would follow', () => {
+    const withCases = (cases: number) =>
+      feasibilityOf(rowCounts({ train: rows(203, 31), validation: [], test: rows(33 - cases, cases) }, 2));
+    expect(withCases(3).test).toEqual({ rows: 30, byLabel: [30, null] });
+    expect(withCases(1)).toEqual(withCases(3));
+  });
+
+  it('counts a row once for each of its labels', () => {
+    const row = { label: null, answer: null, annotations: [{ label: 1 }, { label: 1 }, { label: 2 }] };
+    expect([...rowCounts({ train: [row], validation: [], test: [] }, 3)]).toEqual([1, 1, 0, 1, 1, 0, 0, 0, 0]);
+  });
+});
+
+it('carries the files of an adapter to the byte, and no others', () => {
+  for (const length of [0, 1, 2, 3, 1000]) {
+    const bytes = Buffer.from(Array.from({ length }, (_, at) => 255 - (at % 7)));
+    const packed = packFiles(new Map(['decision.json', 'other.txt'].map((name) => [name, bytes])));
+    expect(unpackFiles(packed)).toEqual(new Map([['decision.json', bytes]]));
+  }
+});

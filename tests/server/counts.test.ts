@@ -1,0 +1,179 @@
+// Adding up counts at the server of a study, with hospitals in this process.
+
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { HospitalConnection } from '../../src-enclave/client/hospital/hospital-connection.ts';
+import { openOfficeLink } from '../../src-enclave/client/office/office-link.ts';
+import { memoryTransport, type Transport } from '../../src-enclave/channel/transport.ts';
+import { systemClock } from '../../src-enclave/base/clock.ts';
+import { openJournal } from '../../src-enclave/base/journal.ts';
+import { takeCountPart, type CountEvent, type CountPart } from '../../src-enclave/federation/counts/count-part.ts';
+import type { CountTerms } from '../../src-enclave/protocol/study/count-terms.ts';
+import type { OfficeOrder } from '../../src-enclave/protocol/study/office.ts';
+import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
+import { decodeCountFrame } from '../../src-enclave/protocol/wire/count-messages.ts';
+import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
+import { countsOfRows, madeUpRows } from '../support/counted-rows.ts';
+import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { invitationFor, newDevice, office, officeKey, openToyServer, studySecret, toyTerms } from './toy-study.ts';
+
+const hospitals = ['ash', 'birch', 'cedar', 'elm'];
+const validating: CountTerms = { results: 'by-hospital', given: { name: 'some' } };
+
+function study(counts: CountTerms) {
+  const terms = toyTerms({ hospitals, counts, mayAddHospitals: true });
+  const folder = temporaryFolder();
+  const stop = new AbortController();
+  let server = openToyServer(folder, { terms });
+  onTestFinished(() => {
+    stop.abort();
+    server.close();
+  });
+  const connect = async () => {
+    const { client, server: end } = memoryTransport();
+    server.serve(end).catch(() => {});
+    return await Promise.resolve({ pipe: client, clockSkewMs: null });
+  };
+  const sent: { hospital: string; kind: string; words: number }[] = [];
+  const topic = counts.given ? 'validation' : 'feasibility';
+  async function add(hospital: string, rows: number, change: Partial<CountPart> = {}, onSend = (_kind: string) => {}) {
+    const invitation = invitationFor(hospital, { terms });
+    const part: CountPart = {
+      invitation,
+      topic,
+      counts: counts.given
+        ? countsOfRows(terms.recipe, madeUpRows(terms.recipe, rows, rows))
+        : Uint32Array.of(rows, 2 * rows, rows, rows, 20, 10, 10),
+      model: terms.initialAdapter,
+      allowsOwn: false,
+      journal: await openJournal(folder, hospital),
+      objection: async () => await Promise.resolve(null),
+      ...change,
+    };
+    const watched = (transport: Transport): Transport => ({
+      receive: transport.receive,
+      close: transport.close,
+      send: async (frame, use) => {
+        const { message, tensors } = decodeCountFrame(frame) ?? {};
+        const kind = message?.kind === 'answer' ? message.answer.kind : (message?.kind ?? '');
+        const values = tensors?.get('sum')?.values ?? new Float32Array();
+        sent.push({ hospital, kind, words: new Uint32Array(values.buffer).filter((word) => word !== 0).length });
+        onSend(kind);
+        await transport.send(frame, use);
+      },
+    });
+    const link = { invitation, connect, device: newDevice(), clock: systemClock, openPad: null, lastPolicyVersion: 0 };
+    const running = new HospitalConnection<CountEvent, unknown>({
+      ...link,
+      reattestEveryMs: 3_600_000,
+      takePart: (transport, signal) => takeCountPart(part, watched(transport), signal),
+    }).run(stop.signal);
+    for (;;) {
+      const next = await running.next();
+      if (next.done === true) return next.value;
+    }
+  }
+  return {
+    terms,
+    sent,
+    add,
+    count: () => server.view().counts?.[0],
+    status: () => server.status(),
+    restart: () => {
+      server.close();
+      server = openToyServer(folder, { terms });
+    },
+    order: async (order: OfficeOrder) => {
+      const own = { path: folder, terms, studySecret, office, officeKey, server: null, policy: null };
+      const link = await openOfficeLink(
+        own,
+        { server: 'ws://memory:1', policy: simulatedPolicy },
+        connect,
+        stop.signal,
+      );
+      return await link.order(order).finally(link.close);
+    },
+  };
+}
+
+describe('the feasibility', () => {
+  it('waits for all, goes on without one when the office says so, and holds the training until the office decides', async () => {
+    const { add, count, status, order, sent, restart } = study({ feasibility: true });
+    const added = [add('ash', 10), add('birch', 20)];
+    await expect.poll(status).toBe('Counting rows: waiting for cedar and elm.');
+    await expect(order({ kind: 'wait', until: new Date(0).toISOString() })).rejects.toThrow(/Too few hospitals/);
+    added.push(add('cedar', 40));
+    await order({ kind: 'without', hospital: 'elm' });
+    await expect.poll(() => count()?.state).toBe('done');
+    expect(sent.filter(({ words }) => words > 0).map(({ kind }) => kind)).toEqual(['masked', 'masked', 'masked']);
+    restart();
+    expect(count()).toMatchObject({ training: 'held', feasibility: { people: 70, test: { rows: 60 } } });
+    await order({ kind: 'resume' });
+    for (const heard of await Promise.all(added)) expect(heard).toMatchObject({ training: 'begun' });
+  });
+
+  it('opens no sum of fewer than three, and can be called off', async () => {
+    const { add, count, order, sent } = study({ feasibility: true });
+    const objection = async () => await Promise.resolve('Its permission has ended.');
+    const added = [add('ash', 10), add('birch', 20), add('cedar', 40, { objection }), add('elm', 5, { counts: null })];
+    await expect.poll(() => count()?.state).toBe('too-few');
+    expect(new Set(sent.map(({ kind }) => kind))).toEqual(new Set(['offer']));
+    expect(await order({ kind: 'end' })).toMatchObject({
+      state: 'finished',
+      sentence: expect.stringMatching(/called/),
+    });
+    for (const heard of await Promise.all(added)) expect(heard).toMatchObject({ training: 'called-off' });
+  });
+});
+
+describe('figures', () => {
+  it.each(['shares', 'masked', 'open'])('are those of all when the server restarts at %s', async (stage) => {
+    const { add, count, restart, sent } = study(validating);
+    let hasRestarted = false;
+    const once = (kind: string): void => {
+      if (kind === stage && !hasRestarted) restart();
+      hasRestarted ||= kind === stage;
+    };
+    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, {}, once)));
+    expect(count()).toMatchObject({ state: 'done', hospitals, pooled: { model: { examples: 86 } }, byHospital: [] });
+    // Most counts are zero; under masks none is.
+    expect(Math.min(...sent.filter(({ words }) => words > 0).map(({ words }) => words))).toBeGreaterThan(30_000);
+  });
+
+  it.each([
+    [2, ['ash', 'birch']],
+    [3, []],
+    [4, hospitals],
+  ])('go by name where %i of four allow it, unless the last one’s would follow', async (allowing, named) => {
+    const { add, count, sent } = study(validating);
+    const heard = await Promise.all(
+      hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < allowing })),
+    );
+    expect(count()?.byHospital.map(({ hospital }) => hospital)).toEqual(named);
+    expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(named.length);
+    for (const one of heard) expect(one).toMatchObject({ state: 'done', byHospital: [] });
+  });
+
+  it('of a validator that is invited later go by its name, as its terms say', async () => {
+    const { add, count, terms } = study(validating);
+    await add('fir', 30);
+    expect(count()).toMatchObject({
+      state: 'open',
+      byHospital: [{ hospital: 'fir', pooled: { model: { examples: 30 } } }],
+    });
+    const said = (hospital: string): string =>
+      inWords(termRows(terms, undefined, { hospital, validates: true }).map(({ says }) => says));
+    expect(said('fir')).toContain('no sum to hide in');
+    expect(said('fir')).not.toContain('under masks');
+    expect(said('ash')).toContain('only the sum of 3 hospitals or more');
+  });
+});
+
+it.each([
+  [{ flower: { app: 'a'.repeat(64) }, counts: { feasibility: true } }, /not added up on Flower/],
+  [{ hospitals: ['ash'], counts: { feasibility: true } }, /of one hospital are no sum/],
+  [{ counts: { results: 'pooled', validators: ['ash'] } }, /named once/],
+  [{ counts: { ...validating, feasibility: true } }, /come without training/],
+] satisfies [Parameters<typeof toyTerms>[0], RegExp][])('refuses terms with %j', (change, words) => {
+  expect(() => toyTerms(change)).toThrow(words);
+});
