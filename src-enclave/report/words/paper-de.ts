@@ -60,7 +60,7 @@ export const de: PaperWords = {
     '18e': 'Zugang zu den Daten',
     '18f': 'Zugang zum Code',
     '19': 'Beteiligung von Patienten und Öffentlichkeit',
-    '20a': 'Fluss der Teilnehmenden',
+    '20a': 'Patientenfluss',
     '20b': 'Ihre Merkmale',
     '20c': 'Validierungsdaten im Vergleich zu den Entwicklungsdaten',
     '21': 'Zeilen und Ereignisse je Analyse',
@@ -85,7 +85,7 @@ export const de: PaperWords = {
     'Die Fallzahlen der Testzeilen wurden per Secure Aggregation (SecAgg+) addiert. Die Kennzahlen sind die aller Zeilen zusammen, keine Mittelwerte der Häuser; die Intervalle berücksichtigen keine Zentrumseffekte.',
   measures: {
     labels:
-      'Anteile haben 95-%-KI nach Wilson, Mikro-F1 mit effektiver Fallzahl nach der Delta-Methode. Die AUROC stammt aus Histogrammen der Werte, bei zwei Antworten mit dem Intervall nach DeLong.',
+      'Anteile haben 95-%-KI nach Wilson, Mikro-F1 mit effektiver Fallzahl nach der Delta-Methode. Die AUROC stammt aus Histogrammen der Scores, bei zwei Antworten mit dem Intervall nach DeLong.',
     text: 'Perplexität auf allen Testzeilen; ROUGE auf bis zu 50 je Krankenhaus.',
   },
   aurocError: (error) => `Die AUROC der Einzelwerte weicht höchstens um ${error} ab.`,

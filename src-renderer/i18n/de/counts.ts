@@ -22,7 +22,7 @@ export const counts: Texts<typeof english> = {
   plain: {
     validates: 'Sie trainieren nichts, sondern testen das Modell auf allen Ihren Zeilen. Keine Zeile geht hinaus.',
     feasibility: 'Vor dem Training werden Ihre Zeilen- und Fallzahlen maskiert zu denen der anderen addiert.',
-    results: 'Die Treffer und Fehler auf Ihren Testzeilen werden maskiert zu denen der anderen addiert.',
+    results: 'Die Zahlen der Treffer und Fehler auf Ihren Testzeilen werden maskiert zu denen der anderen addiert.',
     both: 'Ihre Fallzahlen sowie die Treffer und Fehler auf Ihren Testzeilen werden maskiert zu denen der anderen addiert.',
   },
 };

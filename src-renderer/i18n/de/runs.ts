@@ -18,7 +18,7 @@ export const runs: Texts<typeof english> = {
   columns: {
     chosen: 'Vergleichen',
     accuracy: 'Ergebnis',
-    gain: 'Vorteil gegenüber Einzeltraining',
+    gain: 'Vorteil der Teilnahme',
     exchanged: 'Ausgetauscht',
   },
   state: {
@@ -63,7 +63,7 @@ export const runs: Texts<typeof english> = {
     perplexityDetail: 'an Testzeilen; niedriger ist besser',
     pending: 'noch nicht',
     pendingDetail: 'wird gemessen, wenn alle Runden fertig sind',
-    gain: 'Vorteil gegenüber Einzeltraining',
+    gain: 'Vorteil der Teilnahme',
     gainDetail: '{{alone}} allein → {{together}} gemeinsam · 95-%-KI {{between}}',
     points: 'Prozentpunkte',
     gainUnclear: 'unklar',
@@ -184,7 +184,7 @@ export const runs: Texts<typeof english> = {
     accuracy: 'Ergebnis an Testzeilen',
     alone: 'Allein trainiert',
     central: 'Alle Daten an einem Ort',
-    gain: 'Vorteil gegenüber Einzeltraining',
+    gain: 'Vorteil der Teilnahme',
     rounds: 'Runden',
     time: 'Zeit',
     exchanged: 'Ausgetauscht, 0 Byte hinaus',

@@ -49,23 +49,23 @@ export const trust: Texts<typeof english> = {
       isEnvironmentScrubbed: {
         title: 'Eine leere Umgebung',
         holds: 'Nur wenige aufgezählte Variablen erreichen ihn: kein Token, kein Proxy, keine Optionen von Node.',
-        not: 'Es ist nicht gezeigt, dass die Umgebung geleert wurde.',
+        not: 'Es ist nicht nachgewiesen, dass die Umgebung geleert wurde.',
       },
       hasNoConnectionCode: {
         title: 'Kein Code für Verbindungen',
         holds:
           'Er lädt kein Netzwerkmodul außer für den Beschleuniger eines abgeschirmten Laufs und um seine Abschottung zu erproben. Ein Test geht alles durch, was er lädt.',
-        not: 'Es ist nicht gezeigt, dass er kein Netzwerkmodul lädt.',
+        not: 'Es ist nicht nachgewiesen, dass er kein Netzwerkmodul lädt.',
       },
       isSandboxed: {
         title: 'Dateien vom Betriebssystem gesperrt',
         holds: 'Getestet: Das Betriebssystem verweigert ihm fremde Dateien. Was Sie auswählen, wird ihm übergeben.',
-        not: 'Es ist nicht gezeigt, dass das Betriebssystem ihm fremde Dateien verweigert.',
+        not: 'Es ist nicht nachgewiesen, dass das Betriebssystem ihm fremde Dateien verweigert.',
       },
       isNetworkBlockedByOs: {
         title: 'Netz vom Betriebssystem gesperrt',
         holds: 'Getestet: Das Betriebssystem verweigert ihm Verbindungen, auch innerhalb dieses Computers.',
-        not: 'Es ist nicht gezeigt, dass das Betriebssystem ihm Verbindungen verweigert.',
+        not: 'Es ist nicht nachgewiesen, dass das Betriebssystem ihm Verbindungen verweigert.',
       },
       isMemoryUndumpable: {
         title: 'Speicher anderen Programmen verschlossen',

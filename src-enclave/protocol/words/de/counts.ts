@@ -3,21 +3,21 @@ export const counts = {
     feasibility:
       'vor dem Training: wie viele Zeilen und Personen Sie haben und wie viele Zeilen je Antwort. Studienleitung und Krankenhäuser sehen die Summen, ohne Zahlen unter {{smallest}}; das Training wartet auf die Studienleitung',
     results:
-      'nach dem Training: wie das Modell auf Ihren Testzeilen abschneidet, als Fallzahlen und Histogramme seiner Werte. Die Studienleitung und die beteiligten Krankenhäuser erhalten die gepoolten Kennzahlen',
+      'nach dem Training: wie das Modell auf Ihren Testzeilen abschneidet, als Fallzahlen und Histogramme seiner Scores. Die Studienleitung und die beteiligten Krankenhäuser erhalten die gepoolten Kennzahlen',
     resultsToo:
-      'Nach dem Training: wie das Modell auf Ihren Testzeilen abschneidet, als Fallzahlen und Histogramme seiner Werte. Sie alle erhalten die gepoolten Kennzahlen',
+      'Nach dem Training: wie das Modell auf Ihren Testzeilen abschneidet, als Fallzahlen und Histogramme seiner Scores. Sie alle erhalten die gepoolten Kennzahlen',
     baseline: 'Dasselbe für ein Vergleichsmodell',
     alone: 'Dasselbe für ein Modell, das Sie nur auf Ihren Zeilen trainieren',
     validators:
-      'Ohne Training erhalten das Modell und testen es auf allen eigenen Zeilen: {{names, list}}; diese Zahlen werden getrennt addiert',
+      'Diese Krankenhäuser trainieren nicht, sondern testen das Modell auf allen eigenen Zeilen: {{names, list}}; diese Zahlen werden getrennt addiert',
     mayValidate: 'Die Studienleitung kann Krankenhäuser einladen, die das Modell nur zum Testen erhalten',
     given:
-      'nichts: Der Adapter {{name}} wird auf allen Ihren Zeilen getestet. Hinaus gehen Fallzahlen und Histogramme seiner Werte; Studienleitung und Krankenhäuser erhalten die gepoolten Kennzahlen',
+      'nichts: Der Adapter {{name}} wird auf allen Ihren Zeilen getestet. Hinaus gehen Fallzahlen und Histogramme seiner Scores; Studienleitung und Krankenhäuser erhalten die gepoolten Kennzahlen',
     youValidate:
       'Sie trainieren nichts. Sie erhalten das Modell und testen es auf allen Ihren Zeilen; hinaus gehen nur Zahlen dazu',
     masked: 'Die Zahlen gehen maskiert hinaus: Der Server sieht nur die Summe von mindestens {{fewest}} Krankenhäusern',
     byHospital: 'Kennzahlen mit Ihrem Namen erhält die Studienleitung nur, wenn Sie es beim Beitritt erlauben',
-    two: 'eine Summe aus zweien verbirgt wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
+    two: 'eine Summe aus zwei Krankenhäusern verbirgt wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
     single:
       'es gibt keine schützende Summe: Der Server sieht die Zahlen von {{names, list}}, die Studienleitung die Kennzahlen mit Namen',
     noNoise:
@@ -82,7 +82,7 @@ export const counts = {
   contenders: {
     model: 'Modell der Studie',
     tuned: 'Mit der Schwelle jedes Hauses',
-    baseline: 'Wörter zählen',
+    baseline: 'Worthäufigkeiten',
     untrained: 'Vor dem Training',
     alone: 'Jedes Haus allein',
     at: 'Bei {{hospital}}',

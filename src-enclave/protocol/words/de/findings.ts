@@ -45,7 +45,7 @@ export const finding = {
       'Gelernt hat es etwas: Von zwei Zeilen, einer mit einer Antwort und einer ohne sie, erkennt es bei {{ranked}} der Paare, welche welche ist. Richten Sie sich nach den Wahrscheinlichkeiten.',
   },
   gain: {
-    sentence: 'Gemeinsames Training war besser: {{together}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Gemeinsames Training war besser: {{together}} gegenüber {{alone}} {{who}}.',
     detail:
       'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte (95-%-KI {{between}}).',
   },
@@ -55,7 +55,7 @@ export const finding = {
       'Auf {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte und kann alles von {{between}} sein.',
   },
   worse: {
-    sentence: 'Gemeinsames Training war schlechter: {{together}} gemeinsam, {{alone}} {{who}}.',
+    sentence: 'Gemeinsames Training war schlechter: {{together}} gegenüber {{alone}} {{who}}.',
     detail:
       'Auf denselben {{rows}} Testzeilen. Der Unterschied beträgt {{difference}} Prozentpunkte (95-%-KI {{between}}). {{advice}}',
   },

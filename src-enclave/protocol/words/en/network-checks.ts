@@ -202,7 +202,7 @@ export const networkChecks = {
         'Windows’ firewall is set to block the process. That was read, not tested: it does not filter connections within this computer. Files are not closed.',
       'firewall-not-applied':
         'There is a rule that blocks the process, but on some networks Windows’ firewall is off or ignores this computer’s own rules.',
-      'firewall-none': 'No rule of Windows’ firewall was found that blocks the process.',
+      'firewall-none': 'No Windows firewall rule was found that blocks the process.',
     },
     failed: {
       required: 'This computer is set to train only when confined, and that did not work. Nothing is trained.',
@@ -218,7 +218,7 @@ export const networkChecks = {
       'unconfined-kernel': 'Please use Linux 5.19 or newer, with seccomp filters and Landlock switched on.',
       'firewall-set': 'Nothing to change: Cloister can close no more than this on Windows.',
       'firewall-not-applied':
-        'Please switch the firewall on for all profiles, and give out the rule for cloister-enclave.exe by Group Policy (docs/deploying.md).',
+        'Please switch the firewall on for all profiles, and deploy the rule for cloister-enclave.exe by Group Policy (docs/deploying.md).',
       'firewall-none':
         'Please install Cloister for all users, or block cloister-enclave.exe in the firewall (docs/deploying.md).',
       required:
