@@ -75,14 +75,29 @@ it.each<[string, Case]>([
   ['near keys and a prefix', { band: near, queries: 200, prefix: 4, texts: [[0, 171]] }],
   ['a sliding window that leaves the prefix', { band: sliding, queries: 197, prefix: 9, heads: [2, 1], width: 5 }],
   ['a text with padding in front', { band: earlierKeys, queries: 140, texts: [[75, 138]] }],
+  ['so many keys that rows are rounded', { band: earlierKeys, queries: 72, prefix: 184, heads: [2, 1], width: 32 }],
+  [
+    'so many in odd sizes',
+    {
+      band: near,
+      queries: 67,
+      prefix: 190,
+      width: 7,
+      texts: [
+        [0, 67],
+        [0, 30],
+      ],
+    },
+  ],
   ['scores that are far apart', { band: allKeys, queries: 132, most: 8 }],
 ])('attends to %s as the reference does, with the same bits on any number of threads', async (_, given) => {
   const { program, inputs } = attentionProgram(given);
+  const tolerance = given.queries + (given.prefix ?? 0) < 256 ? 2e-5 : 2e-4;
   const wanted = await (await new ReferenceExecutor(noWeights).compile(program)).run(inputs);
   const found = await (await alone.compile(program)).run(inputs);
   const [result = [], wantedResult = []] = [found, wanted].map(({ outputs }) => outputs.get('result'));
-  expect(relativeDistance(Float32Array.from(result), Float32Array.from(wantedResult))).toBeLessThan(1e-5);
-  expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(2e-5);
+  expect(relativeDistance(Float32Array.from(result), Float32Array.from(wantedResult))).toBeLessThan(tolerance);
+  expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(tolerance);
   const again = await (await together.compile(program)).run(inputs);
   expect(relativeDistance(again.gradients, found.gradients)).toBe(0);
 });

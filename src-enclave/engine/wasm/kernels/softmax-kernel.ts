@@ -11,7 +11,7 @@ export type TileSoftmax = { readonly kind: 'softmax'; readonly pass: 'forward' |
 export const tileRowBytes = 4 * tileQueries + lineBytes;
 
 /** Rows of one number for each query, by their offsets. */
-export const ofQueries = {
+export const queryNumbers = {
   /** Forward: the largest score so far, and Σ exp(score − largest). */
   largest: 0,
   sum: tileRowBytes,
@@ -56,15 +56,15 @@ const offsets = upTo(lineBytes / vectorBytes).map((vector) => vector * vectorByt
 /** Scores become weights, with a running maximum and sum (Milakov & Gimelshein 2018, arXiv 1805.02867). */
 function forward(writer: KernelWriter): void {
   const numbers = get('numbers');
-  const parts = offsets.map((at) => ({ at, top: writer.load(numbers, ofQueries.largest + at) }));
+  const parts = offsets.map((at) => ({ at, top: writer.load(numbers, queryNumbers.largest + at) }));
   overKeys(writer, (row) => {
     for (const { at, top } of parts) writer.assign(top, writer.apply('f32x4.pmax', top, writer.load(row, at)));
   });
   const sums = parts.map(({ at, top }) => {
-    const fading = weightOf(writer, writer.load(numbers, ofQueries.largest + at), top);
-    writer.store(numbers, ofQueries.fading + at, fading);
-    writer.store(numbers, ofQueries.largest + at, top);
-    return { at, top, sum: writer.apply('f32x4.mul', fading, writer.load(numbers, ofQueries.sum + at)) };
+    const fading = weightOf(writer, writer.load(numbers, queryNumbers.largest + at), top);
+    writer.store(numbers, queryNumbers.fading + at, fading);
+    writer.store(numbers, queryNumbers.largest + at, top);
+    return { at, top, sum: writer.apply('f32x4.mul', fading, writer.load(numbers, queryNumbers.sum + at)) };
   });
   overKeys(writer, (row) => {
     for (const { at, top, sum } of sums) {
@@ -74,8 +74,8 @@ function forward(writer: KernelWriter): void {
     }
   });
   for (const { at, sum } of sums) {
-    writer.store(numbers, ofQueries.sum + at, sum);
-    writer.store(numbers, ofQueries.inverse + at, writer.apply('f32x4.div', writer.number(1), sum));
+    writer.store(numbers, queryNumbers.sum + at, sum);
+    writer.store(numbers, queryNumbers.inverse + at, writer.apply('f32x4.div', writer.number(1), sum));
   }
 }
 
@@ -85,8 +85,8 @@ function backward(writer: KernelWriter): void {
   overKeys(writer, (row) => {
     const slopes = writer.local('i32', `(i32.add ${row} ${get('slopes')})`);
     for (const at of offsets) {
-      const probability = weightOf(writer, writer.load(row, at), writer.load(numbers, ofQueries.logSum + at));
-      const slope = writer.apply('f32x4.sub', writer.load(slopes, at), writer.load(numbers, ofQueries.delta + at));
+      const probability = weightOf(writer, writer.load(row, at), writer.load(numbers, queryNumbers.logSum + at));
+      const slope = writer.apply('f32x4.sub', writer.load(slopes, at), writer.load(numbers, queryNumbers.delta + at));
       writer.store(row, at, probability);
       writer.store(slopes, at, writer.apply('f32x4.mul', probability, slope));
     }

@@ -6,14 +6,25 @@ import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
 import type { Attending } from '../../../tensor/operation.ts';
 import { rowsBeyond } from '../kernels/panel-kernel.ts';
+import type { Sums } from '../kernels/product-kernel.ts';
 import type { Term } from '../kernels/row-formula.ts';
-import { ofQueries, tileRowBytes } from '../kernels/softmax-kernel.ts';
-import { lineBytes, panelColumns, tileKeys, tileQueries } from '../sizes.ts';
-import { mostTasks, type AttentionStep, type Heads, type Multiplier, type Planning, type Step } from './steps.ts';
+import { queryNumbers, tileRowBytes } from '../kernels/softmax-kernel.ts';
+import { blocksOf, lineBytes, panelColumns, tileKeys, tileQueries } from '../sizes.ts';
+import {
+  mostTasks,
+  type AttentionStep,
+  type Comparison,
+  type Heads,
+  type Multiplier,
+  type Planning,
+  type Step,
+} from './steps.ts';
 import { denseStrides, inputOf, widthOf, windowOf, type Value, type ValueOf, type Values } from './values.ts';
 
 /** Of a backward pass, where it has so many blocks of queries. It cannot go by the threads: the bits of the sums depend on it. */
 const leastTasks = 8;
+/** From here on, rounding a head's rows to int16 takes less time than it saves in the products over their width. */
+const leastRoundedKeys = 256;
 
 function sizesOf([q, k]: readonly Value[]): AttentionStep['sizes'] {
   const [batch = 0, heads = 0, queries = 0, width = 0] = q?.shape ?? [];
@@ -49,13 +60,17 @@ export function attentionValues(
   const input = (index: number): Value => expectDefined(given[index], 'input');
   const rows = (value: Value): Value => (windowOf(value).strides.at(-1) === 1 ? value : values.dense(value));
   const isBackward = given.length > 4;
-  const inputs = given.slice(0, 4).map(rows);
+  const sizes = sizesOf(given);
+  const isRounded = sizes.keys >= leastRoundedKeys && blocksOf(sizes.width).count === 1;
+  const compared = (value: Value): Value => (isRounded ? values.narrowed(value, 'rounded') : value);
+  const [q, k, v] = [rows(input(0)), rows(input(1)), rows(input(2))];
+  const inputs = [compared(q), compared(k), v, values.dense(input(3))];
   if (isBackward) {
-    const byToken = (value: Value): Value => values.transpose(value, [0, 2, 1, 3]);
-    const delta = values.reduce('sum', values.map('mul', byToken(input(6)), byToken(input(4))));
-    inputs.push(input(5), rows(input(6)), byToken(delta));
+    const [dy, byToken] = [rows(input(6)), (value: Value): Value => values.transpose(value, [0, 2, 1, 3])];
+    const delta = values.reduce('sum', values.map('mul', byToken(dy), byToken(input(4))));
+    inputs.push(input(5), byToken(delta), q, k, dy, compared(dy));
+    inputs[2] = compared(v);
   }
-  const sizes = sizesOf(inputs);
   const { outputs, parts, length } = layoutOf(sizes, isBackward);
   const all = values.add({ kind: 'attention', scale, band, isBackward, wanted, shape: [length], inputs });
   return outputs.map(({ shape, strides, offset }, index) => {
@@ -87,13 +102,18 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
     return { ...planning.locate(value), offset: 4 * offset, strides: strides.map((stride) => 4 * stride) };
   };
   const ifWanted = (index: number): Heads | null => (wanted[index] ? output(index) : null);
-  const [q, k, v] = [input(0), input(1), input(2)];
   const multiple = queries % 4 === 0 && keys % 4 === 0 ? 4 : 1;
 
+  const isRounded = inputOf(value, 0).kind === 'narrowed';
+  const [words, stepOffset] = isRounded ? [Math.ceil(width / 2), 2 * blocksOf(width).terms] : [width, null];
+  const comparison = (ofQueries: Heads, ofKeys: Heads): Comparison => {
+    const sums: Sums = stepOffset === null ? { of: 'float32' } : { of: 'int16', stepOffset, hasScales: true };
+    const strides = { rowStride: ofKeys.strides[2] ?? 0, wordStride: 4, wordsAtOnce: words % 4 === 0 ? 4 : 1 };
+    const kernel = planning.kernel({ kind: 'product', sums, columns: panelColumns, ...strides });
+    return { kernel, ofQueries, ofKeys, words, stepOffset };
+  };
   const product = (columns: number, rowStride: number, wordStride: number, wordsAtOnce: number): number =>
     planning.kernel({ kind: 'product', sums: { of: 'float32' }, columns, rowStride, wordStride, wordsAtOnce });
-  const withQueries = ({ strides }: Heads): number =>
-    product(panelColumns, strides[2] ?? 0, 4, width % 4 === 0 ? 4 : 1);
   const ofTile = (rowStride: number, wordStride: number): Multiplier => [
     product(Math.min(width, panelColumns), rowStride, wordStride, multiple),
     product(width % panelColumns || panelColumns, rowStride, wordStride, multiple),
@@ -108,7 +128,7 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
     .filter((one) => widthOf(one) === width)
     .map((one) => planning.locate(one).strides[2] ?? 0);
   planning.needScratch(
-    Math.max(ofQueries.bytes + 2 * tileBytes + 5 * panelsBytes, rowsBeyond * Math.max(...strides) + lineBytes),
+    Math.max(queryNumbers.bytes + 2 * tileBytes + 5 * panelsBytes, rowsBeyond * Math.max(...strides) + lineBytes),
   );
   const blocks = batch * heads * Math.ceil(queries / tileQueries);
   return {
@@ -122,7 +142,6 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
     kernels: {
       turn: planning.kernel({ kind: 'panels', from: 'columns', element: 'float32' }),
       copy: planning.kernel({ kind: 'panels', from: 'rows', element: 'float32' }),
-      scores: withQueries(k),
       softmax: planning.kernel({ kind: 'softmax', pass: isBackward ? 'backward' : 'forward' }),
       scale: rowKernel(scaledRows),
       clear: rowKernel(zeroRows),
@@ -130,17 +149,17 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
     overKeys: ofTile(4, tileRowBytes),
     tileBytes,
     panelsBytes,
-    q,
-    k,
-    v,
+    scores: comparison(input(0), input(1)),
+    mixed: input(isBackward ? 7 : 2),
     bias: input(3),
     result: output(0),
     logSums: isBackward ? input(4) : ifWanted(1),
     backward: isBackward
       ? {
-          dy: input(5),
-          delta: input(6),
-          slopes: withQueries(v),
+          delta: input(5),
+          q: input(6),
+          dy: input(8),
+          slopes: comparison(input(9), input(2)),
           overQueries: ofTile(tileRowBytes, 4),
           parts,
           dk: ifWanted(1),

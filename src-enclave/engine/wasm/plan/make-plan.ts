@@ -13,7 +13,10 @@ import { productStep } from './product-step.ts';
 import { rowStep } from './row-step.ts';
 import type { Plan, PlannedStep, Planning, Step } from './steps.ts';
 import { storedValues } from './stored-values.ts';
-import { elementOf, inputOf, widthOf, windowOf, type Value, type Values } from './values.ts';
+import { denseStrides, elementOf, inputOf, widthOf, windowOf, type Value, type Values } from './values.ts';
+
+const narrowedStrides = (value: Value): readonly number[] =>
+  [...denseStrides(value.shape.slice(0, -1)).map((rows) => rows * rowBytesOf(value)), 0];
 
 function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
   const result = planning.locate(value);
@@ -75,7 +78,7 @@ export function makePlan(
       return {
         buffer: expectDefined(buffers.get(whole), 'buffer'),
         offset: offset * bytes,
-        strides: value.kind === 'narrowed' ? [rowBytesOf(value), 0] : strides.map((stride) => stride * bytes),
+        strides: value.kind === 'narrowed' ? narrowedStrides(value) : strides.map((stride) => stride * bytes),
       };
     },
     held: (value) => {

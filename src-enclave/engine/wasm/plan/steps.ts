@@ -85,30 +85,41 @@ export type Heads = Place & { readonly strides: readonly number[] };
 /** Kernels of a product: for whole panels, and for the columns that are left over. */
 export type Multiplier = readonly [whole: number, rest: number];
 
+/** The products of rows of keys with rows of queries. `stepOffset`: where rows that are rounded to int16 have their step. */
+export type Comparison = {
+  readonly kernel: number;
+  readonly ofQueries: Heads;
+  readonly ofKeys: Heads;
+  readonly words: number;
+  readonly stepOffset: number | null;
+};
+
 export type AttentionStep = Attending & {
   readonly kind: 'attention';
   readonly sizes: Readonly<Record<'batch' | 'heads' | 'groups' | 'queries' | 'keys' | 'width', number>>;
   /** Tiles have a multiple of so many queries and keys. */
   readonly multiple: number;
-  readonly kernels: Readonly<Record<'turn' | 'copy' | 'scores' | 'softmax' | 'scale' | 'clear', number>>;
+  readonly kernels: Readonly<Record<'turn' | 'copy' | 'softmax' | 'scale' | 'clear', number>>;
   /** Of a tile with rows that belong to its keys. */
   readonly overKeys: Multiplier;
   /** Of a tile, and of the rows of its queries or keys as panels. */
   readonly tileBytes: number;
   readonly panelsBytes: number;
-  readonly q: Heads;
-  readonly k: Heads;
-  readonly v: Heads;
+  readonly scores: Comparison;
+  /** What the result is a weighted sum of: the values, or backward the keys. */
+  readonly mixed: Heads;
   readonly bias: Heads;
   /** The output, or the gradient of the queries. */
   readonly result: Heads;
   /** Null where no backward pass follows. */
   readonly logSums: Heads | null;
   readonly backward: {
+    readonly q: Heads;
     readonly dy: Heads;
     readonly delta: Heads;
-    /** The kernel of values times dy, and that of a tile with rows that belong to its queries. */
-    readonly slopes: number;
+    /** Of the values with dy. */
+    readonly slopes: Comparison;
+    /** Of a tile with rows that belong to its queries. */
     readonly overQueries: Multiplier;
     /** A group's queries are dealt to so many parts, each with its own sums: [parts · batch, groups, keys, width]. */
     readonly parts: number;

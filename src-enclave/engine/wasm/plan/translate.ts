@@ -213,10 +213,9 @@ class Translation {
 
 /** The composites that have kernels. A single token has one row of scores, which is no tile. */
 export function tiledKindsOf({ graph }: Program): ReadonlySet<string> {
-  const isTiled = graph.nodes.some(
-    ({ operation, inputs }) => operation.kind === 'attention' && inputs[0]?.shape[2] !== 1,
-  );
-  return new Set(isTiled ? ['attention', 'attentionGradient'] : []);
+  const kinds = new Set(['attention', 'attentionGradient']);
+  const isTiled = graph.nodes.some(({ operation, inputs }) => kinds.has(operation.kind) && inputs[0]?.shape[2] !== 1);
+  return isTiled ? kinds : new Set();
 }
 
 /** `results` are the program's outputs, then its gradients. */

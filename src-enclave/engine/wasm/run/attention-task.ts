@@ -3,8 +3,8 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import { roundUp } from '../../../base/round-up.ts';
-import { ofQueries, tileRowBytes } from '../kernels/softmax-kernel.ts';
-import type { AttentionStep, Heads, Multiplier } from '../plan/steps.ts';
+import { queryNumbers, tileRowBytes } from '../kernels/softmax-kernel.ts';
+import type { AttentionStep, Comparison, Heads, Multiplier } from '../plan/steps.ts';
 import { lineBytes, panelColumns, tileKeys, tileQueries, zerosAddress } from '../sizes.ts';
 import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
 
@@ -41,7 +41,7 @@ class TextAttention {
     while (this.#bias[key] === 0) key++;
     this.#hasGaps = key < this.#seenKeys;
     this.#prefix = keys - queries;
-    this.#tile = at.scratch + ofQueries.bytes;
+    this.#tile = at.scratch + queryNumbers.bytes;
   }
 
   #rows(tensor: Heads, head: number, first: number, text = this.text): Rows {
@@ -55,37 +55,46 @@ class TextAttention {
     return expectDefined(this.#at.kernels[kernel], 'kernel');
   }
 
-  /** Copies rows into one of five places, as the right side of a product over their width (`turn`) or over the rows. */
-  #panels(place: number, how: 'turn' | 'copy', { address, stride }: Rows, count: number): Rows {
-    const { kernels, sizes, tileBytes, panelsBytes } = this.#step;
-    const [words, columns] = how === 'turn' ? [sizes.width, count] : [count, sizes.width];
-    const panels = {
-      address: this.#tile + 2 * tileBytes + place * panelsBytes,
-      stride: (roundUp(words, 4) + 1) * lineBytes,
-    };
-    this.#kernel(kernels[how])(words, columns, address, stride, panels.address, panels.stride);
+  /** One of five places for the right side of a product. */
+  #panelsAt(place: number, words: number): Rows {
+    const { tileBytes, panelsBytes } = this.#step;
+    return { address: this.#tile + 2 * tileBytes + place * panelsBytes, stride: (roundUp(words, 4) + 1) * lineBytes };
+  }
+
+  /** Rows as the right side of a product over them. */
+  #copy(place: number, { address, stride }: Rows, count: number): Rows {
+    const { kernels, sizes } = this.#step;
+    const panels = this.#panelsAt(place, count);
+    this.#kernel(kernels.copy)(count, sizes.width, address, stride, panels.address, panels.stride);
     return panels;
   }
 
-  /** A tile of the products of rows of keys with turned rows of queries. */
-  #fill(tile: number, kernel: number, left: Rows, keys: Span, right: Rows, queries: Span, factor: number): void {
-    const [panels, words, none] = [Math.ceil(queries.count / panelColumns), this.#step.sizes.width, zerosAddress];
-    const run = this.#kernel(kernel);
-    run(
-      keys.count,
-      panels,
-      words,
-      left.address,
-      right.address,
-      right.stride,
-      tile,
-      tileRowBytes,
-      none,
-      0,
-      0,
-      none,
-      factor,
-    );
+  /** One number of each row, side by side. */
+  #gather(to: number, { address, stride }: Rows, count: number, factor = 1): void {
+    const floats = this.#floats;
+    for (let row = 0; row < count; row++) floats[to / 4 + row] = factor * (floats[(address + row * stride) / 4] ?? 0);
+  }
+
+  /** Gives what fills a tile with `factor` times the products of its keys and these queries. @param place 0 or 1: also of the tile. */
+  #comparing(place: number, comparison: Comparison, head: number, { first, count }: Span, factor: number) {
+    const { ofQueries, ofKeys, words, stepOffset } = comparison;
+    const { address, stride } = this.#rows(ofQueries, head, first);
+    const { address: turned, stride: panelBytes } = this.#panelsAt(place, words);
+    this.#kernel(this.#step.kernels.turn)(words, count, address, stride, turned, panelBytes);
+    const panels = Math.ceil(count / panelColumns);
+    const steps = turned + panels * panelBytes;
+    if (stepOffset !== null) this.#gather(steps, { address: address + stepOffset, stride }, count, factor);
+    const [run, tile] = [this.#kernel(comparison.kernel), this.#tile + place * this.#step.tileBytes];
+    const group = this.#groupOf(head);
+    return (keys: Span): void => {
+      const left = this.#rows(ofKeys, group, keys.first).address;
+      run(keys.count, panels, words, left, turned, panelBytes, tile, tileRowBytes, zerosAddress, 0, 0, steps, factor);
+    };
+  }
+
+  #groupOf(head: number): number {
+    const { heads, groups } = this.#step.sizes;
+    return Math.floor((head * groups) / heads);
   }
 
   /** Adds the product of a tile and panels to `rows` rows of the result, or begins these with it. */
@@ -171,10 +180,9 @@ class TextAttention {
     return tiles;
   }
 
-  /** The tile's scores. */
-  #score(group: number, keys: Span, turned: Rows, queries: Span): void {
-    const { kernels, k, scale, band } = this.#step;
-    this.#fill(this.#tile, kernels.scores, this.#rows(k, group, keys.first), keys, turned, queries, scale);
+  /** In the tile of scores, those that are not seen. */
+  #hide(keys: Span, queries: Span): void {
+    const { band } = this.#step;
     const isOpen = band.isPrefixSeen && keys.first < this.#prefix;
     const [before, after] = isOpen ? [Infinity, Infinity] : [band.before ?? Infinity, band.after ?? Infinity];
     // The query whose own key is the tile's first.
@@ -192,37 +200,29 @@ class TextAttention {
   }
 
   forward(head: number, block: number): void {
-    const { sizes, kernels, overKeys, q, v, result, logSums } = this.#step;
+    const { kernels, overKeys, scores, scale, mixed, result, logSums } = this.#step;
     const [floats, { scratch }] = [this.#floats, this.#at];
     const queries = this.#block(head, block);
     const { first, count } = queries;
     if (count === 0) return;
-    const group = Math.floor((head * sizes.groups) / sizes.heads);
-    const [turned, mixed] = [
-      this.#panels(0, 'turn', this.#rows(q, head, first), count),
-      this.#rows(result, head, first),
-    ];
-    const [largest, sum] = [(scratch + ofQueries.largest) / 4, (scratch + ofQueries.sum) / 4];
+    const [score, output] = [this.#comparing(0, scores, head, queries, scale), this.#rows(result, head, first)];
+    const [largest, sum] = [(scratch + queryNumbers.largest) / 4, (scratch + queryNumbers.sum) / 4];
     floats.fill(hidden, largest, largest + tileQueries).fill(0, sum, sum + tileQueries);
     let isFirst = true;
     for (const keys of this.#tilesOf(queries)) {
-      this.#score(group, keys, turned, queries);
+      score(keys);
+      this.#hide(keys, queries);
       this.#kernel(kernels.softmax)(keys.count, Math.ceil(count / panelColumns), this.#tile, scratch, 0);
-      if (!isFirst) this.#scale(mixed, count, ofQueries.fading);
-      const values = this.#panels(1, 'copy', this.#rows(v, group, keys.first), keys.count);
-      this.#add(overKeys, mixed, count, this.#tile, values, keys.count, 1, isFirst);
+      if (!isFirst) this.#scale(output, count, queryNumbers.fading);
+      const values = this.#copy(1, this.#rows(mixed, this.#groupOf(head), keys.first), keys.count);
+      this.#add(overKeys, output, count, this.#tile, values, keys.count, 1, isFirst);
       isFirst = false;
     }
-    this.#scale(mixed, count, ofQueries.inverse);
+    this.#scale(output, count, queryNumbers.inverse);
     if (logSums === null) return;
     const kept = this.#rows(logSums, head, first).address / 4;
     for (let query = 0; query < count; query++)
       floats[kept + query] = (floats[largest + query] ?? 0) + Math.log(floats[sum + query] ?? 0);
-  }
-
-  #takeNumbers(offset: number, { address, stride }: Rows, count: number): void {
-    const [floats, to] = [this.#floats, (this.#at.scratch + offset) / 4];
-    for (let query = 0; query < count; query++) floats[to + query] = floats[(address + query * stride) / 4] ?? 0;
   }
 
   /** All that one part of a group's queries gives back. */
@@ -234,41 +234,31 @@ class TextAttention {
     for (let next = part; next < together * Math.ceil(queries / tileQueries); next += backward.parts) {
       const head = group * together + (next % together);
       const block = this.#block(head, Math.floor(next / together));
-      if (block.count > 0) this.#goBack(backward, group, head, block, sums);
+      if (block.count > 0) this.#goBack(backward, head, block, sums);
     }
   }
 
-  #goBack(
-    { dy, delta, slopes, overQueries, dk, dv }: Backward,
-    group: number,
-    head: number,
-    queries: Span,
-    sums: number,
-  ): void {
-    const { kernels, overKeys, q, k, v, result, logSums, scale, tileBytes } = this.#step;
-    const { first, count } = queries;
+  #goBack({ q, dy, delta, slopes, overQueries, dk, dv }: Backward, head: number, queries: Span, sums: number): void {
+    const { kernels, overKeys, scores, mixed, result, logSums, scale, tileBytes } = this.#step;
+    const [{ first, count }, { scratch }, group] = [queries, this.#at, this.#groupOf(head)];
     const own = (tensor: Heads): Rows => this.#rows(tensor, head, first);
-    const [turned, turnedDy] = [this.#panels(0, 'turn', own(q), count), this.#panels(1, 'turn', own(dy), count)];
-    const [copied, copiedDy] = [this.#panels(2, 'copy', own(q), count), this.#panels(3, 'copy', own(dy), count)];
-    this.#takeNumbers(ofQueries.logSum, own(expectDefined(logSums ?? undefined, 'sums')), count);
-    this.#takeNumbers(ofQueries.delta, own(delta), count);
+    const score = this.#comparing(0, scores, head, queries, scale);
+    const slope = this.#comparing(1, slopes, head, queries, 1);
+    const [copied, copiedDy] = [this.#copy(2, own(q), count), this.#copy(3, own(dy), count)];
+    this.#gather(scratch + queryNumbers.logSum, own(expectDefined(logSums ?? undefined, 'sums')), count);
+    this.#gather(scratch + queryNumbers.delta, own(delta), count);
     const [probabilities, dScores, dq] = [this.#tile, this.#tile + tileBytes, own(result)];
     let isFirst = true;
     for (const keys of this.#tilesOf(queries)) {
-      this.#score(group, keys, turned, queries);
-      this.#fill(dScores, slopes, this.#rows(v, group, keys.first), keys, turnedDy, queries, 1);
-      this.#kernel(kernels.softmax)(
-        keys.count,
-        Math.ceil(count / panelColumns),
-        probabilities,
-        this.#at.scratch,
-        tileBytes,
-      );
+      score(keys);
+      this.#hide(keys, queries);
+      slope(keys);
+      this.#kernel(kernels.softmax)(keys.count, Math.ceil(count / panelColumns), probabilities, scratch, tileBytes);
       if (dv)
         this.#add(overQueries, this.#rows(dv, group, keys.first, sums), keys.count, probabilities, copiedDy, count, 1);
       if (dk)
         this.#add(overQueries, this.#rows(dk, group, keys.first, sums), keys.count, dScores, copied, count, scale);
-      const ofKeys = this.#panels(4, 'copy', this.#rows(k, group, keys.first), keys.count);
+      const ofKeys = this.#copy(4, this.#rows(mixed, group, keys.first), keys.count);
       this.#add(overKeys, dq, count, dScores, ofKeys, keys.count, scale, isFirst);
       isFirst = false;
     }
