@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
 import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
+import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
 import { RingThread } from '../../src-enclave/engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../src-enclave/engine/shielded/shielded-executor.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
@@ -51,7 +51,7 @@ const openEngine: OpenEngine = async (checkpoint, choice) => {
   const ring = new RingThread(choice.threads);
   const executor = new ShieldedExecutor({
     weights,
-    inner: new OnnxExecutor(weights, { threads: choice.threads, memory: 'low' }),
+    inner: new WasmExecutor(weights, { threads: choice.threads }),
     ...withoutMasks(ring),
   });
   const dispose = async (): Promise<void> => {

@@ -6,7 +6,7 @@ import { lowerGraph } from '../../tensor/lowering.ts';
 import { Graph, reachableNodes, type Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
 import type { Program } from '../executor.ts';
-import { fusedKindsOf } from '../onnx/emit.ts';
+import { tiledKindsOf } from '../wasm/plan/translate.ts';
 
 /** x [rows, width] times a frozen matrix, or its transpose, is `result` [rows, width of the result]; widths are multiples of 16. */
 export type FrozenProduct = {
@@ -35,7 +35,7 @@ function withWidth(graph: Graph, x: Tensor, width: number): Tensor {
 
 export function withoutFrozenLinears(program: Program): UnfrozenProgram {
   const wanted = [...program.outputs.values(), ...program.gradients];
-  const lowered = lowerGraph(program.graph, wanted, fusedKindsOf(program));
+  const lowered = lowerGraph(program.graph, wanted, tiledKindsOf(program));
   const graph = new Graph();
   const op = operators(graph);
   const products: FrozenProduct[] = [];

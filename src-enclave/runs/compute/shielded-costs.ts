@@ -9,7 +9,6 @@ import { noCosts, type ShieldingCosts } from '../../engine/shielded/exchanger.ts
 import type { Multiplier } from '../../engine/shielded/multiplier.ts';
 import { RingThread } from '../../engine/shielded/ring-thread.ts';
 import { ShieldedExecutor } from '../../engine/shielded/shielded-executor.ts';
-import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import { processorExecutor } from '../../engine/processor-executor.ts';
 import type { Accelerators } from '../../host/accelerator-host.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
@@ -20,6 +19,7 @@ import { batchInputs } from '../../training/batching/collate.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { expectRoom } from '../plan/choose-reading.ts';
 import { suitingArithmetic } from './model-computing.ts';
+import { innerExecutor } from './shielded-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../tasks/index.ts';
 
@@ -79,7 +79,7 @@ export async function measureShieldedCosts(
   const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
     new ShieldedExecutor({
       weights,
-      inner: new OnnxExecutor(weights, { threads, memory: 'low' }),
+      inner: innerExecutor(weights, threads),
       accelerator: at,
       masks,
     });

@@ -1,7 +1,7 @@
-// The engine of a shielded run: ONNX Runtime in this process, and accelerators elsewhere for the frozen linears.
+// The engine of a shielded run: our own kernels in this process, and accelerators elsewhere for the frozen linears.
 
+import { createExecutor } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
-import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import { Accelerator } from '../../engine/shielded/accelerator.ts';
 import type { OnMisbehaviour } from '../../engine/shielded/exchanger.ts';
 import { RingThread } from '../../engine/shielded/ring-thread.ts';
@@ -79,6 +79,10 @@ type ExecutorChoice = {
   readonly onMisbehaviour?: OnMisbehaviour;
 };
 
+/** For what stays inside: the kernels of int16, for their attention. No frozen matrix reaches them. */
+export const innerExecutor = (weights: WeightSource, threads: number): Executor =>
+  createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads);
+
 /** What goes wrong with an accelerator is told by the first program. */
 export function createShieldedExecutor(
   weights: WeightSource,
@@ -86,7 +90,7 @@ export function createShieldedExecutor(
 ): Executor {
   return new ShieldedExecutor({
     weights,
-    inner: new OnnxExecutor(weights, { threads, memory: 'low' }),
+    inner: innerExecutor(weights, threads),
     accelerator: new Accelerator(first),
     masks: second === undefined ? new RingThread(threads) : new Accelerator(second),
     ...(onMisbehaviour === undefined ? {} : { onMisbehaviour }),

@@ -1,6 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import type { RunInputs } from '../../../src-enclave/engine/executor.ts';
 import { OnnxExecutor } from '../../../src-enclave/engine/onnx/onnx-executor.ts';
+import { WasmExecutor } from '../../../src-enclave/engine/wasm/wasm-executor.ts';
 import type { Multiplier } from '../../../src-enclave/engine/shielded/multiplier.ts';
 import { ShieldedExecutor } from '../../../src-enclave/engine/shielded/shielded-executor.ts';
 import { withInt8Weights } from '../../../src-enclave/model/checkpoint.ts';
@@ -25,13 +26,18 @@ afterAll(async () => {
   for (const close of closing) await close();
 });
 
-function engines(model: TinyModel, adapter: AdapterConfig, head: HeadConfig) {
+function engines(
+  model: TinyModel,
+  adapter: AdapterConfig,
+  head: HeadConfig,
+  Inner: typeof OnnxExecutor | typeof WasmExecutor = OnnxExecutor,
+) {
   const checkpoint = withInt8Weights(openGolden(model));
   const weights = weightSource(checkpoint.weights);
   const plain = new OnnxExecutor(weights, { threads: 1 });
   const [accelerator, masks] = [new Recorder(new PlainMultiplier()), new Recorder(new PlainMultiplier())];
   const shieldedBy = (multipliers: { readonly accelerator: Multiplier; readonly masks: Multiplier }) =>
-    new ShieldedExecutor({ weights, inner: new OnnxExecutor(weights, { threads: 1 }), ...multipliers });
+    new ShieldedExecutor({ weights, inner: new Inner(weights, { threads: 1 }), ...multipliers });
   const shielded = shieldedBy({ accelerator, masks });
   const unmasked = shieldedBy(withoutMasks(new PlainMultiplier()));
   closing.push(async () => {
@@ -65,7 +71,12 @@ describe('a shielded step', () => {
     ['LoRA on a language model', 'llama_tied', lora, languageModel],
     ['P-tuning v2 on a language model', 'llama_tied', prefix, languageModel],
   ] as const)('gives the loss and the gradients of the plain int8 step: %s', async (_name, model, adapter, head) => {
-    const { plain, shielded, inputs, program } = engines(model, adapter, head);
+    const { plain, shielded, inputs, program } = engines(
+      model,
+      adapter,
+      head,
+      adapter === prefix ? WasmExecutor : OnnxExecutor,
+    );
     const expected = await (await plain.compile(program)).run(inputs);
     const compiled = await shielded.compile(program);
     const gradients = expected.gradients.slice();
