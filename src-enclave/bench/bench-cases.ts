@@ -23,8 +23,10 @@ export type BenchCase = {
   readonly name: string;
   readonly model: 'language' | 'encoder';
   readonly shape: CaseShape;
-  /** Largest share of the peer's time that is wanted, without VNNI: of the faster of float32 and integers. */
+  /** Largest share of the peer's time that is wanted: of the fastest arithmetic. */
   readonly target: number;
+  /** Nothing is trained: letters are read, `shape.batch` of them at a time. */
+  readonly isReading?: true;
 };
 
 const allLinears = ['q_proj', 'k_proj', 'v_proj', 'o_proj', 'gate_proj', 'up_proj', 'down_proj'];
@@ -39,18 +41,28 @@ const lora: CaseShape = {
   labelled: 1,
 };
 
+const encoder: CaseShape = { ...lora, targets: ['query', 'value'] };
+/** As a question with its answer has them. */
+const letter: CaseShape = { ...lora, batch: 1, labelled: 1 / 8 };
+
+const stepOf = (name: string, model: BenchCase['model'], shape: CaseShape, target = 0.55): BenchCase => ({
+  name,
+  model,
+  shape,
+  target,
+});
+
 export const benchCases: readonly BenchCase[] = [
-  {
-    name: 'Built-in encoder, LoRA q,v 16x128',
-    model: 'encoder',
-    shape: { ...lora, targets: ['query', 'value'], batch: 16 },
-    target: 0.65,
-  },
-  { name: 'LoRA q,v 4x128', model: 'language', shape: lora, target: 0.65 },
-  { name: 'LoRA q,v 2x256', model: 'language', shape: { ...lora, batch: 2, length: 256 }, target: 0.65 },
-  { name: 'LoRA all linears 4x128', model: 'language', shape: { ...lora, targets: allLinears }, target: 0.65 },
-  { name: 'Prefix 16 4x128', model: 'language', shape: { ...lora, adapter: 'prefix' }, target: 0.65 },
-  { name: 'LoRA q,v 4x128, 25 % labelled', model: 'language', shape: { ...lora, labelled: 0.25 }, target: 0.55 },
+  stepOf('Built-in encoder, LoRA q,v 16x128', 'encoder', { ...encoder, batch: 16 }),
+  stepOf('Built-in encoder, LoRA q,v 4x512', 'encoder', { ...encoder, length: 512 }),
+  { ...stepOf('Reading 100 letters', 'encoder', { ...encoder, batch: 100 }, 0.6), isReading: true },
+  stepOf('LoRA q,v 4x128', 'language', lora),
+  stepOf('LoRA q,v 2x256', 'language', { ...lora, batch: 2, length: 256 }),
+  stepOf('LoRA q,v 1x1024', 'language', { ...letter, length: 1024 }),
+  stepOf('LoRA q,v 1x2048', 'language', { ...letter, length: 2048 }),
+  stepOf('LoRA all linears 4x128', 'language', { ...lora, targets: allLinears }),
+  stepOf('Prefix 16 4x128', 'language', { ...lora, adapter: 'prefix' }, 0.65),
+  stepOf('LoRA q,v 4x128, 25 % labelled', 'language', { ...lora, labelled: 0.25 }),
 ];
 
 export function adapterConfig(shape: CaseShape): AdapterConfig {

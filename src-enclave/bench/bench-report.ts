@@ -6,22 +6,28 @@ import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/re
 export type WayResult = {
   /** Median. */
   readonly seconds: number;
-  /** Of ours to PyTorch's, pair by pair: the median and the smallest. */
+  /** Of ours to the fastest peer's, pair by pair: the median and the smallest. */
   readonly ratio: number | null;
   readonly bestRatio: number | null;
   readonly tokensPerSecond: number;
   readonly peakBytes: number;
 };
 
-/** In float32 on the CPU, and `others`. */
+export type PeerName = 'PyTorch' | 'torch.compile' | 'ONNX Runtime';
+type PeerResult = { readonly name: PeerName; readonly seconds: number; readonly peakBytes: number };
+
+/** In float32 on the CPU unless another arithmetic was asked for, and `others`. `peer…` are of the fastest peer. */
 export type CaseResult = WayResult & {
   readonly name: string;
+  readonly way: 'float32' | Way;
+  readonly peers: readonly PeerResult[];
   readonly peerSeconds: number | null;
   /** Largest ratio that is wanted. */
   readonly target: number;
   readonly peerPeakBytes: number | null;
+  /** Of a step's products, as if no tile of attention were empty; 0 for reading. */
   readonly gflops: number;
-  readonly others: readonly (WayResult & { readonly way: Way })[];
+  readonly others: readonly (WayResult & { readonly way: 'float32' | Way })[];
 };
 
 /** Frozen layers in integers, or all on a GPU. */

@@ -22,6 +22,7 @@ import { operators } from '../tensor/operators.ts';
 import { initAdamW, updateAdamW } from '../training/optimizer/adamw.ts';
 import { adapterConfig, benchCases, caseInputs, productOperations } from './bench-cases.ts';
 import { isOnProcessor } from './bench-report.ts';
+import { letterReader } from './reading-case.ts';
 
 /** Absent: as in training. */
 const memory = z.enum(['speed', 'low']).optional();
@@ -34,7 +35,8 @@ const request = z.discriminatedUnion('op', [
     case: z.string(),
     way: z.union([arithmeticSchema, gpuProviderSchema]),
   }),
-  z.object({ op: z.enum(['step', 'info']) }),
+  z.object({ op: z.literal('step'), letters: z.array(z.string()).default([]) }),
+  z.object({ op: z.literal('info') }),
   z.object({ op: z.literal('gemm'), threads: z.int() }),
 ]);
 type Request = z.infer<typeof request>;
@@ -58,8 +60,8 @@ function resetPeakMemory(): void {
   }
 }
 
-type Step = () => Promise<{ readonly seconds: number; readonly loss: number }>;
-let step: Step | null = null;
+/** Gives the loss. */
+let step: ((letters: readonly string[]) => Promise<number>) | null = null;
 
 async function load({
   model,
@@ -79,6 +81,11 @@ async function load({
   const executor = isOnProcessor(way)
     ? processorExecutor(way, weights, options)
     : new OnnxExecutor(weights, { ...options, provider: way });
+  if (benchCase.isReading) {
+    step = letterReader(checkpoint, executor);
+    resetPeakMemory();
+    return { operations: 0, trainable: 0 };
+  }
   const { config } = checkpoint;
   const definition = new ModelDefinition(
     isEncoder(config) ? { ...config, hiddenDropout: 0 } : config,
@@ -98,17 +105,13 @@ async function load({
   }
   const state = initAdamW(length);
   step = async () => {
-    const start = performance.now();
     const { outputs, gradients } = await compiled.run({ inputs, parameters, dropout: { seed: 0, step: state.step } });
     updateAdamW(state, parameters, gradients, {
       segments: [{ start: 0, end: length, learningRate: 1e-3, weightDecay: 0 }],
       betas: [0.9, 0.999],
       epsilon: 1e-8,
     });
-    return {
-      seconds: (performance.now() - start) / 1000,
-      loss: expectDefined(outputs.get('loss')?.[0], 'loss'),
-    };
+    return expectDefined(outputs.get('loss')?.[0], 'loss');
   };
   resetPeakMemory();
   return { operations: productOperations(program), trainable: length };
@@ -144,8 +147,11 @@ async function answer(asked: Request): Promise<object> {
   switch (asked.op) {
     case 'load':
       return await load(asked);
-    case 'step':
-      return await expectDefined(step, 'a loaded case')();
+    case 'step': {
+      const start = performance.now();
+      const loss = await expectDefined(step, 'a loaded case')(asked.letters);
+      return { seconds: (performance.now() - start) / 1000, loss };
+    }
     case 'info':
       return { rssBytes: memoryBytes('VmRSS'), peakRssBytes: memoryBytes('VmHWM') };
     case 'gemm':

@@ -6,6 +6,8 @@ fp32, dropout 0, AdamW on the adapter, attention as transformers chooses it. It 
   {"op": "load", "model": "x.gguf or folder", "threads": 2, "case": {"adapter": "lora", "rank": 8, "alpha": 16,
    "targets": ["q_proj", "v_proj"], "virtual_tokens": 16, "batch": 4, "length": 128, "labelled": 1.0}}
   {"op": "step"} -> {"ok": true, "seconds": 0.9, "loss": 11.2}
+  With "peer": "torch.compile" the model is compiled. A case with "reading" trains nothing: a step has "passages" to make vectors
+  of, in PyTorch or, with "peer": "ONNX Runtime", there; its "loss" is their mean length.
   {"op": "info"}, {"op": "gemm"}, {"op": "unload"}, {"op": "exit"}
 
 Token i of the flattened batch is ((i * 7919 + 13) % (vocab - 10)) + 5. Position t is labelled when t % k == k - 1 with
@@ -16,6 +18,7 @@ import gc
 import json
 import os
 import sys
+import tempfile
 import time
 import types
 
@@ -25,6 +28,7 @@ os.environ["HF_HUB_DISABLE_PROGRESS_BARS"] = "1"
 
 import numpy as np  # noqa: E402
 import peft  # noqa: E402
+import tokenizers  # noqa: E402
 import torch  # noqa: E402
 import transformers  # noqa: E402
 from safetensors.torch import load_file  # noqa: E402
@@ -121,22 +125,86 @@ def with_adapter(model, case):
     return peft.get_peft_model(model, config)
 
 
+def load_encoder(folder, **options):
+    """The built-in encoder in float32, without dropout."""
+    raw = load_file(os.path.join(folder, "model.safetensors"))
+    scaled = lambda name: raw[name].float() * raw[f"{name}_scale"].view(-1, 1)  # noqa: E731
+    state = {name: scaled(name) if f"{name}_scale" in raw else raw[name] for name in raw}
+    config = transformers.AutoConfig.from_pretrained(folder, local_files_only=True)
+    config.hidden_dropout_prob = config.attention_probs_dropout_prob = 0.0
+    encoder = transformers.AutoModel.from_config(config, add_pooling_layer=False, **options)
+    missing = encoder.load_state_dict(state, strict=False).missing_keys
+    if any(name.endswith("weight") for name in missing):
+        raise ValueError(f"tensors do not fit: missing {missing}")
+    return encoder.float()
+
+
+class HiddenStates(torch.nn.Module):
+    def __init__(self, encoder):
+        super().__init__()
+        self.encoder = encoder
+
+    def forward(self, input_ids, attention_mask):
+        return self.encoder(input_ids=input_ids, attention_mask=attention_mask).last_hidden_state
+
+
+def in_onnx_runtime(folder, threads):
+    """Exported, and fused by the runtime's own optimizer for transformers."""
+    import onnxruntime
+    from onnxruntime.transformers import optimizer
+
+    model = HiddenStates(load_encoder(folder, attn_implementation="eager")).eval()
+    config, names = model.encoder.config, ["input_ids", "attention_mask"]
+    example = torch.tensor([[5, 6, 7], [5, 6, 0]])
+    with tempfile.TemporaryDirectory() as temporary:
+        path = os.path.join(temporary, "encoder.onnx")
+        axes = {name: {0: "batch", 1: "tokens"} for name in names}
+        torch.onnx.export(model, (example, (example > 0).long()), path, input_names=names, dynamic_axes=axes, dynamo=False)
+        fused = optimizer.optimize_model(path, "bert", config.num_attention_heads, config.hidden_size, opt_level=0)
+    options = onnxruntime.SessionOptions()
+    options.intra_op_num_threads = threads
+    session = onnxruntime.InferenceSession(fused.model.SerializeToString(), options, ["CPUExecutionProvider"])
+    types_of = {one.name: np.int32 if "int32" in one.type else np.int64 for one in session.get_inputs()}
+    return lambda *given: session.run(None, {name: x.astype(types_of[name]) for name, x in zip(names, given)})[0]
+
+
+class Reader:
+    """As sentence-transformers reads: sorted by length, 32 at a time, each batch padded to its longest, the mean of the tokens."""
+
+    def __init__(self, folder, peer, threads):
+        self.tokenizer = tokenizers.Tokenizer.from_file(os.path.join(folder, "tokenizer.json"))
+        self.tokenizer.no_padding()
+        self.tokenizer.no_truncation()
+        if peer == "ONNX Runtime":
+            self.hidden = in_onnx_runtime(folder, threads)
+            return
+        model = HiddenStates(load_encoder(folder)).eval()
+        if peer == "torch.compile":
+            model = torch.compile(model, dynamic=True)
+        self.hidden = torch.inference_mode()(lambda *given: model(*map(torch.from_numpy, given)).numpy())
+
+    def __call__(self, passages):
+        texts = sorted((one.ids for one in self.tokenizer.encode_batch_fast(passages)), key=len)
+        vectors = []
+        for start in range(0, len(texts), 32):
+            some = texts[start : start + 32]
+            ids, mask = np.zeros((2, len(some), len(some[-1])), dtype=np.int64)
+            for row, text in enumerate(some):
+                ids[row, : len(text)], mask[row, : len(text)] = text, 1
+            shares = (mask / mask.sum(1, keepdims=True)).astype(np.float32)
+            vectors.append(np.einsum("bt,bth->bh", shares, self.hidden(ids, mask)))
+        return float(np.linalg.norm(np.concatenate(vectors), axis=1).mean())
+
+
 class PooledEncoder(torch.nn.Module):
     """The built-in encoder with a classifier over the mean of its output, as the product trains it."""
 
     def __init__(self, folder, case):
         super().__init__()
-        raw = load_file(os.path.join(folder, "model.safetensors"))
-        scaled = lambda name: raw[name].float() * raw[f"{name}_scale"].view(-1, 1)  # noqa: E731
-        state = {name: scaled(name) if f"{name}_scale" in raw else raw[name] for name in raw}
-        self.config = transformers.AutoConfig.from_pretrained(folder, local_files_only=True)
-        self.config.hidden_dropout_prob = self.config.attention_probs_dropout_prob = 0.0
-        encoder = transformers.AutoModel.from_config(self.config, add_pooling_layer=False)
-        missing = encoder.load_state_dict(state, strict=False).missing_keys
-        if any(name.endswith("weight") for name in missing):
-            raise ValueError(f"tensors do not fit: missing {missing}")
+        encoder = load_encoder(folder)
+        self.config = encoder.config
         config = peft.LoraConfig(r=case["rank"], lora_alpha=case["alpha"], target_modules=case["targets"])
-        self.encoder = peft.get_peft_model(encoder.float(), config)
+        self.encoder = peft.get_peft_model(encoder, config)
         self.head = torch.nn.Linear(self.config.hidden_size, 2)
 
     def forward(self, input_ids, attention_mask, labels):
@@ -185,7 +253,7 @@ class Peer:
         self.unload()
 
     def unload(self, _request=None):
-        self.model = self.optimizer = self.batch = None
+        self.model = self.optimizer = self.batch = self.reader = None
         gc.collect()
         return {}
 
@@ -194,6 +262,11 @@ class Peer:
         torch.set_num_threads(request.get("threads", 2))
         torch.manual_seed(0)
         path, case = request["model"], request["case"]
+        if case.get("reading"):
+            self.reader = Reader(path, request.get("peer"), torch.get_num_threads())
+            gc.collect()
+            reset_peak_memory()
+            return {"trainable": 0}
         reader = "transformers"
         if case.get("encoder"):
             model = PooledEncoder(path, case)
@@ -207,6 +280,8 @@ class Peer:
         trainable = [p for p in self.model.parameters() if p.requires_grad]
         self.optimizer = torch.optim.AdamW(trainable, lr=case.get("learning_rate", 1e-3), weight_decay=0.0)
         self.batch = make_batch(case, vocabulary)
+        if request.get("peer") == "torch.compile":
+            self.model = torch.compile(self.model)
         gc.collect()
         reset_peak_memory()
         return {
@@ -216,10 +291,13 @@ class Peer:
             "attention": model.config._attn_implementation,
         }
 
-    def step(self, _request):
+    def step(self, request):
+        start = time.perf_counter()
+        if self.reader is not None:
+            value = self.reader(request["passages"])
+            return {"seconds": time.perf_counter() - start, "loss": value}
         if self.model is None:
             raise ValueError("load a model first")
-        start = time.perf_counter()
         self.optimizer.zero_grad(set_to_none=True)
         loss = self.model(**self.batch).loss
         loss.backward()

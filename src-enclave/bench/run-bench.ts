@@ -1,4 +1,4 @@
-// Our training step against PyTorch + PEFT on this machine, step by step in turn: other load on the machine then hits both alike.
+// Our training step and our reading against their peers on this machine, step by step in turn: other load then hits all alike.
 
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
@@ -11,10 +11,11 @@ import { sourceOptions } from '../base/source-program.ts';
 import type { GpuProvider } from '../engine/gpu-probe-result.ts';
 import type { MemorySetting } from '../engine/onnx/messages.ts';
 import { onnxRuntimeVersion } from '../engine/onnx/runtime-version.ts';
-import { arithmeticSchema } from '../protocol/results/run-events.ts';
+import { arithmeticSchema, type Arithmetic } from '../protocol/results/run-events.ts';
 import { benchCases, type BenchCase } from './bench-cases.ts';
-import { median, type BenchReport, type CaseResult, type Way, type WayResult } from './bench-report.ts';
+import { median, type BenchReport, type CaseResult, type PeerName, type Way } from './bench-report.ts';
 import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.ts';
+import { lettersOfLaps } from './reading-case.ts';
 
 type BenchOptions = {
   /** Path of the embedded encoder, and of a Llama model for the other cases; null leaves those out. */
@@ -26,6 +27,10 @@ type BenchOptions = {
   /** Null: as in training. */
   readonly memory: MemorySetting | null;
   readonly only: string;
+  /** Null: all. */
+  readonly arithmetic: Arithmetic | null;
+  /** torch.compile is a peer too. */
+  readonly compiles: boolean;
   /** Measured too. */
   readonly graphics: GpuProvider | null;
   /** Trains the sample in each way; null: no. */
@@ -43,101 +48,138 @@ const tolerances: Readonly<Record<'float32' | Way, number>> = {
   webgpu: 1e-2,
 };
 
-const warmUpSteps = 2;
+/** A step of this many tokens through a language model is long enough to warm up by itself. */
+const longTokens = 1024;
 /** PyTorch's threads look for more work for 200 ms before they sleep (KMP_DEFAULT_BLOCKTIME in LLVM's openmp/runtime/src/kmp.h). */
 const peerSleepsAfterMs = 300;
 
-function waysOf({ graphics }: Pick<BenchOptions, 'graphics'>): readonly ('float32' | Way)[] {
-  return [...arithmeticSchema.options, ...(graphics === null ? [] : [graphics])];
+function waysOf({ arithmetic, graphics }: BenchOptions): readonly ('float32' | Way)[] {
+  return [...(arithmetic === null ? arithmeticSchema.options : [arithmetic]), ...(graphics === null ? [] : [graphics])];
 }
 
-function hasPeer(python: string): boolean {
-  return spawnSync(python, ['-c', 'import torch, transformers, peft']).status === 0;
+/** Those that this Python has the packages for. */
+function installedPeers({ python, compiles }: BenchOptions): readonly PeerName[] {
+  const has = (...names: readonly string[]): boolean =>
+    spawnSync(python, [
+      '-c',
+      'import importlib.util, sys; sys.exit(not all(map(importlib.util.find_spec, sys.argv[1:])))',
+      ...names,
+    ]).status === 0;
+  if (!has('torch', 'transformers', 'peft')) return [];
+  return [
+    'PyTorch',
+    ...(compiles ? ['torch.compile' as const] : []),
+    ...(has('onnx', 'onnxruntime') ? ['ONNX Runtime' as const] : []),
+  ];
 }
 
 function startEngine(): LineProcess {
   return new LineProcess(process.execPath, [...sourceOptions, join(import.meta.dirname, 'engine-process.ts')]);
 }
 
-/** @throws Failure engine-failed when both sides do not do the same work. */
+const loaded = z.object({ operations: z.number().default(0), trainable: z.number() });
+
+/** @throws Failure engine-failed when the sides do not do the same work. */
 async function measure(
   benchCase: BenchCase,
   model: string,
   options: BenchOptions,
-  isAlone: boolean,
+  peerNames: readonly PeerName[],
 ): Promise<CaseResult> {
+  const { name, shape, isReading = false } = benchCase;
   const { threads, memory, runs } = options;
+  const warmUps = isReading || (benchCase.model === 'language' && shape.length >= longTokens) ? 1 : 2;
+  const laps = isReading ? await lettersOfLaps(model, shape.batch, warmUps + runs) : [];
   const engines = waysOf(options).map((way) => ({ way, process: startEngine(), seconds: new Array<number>() }));
-  const peer = isAlone ? null : new LineProcess(options.python, [join(import.meta.dirname, 'pytorch_peer.py')]);
-  const expectSame = (what: string, own: number, other: number, tolerance: number): void => {
+  const peers = peerNames
+    .filter((peer) => isReading || peer !== 'ONNX Runtime')
+    .map((peer) => ({
+      peer,
+      process: new LineProcess(options.python, [join(import.meta.dirname, 'pytorch_peer.py')]),
+      seconds: new Array<number>(),
+    }));
+  const expectSame = (what: string, own: number, peer: PeerName, other: number, tolerance: number): void => {
     if (!(Math.abs(own - other) <= tolerance))
-      throw new Failure('engine-failed', `${benchCase.name}: ${what} is ${own} here and ${other} in PyTorch.`);
+      throw new Failure('engine-failed', `${name}: ${what} is ${own} here and ${other} in ${peer}.`);
   };
   try {
-    const loaded = z.object({ operations: z.number(), trainable: z.number() });
-    const answers: z.output<typeof loaded>[] = [];
-    for (const { way, process: engine } of engines)
-      answers.push(
-        await engine.ask(loaded, {
-          op: 'load',
-          model,
-          threads,
-          ...(memory && { memory }),
-          case: benchCase.name,
-          way,
-        }),
+    const load = { op: 'load', model, threads };
+    const theirCase = { ...shape, encoder: benchCase.model === 'encoder', reading: isReading };
+    const [first, ...others] = await Promise.all([
+      ...engines.map(({ way, process }) =>
+        process.ask(loaded, { ...load, ...(memory && { memory }), case: name, way }),
+      ),
+      ...peers.map(({ peer, process }) => process.ask(loaded, { ...load, peer, case: theirCase })),
+    ]);
+    const { operations, trainable } = expectDefined(first, 'answer');
+    for (const [index, { peer }] of peers.entries())
+      expectSame(
+        'the count of trained numbers',
+        trainable,
+        peer,
+        others[engines.length - 1 + index]?.trainable ?? NaN,
+        0,
       );
-    const { operations, trainable } = expectDefined(answers[0], 'answer');
-    const other = await peer?.ask(z.object({ trainable: z.number() }), {
-      op: 'load',
-      model,
-      threads,
-      case: { ...benchCase.shape, encoder: benchCase.model === 'encoder' },
-    });
-    if (other) expectSame('the count of trained numbers', trainable, other.trainable, 0);
-    const theirs: number[] = [];
-    for (let i = 0; i < warmUpSteps + runs; i++) {
-      const losses: number[] = [];
-      for (const { process: engine, seconds } of engines) {
-        const own = await engine.ask(stepAnswer, { op: 'step' });
-        losses.push(own.loss);
-        if (i >= warmUpSteps) seconds.push(own.seconds);
+    for (let lap = 0; lap < warmUps + runs; lap++) {
+      const { letters, passages } = laps[lap] ?? {};
+      const losses: (readonly ['float32' | Way, number])[] = [];
+      for (const { way, process, seconds } of engines) {
+        const own = await process.ask(stepAnswer, { op: 'step', letters });
+        losses.push([way, own.loss]);
+        if (lap >= warmUps) seconds.push(own.seconds);
       }
-      const answer = await peer?.ask(stepAnswer, { op: 'step' });
-      if (peer) await pause(peerSleepsAfterMs);
       // An untrained LoRA adapter is the base model; heads and prefixes begin at random.
-      const isKnown = i === 0 && benchCase.model === 'language' && benchCase.shape.adapter === 'lora';
-      if (answer && isKnown)
-        for (const [index, { way }] of engines.entries())
-          expectSame(`the first loss (${way})`, losses[index] ?? Number.NaN, answer.loss, tolerances[way]);
-      if (answer && i >= warmUpSteps) theirs.push(answer.seconds);
+      const isKnown = isReading || (lap === 0 && benchCase.model === 'language' && shape.adapter === 'lora');
+      for (const { peer, process, seconds } of peers) {
+        const their = await process.ask(stepAnswer, { op: 'step', passages });
+        await pause(peerSleepsAfterMs);
+        const what = isReading ? 'the mean length of the vectors' : 'the first loss';
+        for (const [way, loss] of isKnown ? losses : [])
+          expectSame(`${what} (${way})`, loss, peer, their.loss, tolerances[way]);
+        if (lap >= warmUps) seconds.push(their.seconds);
+      }
     }
-    const peerMemory = await peer?.ask(infoAnswer, { op: 'info' });
-    const results: (WayResult & { readonly way: 'float32' | Way })[] = [];
-    for (const { way, process: engine, seconds } of engines) {
-      const ratios = theirs.map((their, i) => (seconds[i] ?? NaN) / their);
-      results.push({
-        way,
-        seconds: median(seconds),
-        ratio: peer ? median(ratios) : null,
-        bestRatio: peer ? Math.min(...ratios) : null,
-        tokensPerSecond: (benchCase.shape.batch * benchCase.shape.length) / median(seconds),
-        peakBytes: (await engine.ask(infoAnswer, { op: 'info' })).peakRssBytes,
-      });
-    }
-    const { way: _plain, ...plain } = expectDefined(results[0], 'result');
+    const summed = async ({
+      process,
+      seconds,
+    }: {
+      readonly process: LineProcess;
+      readonly seconds: readonly number[];
+    }) => ({
+      seconds: median(seconds),
+      peakBytes: (await process.ask(infoAnswer, { op: 'info' })).peakRssBytes,
+    });
+    const [fastest] = peers.toSorted((a, b) => median(a.seconds) - median(b.seconds));
+    const peerResults = await Promise.all(peers.map(async (side) => ({ name: side.peer, ...(await summed(side)) })));
+    const ofFastest = peerResults.find((result) => result.name === fastest?.peer);
+    const [plain, ...further] = await Promise.all(
+      engines.map(async (side) => {
+        const ratios = fastest?.seconds.map((their, run) => (side.seconds[run] ?? NaN) / their);
+        const paces = side.seconds.map(
+          (seconds, run) => (laps[warmUps + run]?.tokens ?? shape.batch * shape.length) / seconds,
+        );
+        return {
+          way: side.way,
+          ...(await summed(side)),
+          ratio: ratios ? median(ratios) : null,
+          bestRatio: ratios ? Math.min(...ratios) : null,
+          tokensPerSecond: median(paces),
+        };
+      }),
+    );
+    const own = expectDefined(plain, 'result');
     return {
-      name: benchCase.name,
-      ...plain,
-      peerSeconds: peer ? median(theirs) : null,
+      name,
+      ...own,
+      peers: peerResults,
+      peerSeconds: ofFastest?.seconds ?? null,
       target: benchCase.target,
-      peerPeakBytes: peerMemory?.peakRssBytes ?? null,
-      gflops: operations / plain.seconds / 1e9,
-      others: results.flatMap(({ way, ...result }) => (way === 'float32' ? [] : [{ way, ...result }])),
+      peerPeakBytes: ofFastest?.peakBytes ?? null,
+      gflops: operations / own.seconds / 1e9,
+      others: further,
     };
   } finally {
-    for (const { process: engine } of engines) engine.stop();
-    peer?.stop();
+    for (const { process } of [...engines, ...peers]) process.stop();
   }
 }
 
@@ -146,8 +188,8 @@ export async function runBench(options: BenchOptions, say: (text: string) => voi
   const load = loadavg()[0] ?? 0;
   if (load > 0.3 * cpus().length)
     say(`Other work runs here (load ${load.toFixed(1)}): the times are not reliable. Repeat when it is quiet.`);
-  const isAlone = !hasPeer(options.python);
-  if (isAlone)
+  const peers = installedPeers(options);
+  if (peers.length === 0)
     say(
       `${options.python} has no torch, transformers and peft: only our own steps are measured. Name one with --python.`,
     );
@@ -160,7 +202,9 @@ export async function runBench(options: BenchOptions, say: (text: string) => voi
     const model = benchCase.model === 'encoder' ? options.encoder : options.languageModel;
     if (model === null || !benchCase.name.includes(options.only)) continue;
     say(`${benchCase.name} …`);
-    results.push(await measure(benchCase, model, options, isAlone));
+    if (benchCase.isReading && peers.length > 0 && !peers.includes('ONNX Runtime'))
+      say(`${options.python} has no onnx and onnxruntime, which may read faster than PyTorch.`);
+    results.push(await measure(benchCase, model, options, peers));
   }
   const accuracy: [string, number][] = [];
   if (options.accuracy !== null)

@@ -1,4 +1,4 @@
-// cloister bench: our training step beside PyTorch + PEFT. Loaded only when it runs.
+// cloister bench: our training step and our reading beside PyTorch + PEFT and ONNX Runtime. Loaded only when it runs.
 
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
@@ -7,7 +7,8 @@ import { formatPercent, plural } from '../report/format.ts';
 import { chooseGpu } from '../engine/choose-engine.ts';
 import { runBench } from '../bench/run-bench.ts';
 import { sampleAccuracy } from '../bench/sample-accuracy.ts';
-import type { BenchReport, WayResult } from '../bench/bench-report.ts';
+import type { BenchReport, CaseResult, WayResult } from '../bench/bench-report.ts';
+import { arithmeticSchema } from '../protocol/results/run-events.ts';
 import { embeddedModels, namedModelPath } from '../runs/run-model.ts';
 import type { Asked } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
@@ -15,9 +16,11 @@ import { alignColumns } from './closing-table.ts';
 const flagsSchema = z.object({
   model: z.string().nullable().default(null),
   python: z.string().default('python3'),
-  runs: z.coerce.number().int().min(1).max(1000).default(9),
+  runs: z.coerce.number().int().min(1).max(1000).default(10),
   threads: z.coerce.number().int().min(1).max(256).optional(),
   memory: z.enum(['low', 'speed']).nullable().default(null),
+  arithmetic: arithmeticSchema.nullable().default(null),
+  compile: z.boolean().default(false),
   gpu: z.boolean().default(false),
   accuracy: z.boolean().default(false),
   case: z.string().default(''),
@@ -29,7 +32,7 @@ export async function benchSteps({ given, context, print }: Asked): Promise<void
   if (!parsed.success)
     throw new Failure(
       'option-invalid',
-      '--runs and --threads must be whole numbers from 1 on, and --memory low or speed. See cloister bench --help.',
+      '--runs and --threads must be whole numbers from 1 on, --memory low or speed, and --arithmetic float32, int16 or int8. See cloister bench --help.',
     );
   const { model, python, runs, threads = Math.min(context.cores, 2), memory, gpu, accuracy, case: only } = parsed.data;
   const report = await runBench(
@@ -41,6 +44,8 @@ export async function benchSteps({ given, context, print }: Asked): Promise<void
       threads,
       memory,
       only,
+      arithmetic: parsed.data.arithmetic,
+      compiles: parsed.data.compile,
       graphics: gpu ? await chooseGpu() : null,
       accuracy: accuracy ? async (way) => await sampleAccuracy(way, threads, context.storeRoot) : null,
     },
@@ -64,12 +69,22 @@ function describe({ machine, gemmGflops, runs, results, accuracy }: BenchReport)
     gigabytes(result.peakBytes),
     rest[1] ?? '',
   ];
+  const ofPeak = ({ way, gflops }: CaseResult): string =>
+    way === 'float32' && gflops > 0 ? `${Math.round((100 * gflops) / gemmGflops)} %` : '';
   const rows = results.flatMap((result) => [
-    row(result.name, 'float32', result, fixed(result.target, 2), `${Math.round((100 * result.gflops) / gemmGflops)} %`),
+    row(result.name, result.way, result, fixed(result.target, 2), ofPeak(result)),
     ...result.others.map((other) => row('', other.way, other)),
-    ...(result.peerSeconds === null
-      ? []
-      : [['', 'PyTorch', fixed(result.peerSeconds, 3), '', '', '', '', gigabytes(result.peerPeakBytes), '']]),
+    ...result.peers.map(({ name, seconds, peakBytes }) => [
+      '',
+      name,
+      fixed(seconds, 3),
+      '',
+      '',
+      '',
+      '',
+      gigabytes(peakBytes),
+      '',
+    ]),
   ]);
   const trained = Object.entries(accuracy ?? {}).map(([way, share]) => `${way} ${formatPercent(share)}`);
   return [
@@ -77,7 +92,7 @@ function describe({ machine, gemmGflops, runs, results, accuracy }: BenchReport)
     '',
     ...alignColumns([heads, ...rows]),
     '',
-    `Medians of ${plural(runs, 'step', 'steps')} of each, taken in turn. ratio: our time to PyTorch's. GB: the most memory of a step.`,
+    `Medians of ${plural(runs, 'step', 'steps')} of each, taken in turn. ratio: our time to the fastest peer's. GB: the most memory of a step.`,
     ...(trained.length === 0 ? [] : [`Accuracy on the embedded sample: ${trained.join(', ')}.`]),
   ];
 }

@@ -1,0 +1,72 @@
+// Whole letters through the frozen encoder, as a first result has them read. Our time is from the texts to a vector for each window.
+// A peer is given the passages ready cut, and has only to tokenize them.
+
+import { expectDefined } from '../base/expect.ts';
+import { sumOf } from '../base/sums.ts';
+import type { Executor } from '../engine/executor.ts';
+import { openCheckpoint, type Checkpoint } from '../model/checkpoint.ts';
+import { ModelDefinition } from '../model/model-definition.ts';
+import { chooseReading } from '../runs/plan/choose-reading.ts';
+import { loadSample } from '../runs/run-data.ts';
+import { encodeExamples } from '../tasks/index.ts';
+import { cutIntoWindows } from '../training/batching/cut-windows.ts';
+import { rowsIn } from '../training/batching/window-steps.ts';
+import { FrozenModel } from '../training/head-first/frozen-model.ts';
+import { ModelSession } from '../training/model-session.ts';
+import { samples } from '../protocol/datasets/samples.ts';
+
+function readerOf({ config }: Checkpoint) {
+  const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
+  const definition = new ModelDefinition(config, { kind: 'head' }, head);
+  const { task } = samples.letters;
+  return { definition, reading: { ...chooseReading({ task, maxTokens: null, readsWhole: true }, definition), task } };
+}
+
+export type Letters = {
+  readonly letters: readonly string[];
+  readonly passages: readonly string[];
+  readonly tokens: number;
+};
+
+/** For each lap other letters of the sample, as far as it has them. */
+export async function lettersOfLaps(model: string, count: number, laps: number): Promise<readonly Letters[]> {
+  const all = Object.values((await loadSample('letters')).examples).flat();
+  const checkpoint = openCheckpoint(model);
+  try {
+    const { reading } = readerOf(checkpoint);
+    return Array.from({ length: laps }, (_, lap) => {
+      const some = Array.from({ length: count }, (__, place) =>
+        expectDefined(all[(lap * count + place) % all.length], 'letter'),
+      );
+      const windows = some.flatMap(
+        (one) => cutIntoWindows(one, checkpoint.tokenizer(), checkpoint.config, reading).windows,
+      );
+      return {
+        letters: some.map(({ first }) => first),
+        passages: windows.map(({ source }) => source),
+        tokens: sumOf(windows.map(({ ids }) => ids.length)),
+      };
+    });
+  } finally {
+    checkpoint.close();
+  }
+}
+
+/** What it gives, for a comparison with the peer, is the mean length of the vectors. */
+export function letterReader(
+  checkpoint: Checkpoint,
+  executor: Executor,
+): (letters: readonly string[]) => Promise<number> {
+  const { config } = checkpoint;
+  const { definition, reading } = readerOf(checkpoint);
+  const frozen = new FrozenModel(new ModelSession(definition, executor), new Float32Array(definition.layout.length));
+  return async (letters) => {
+    const examples = letters.map((first, row) => ({ row, first, second: null, label: 0, answer: null }));
+    const { texts } = encodeExamples(examples, checkpoint.tokenizer(), config, reading);
+    await frozen.read(texts);
+    const vectors = texts.flatMap((text) => rowsIn(frozen.vectorsOf(text), config.hiddenSize));
+    return (
+      sumOf(vectors.map((vector) => Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))) / vectors.length
+    );
+  };
+}
