@@ -95,8 +95,10 @@ const IDEOGRAPH =
 
 // The library sees ideographs beyond 16 bits as two characters, and lower-cases whole strings.
 class CharacterwiseBertNormalizer extends Normalizer {
+  readonly #options = bertNormalizerSchema.parse(this.config);
+
   override normalize(text: string): string {
-    const options = bertNormalizerSchema.parse(this.config);
+    const options = this.#options;
     let result = text;
     if (options.clean_text) result = result.replace(CONTROL, '').replace(/\p{White_Space}/gu, ' ');
     if (options.handle_chinese_chars) result = result.replace(IDEOGRAPH, ' $& ');

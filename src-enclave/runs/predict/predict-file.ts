@@ -6,6 +6,7 @@ import { productVersion } from '../../base/assets.ts';
 import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
+import { oneAhead } from '../../base/one-ahead.ts';
 import type { ReadControls } from '../../data/readers/source-types.ts';
 import {
   unsureBelow,
@@ -18,7 +19,7 @@ import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
 import { hasOffsets, writes } from '../../protocol/tasks/index.ts';
 import { charactersOf, labelIn, newRows, surveyRows, type NewRow, type NewSource, type Survey } from './new-rows.ts';
-import { predictTexts, type Prediction } from './predict-texts.ts';
+import { answerCases, readCases, type Prediction } from './predict-texts.ts';
 import { expectTexts, type Predictor } from './predictor.ts';
 import { tableWriter } from './table-formats.ts';
 import { countSpans } from './span-lines.ts';
@@ -70,6 +71,17 @@ async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenera
     [piece, characters] = [[], 0];
   }
   if (piece.length > 0) yield piece;
+}
+
+/** Each piece with its texts as the model reads them; without, where it is among the rows that are `done`. */
+async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal) {
+  const { model } = job;
+  const most = writes(model.task) ? usualBatch(model.task) : mostRows;
+  let rows = 0;
+  for await (const piece of piecesOf(newRows(job, model.task, { signal }), most)) {
+    rows += piece.length;
+    yield { piece, read: rows <= done ? null : await readCases(model, piece) };
+  }
 }
 
 const nothingCounted = (labels: readonly string[]): Counted => ({
@@ -125,12 +137,11 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
     const secondsLeft = createPace(survey);
     let [rows, characters] = [0, 0];
     onProgress({ done: counted.tally.rows, of: survey.rows, secondsLeft: null });
-    const most = writes(model.task) ? usualBatch(model.task) : mostRows;
-    for await (const piece of piecesOf(newRows(job, model.task, { signal }), most)) {
+    for await (const { piece, read } of oneAhead(readPieces(job, counted.tally.rows, signal))) {
       rows += piece.length;
       for (const row of piece) characters += charactersOf(row);
-      if (rows <= counted.tally.rows) continue;
-      const predictions = await predictTexts(model, piece, signal);
+      if (read === null) continue;
+      const predictions = await answerCases(model, read, signal);
       const lines = piece.flatMap((row, index) => {
         const prediction = expectDefined(predictions[index], 'prediction');
         count(counted, prediction, labelIn(row.truth ?? '', model.labels));

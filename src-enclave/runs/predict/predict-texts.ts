@@ -1,6 +1,7 @@
 // New texts to what a trained model makes of them: the one way for a file and for a typed case. Texts and passages are record data:
 // they go to the caller and nowhere else.
 
+import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import type { Masked } from '../../data/identifiers/mask-text.ts';
@@ -35,25 +36,52 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
   }
 }
 
+/** Masks and encodes. Between two cases others have their turn: the engine, which works at the cases before, gets its next batch. */
+export async function readCases(model: Predictor, cases: readonly Case[]): Promise<readonly (Read | Unanswered)[]> {
+  const { masking } = model;
+  // Its lists of names and terms take long to load.
+  const masks = masking === null ? null : await import('../../data/identifiers/default-masked.ts');
+  const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
+  const all: (Read | Unanswered)[] = [];
+  for (const given of cases) {
+    all.push(readCase(model, given, mask));
+    await turn();
+  }
+  return all;
+}
+
+/** Their windows are made into batches of their own, of which only the last few are not full. */
+const longTogether = 128;
+
+function batchesOf(read: readonly Read[], size: number): readonly (readonly Read[])[] {
+  const lengths = read.map(({ encoded }) => encoded.ids.length);
+  return planEvaluation(lengths, size).map((indices) => indices.map((index) => expectDefined(read[index], 'case')));
+}
+
 /** One for each case, in their order. The same cases together give the same bits. @throws Failure cancelled. */
+export async function answerCases(
+  model: Predictor,
+  all: readonly (Read | Unanswered)[],
+  signal?: AbortSignal,
+): Promise<readonly Prediction[]> {
+  const read = all.filter((one) => one.kind === 'read');
+  const short = read.filter(({ encoded }) => encoded.windows === undefined);
+  const long = read.filter(({ encoded }) => encoded.windows !== undefined);
+  const answers = new Map<ReadCase, Answer | undefined>();
+  const together = writes(model.task) ? answersTogether : usualBatch(model.task);
+  for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTogether)]) {
+    throwIfCancelled(signal);
+    const answered = await kindOf(model.task).predict(model, batch, signal);
+    for (const [row, one] of batch.entries()) answers.set(one, answered[row]);
+  }
+  return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
+}
+
+/** As answerCases. */
 export async function predictTexts(
   model: Predictor,
   cases: readonly Case[],
   signal?: AbortSignal,
 ): Promise<readonly Prediction[]> {
-  const { masking } = model;
-  // Its lists of names and terms take long to load.
-  const masks = masking === null ? null : await import('../../data/identifiers/default-masked.ts');
-  const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
-  const all = cases.map((given) => readCase(model, given, mask));
-  const read = all.filter((one) => one.kind === 'read');
-  const answers = new Map<ReadCase, Answer | undefined>();
-  const lengths = read.map(({ encoded }) => encoded.ids.length);
-  for (const indices of planEvaluation(lengths, writes(model.task) ? answersTogether : usualBatch(model.task))) {
-    throwIfCancelled(signal);
-    const batch = indices.map((index) => expectDefined(read[index], 'case'));
-    const answered = await kindOf(model.task).predict(model, batch, signal);
-    for (const [row, one] of batch.entries()) answers.set(one, answered[row]);
-  }
-  return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
+  return await answerCases(model, await readCases(model, cases), signal);
 }
