@@ -3,9 +3,11 @@
 
 import { availableParallelism } from 'node:os';
 import { usualThreads } from '../protocol/options/run-options.ts';
-import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
+import { createExecutor } from '../engine/choose-engine.ts';
+import type { Executor } from '../engine/executor.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
+import { computingFor } from '../runs/compute/model-computing.ts';
 import { defineModel, initialParameters, openNamedModel } from '../runs/run-model.ts';
 import { ModelSession } from '../training/model-session.ts';
 import { leastRows } from '../training/federated/stepping-plan.ts';
@@ -17,10 +19,11 @@ const usualTokens = 64;
 /** @throws Failure model-missing, engine-failed. */
 export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model' | 'recipe'>, storeRoot: string) {
   const checkpoint = await openNamedModel(storeRoot, model.name);
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), {
-    threads: usualThreads(availableParallelism()),
-  });
+  const threads = usualThreads(availableParallelism());
+  let executor: Executor | undefined;
   try {
+    const computing = await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads });
+    executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
     const { task, labels, maxTokens, seed } = recipe;
     const definition = defineModel(checkpoint, recipe, { task, classes: labels.length });
     const length = Math.min(usualTokens, maxTokens);
@@ -30,14 +33,14 @@ export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model'
     const session = new ModelSession(definition, executor);
     const initial = initialParameters(definition, seed, checkpoint);
     let since = 0;
-    // The first time builds its program.
-    for (const step of [0, 1]) {
+    // The first time builds its program, and kernels are compiled again during the second.
+    for (const step of [0, 1, 2]) {
       since = performance.now();
       await session.step(texts, leastRows, leastRows, initial, { seed, step });
     }
     return (performance.now() - since) / 1000;
   } finally {
-    await executor.dispose();
+    await executor?.dispose();
     checkpoint.close();
   }
 }

@@ -93,8 +93,13 @@ it('refuses what the memory cannot hold, with what would fit', () => {
 it('says the hours of a long training only', async () => {
   const { definition } = tinySession('llama_tied', languageModel);
   const model = { head: languageModel, config: { ...definition.config, ...smolLm2, keyValueHeads: 3, headDim: 64 } };
-  const hours = async (passes: number) =>
-    await sayHours(model, [textOf(100_000, 0)], passes, { storeRoot: '', threads: 1 }, () => Promise.resolve(3e-11));
+  const computer = { storeRoot: '', threads: 1, engine: 'onnx', arithmetic: 'int16' } as const;
+  const hours = async (passes: number, tokens = 50) => {
+    const texts = Array.from({ length: 100_000 / tokens }, () => textOf(tokens, 0));
+    return await sayHours(model, texts, passes, computer, () => Promise.resolve(3e-11));
+  };
+  // Attention grows with the square.
+  expect(await hours(30, 2000)).toMatch(/roughly 5\.2 hours/);
   expect(await hours(1)).toBeNull();
-  expect(await hours(30)).toMatch(/100,000 tokens takes roughly 3\.0 hours/);
+  expect(await hours(30)).toMatch(/100,000 tokens takes roughly 3\.1 hours/);
 });

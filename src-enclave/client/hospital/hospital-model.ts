@@ -217,7 +217,8 @@ async function rowsFor(
   if (isOwnEngine)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
-  const hours = isOwnEngine && recipe.split === undefined ? await sayHours(definition, train, passes, job) : null;
+  const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
+  const hours = isOwnEngine && recipe.split === undefined ? await sayHours(definition, train, passes, computer) : null;
   return {
     train,
     toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),

@@ -4,10 +4,10 @@ import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import type { RunAhead, TimeAhead } from '../../protocol/contracts/enclave-contract.ts';
 import { usualThreads } from '../../protocol/options/run-options.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
-import { measurePace } from '../../runs/compute/measure-pace.ts';
+import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
+import { computingFor } from '../../runs/compute/model-computing.ts';
 import { expectedWork, usualFolds, type RunShape } from '../../runs/plan/expected-work.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
-import { layerWeights } from '../../training/batching/step-memory.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
 /** What else the computer does changes. */
@@ -43,11 +43,13 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
   };
 }
 
-/** @param pace Seconds for one token and one weight. */
+/** @param pace As measurePace gives it. */
 export function timeAhead(run: RunAhead, config: ModelConfig, pace: number): TimeAhead {
   const isShielded = run.choice.kind === 'simulate' && run.choice.method.kind === 'shielded';
-  const secondsPerRow = run.tokens * layerWeights(config) * pace * (isShielded ? shieldedFactor : 1);
-  const work = Object.values(expectedWork(shapeOf(run, config)));
+  const shape = shapeOf(run, config);
+  const sequence = shape.isLong ? longTokens / 2 : Math.min(run.tokens, config.maxPositions);
+  const secondsPerRow = run.tokens * tokenProducts(config, sequence) * pace * (isShielded ? shieldedFactor : 1);
+  const work = Object.values(expectedWork(shape));
   const secondsOf = (end: 'least' | 'most'): number =>
     steadySeconds + secondsPerRow * work.reduce((sum, stage) => sum + stage[end], 0);
   return { leastSeconds: secondsOf('least'), mostSeconds: secondsOf('most') };
@@ -55,16 +57,17 @@ export function timeAhead(run: RunAhead, config: ModelConfig, pace: number): Tim
 
 /** @throws Failure model-missing, model-invalid, engine-failed. */
 export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunAhead) => Promise<TimeAhead> {
-  let measured: { readonly pace: Promise<number>; readonly atMs: number } | null = null;
+  const measured = new Map<string, { readonly pace: Promise<number>; readonly atMs: number }>();
+  const computer = { storeRoot: surroundings.modelsFolder, threads: usualThreads(surroundings.cores) };
   return async (run) => {
     const checkpoint = await openNamedModel(surroundings.modelsFolder, run.choice.model);
-    const { config } = checkpoint;
-    checkpoint.close();
-    if (measured === null || performance.now() - measured.atMs > paceLastsMs)
-      measured = {
-        pace: measurePace({ storeRoot: surroundings.modelsFolder, threads: usualThreads(surroundings.cores) }),
-        atMs: performance.now(),
-      };
-    return timeAhead(run, config, await measured.pace);
+    const asked = { ...computer, engine: 'auto', arithmetic: 'auto' } as const;
+    const computing = await computingFor(checkpoint, asked).finally(() => checkpoint.close());
+    const key = `${computing.engine} ${computing.arithmetic}`;
+    let last = measured.get(key);
+    if (last === undefined || performance.now() - last.atMs > paceLastsMs)
+      last = { pace: measurePace({ ...computer, ...computing }), atMs: performance.now() };
+    measured.set(key, last);
+    return timeAhead(run, checkpoint.config, await last.pace);
   };
 }

@@ -1,7 +1,8 @@
-// How fast this computer is: measured on the built-in model, with tokens that are nobody's text, and carried over to another by the size
-// of its layers, since that one may be too large to open for an estimate.
+// How fast this computer is in the arithmetic of a run: measured on the built-in model, with tokens that are nobody's text, and carried
+// over to another by its products, since that one may be too large to open for an estimate.
 
-import { createExecutor } from '../../engine/choose-engine.ts';
+import { createExecutor, resolveComputing, type ComputingChoice } from '../../engine/choose-engine.ts';
+import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import { ModelDefinition } from '../../model/model-definition.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
@@ -9,18 +10,27 @@ import { adapterOptions } from '../../protocol/options/table.ts';
 import { layerWeights } from '../../training/batching/step-memory.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { initialParameters, openNamedModel } from '../run-model.ts';
-import { computingFor } from './model-computing.ts';
 
-export type Computer = { readonly storeRoot: string; readonly threads: number };
+/** With the arithmetic that was chosen for the run. */
+export type Computer = ComputingChoice & { readonly threads: number };
 
 const probe = { texts: 16, tokens: 64, times: 3 };
 
-/** Seconds for one token and one weight. */
-export async function measurePace({ storeRoot, threads }: Computer): Promise<number> {
+/** An attention product costs so many of a frozen matrix in a step: it is float32, and the way back has five to their one. */
+const attentionCost = 2.5;
+
+/** What a token of a sequence of this length is multiplied with. A decoder's queries see half of the keys. */
+export function tokenProducts(config: ModelConfig, tokens: number): number {
+  const { layers, heads, headDim } = config;
+  return layerWeights(config) + attentionCost * layers * heads * headDim * tokens * (isEncoder(config) ? 2 : 1);
+}
+
+/** Seconds for one of `tokenProducts`. */
+export async function measurePace(computer: Computer): Promise<number> {
+  const { storeRoot, threads } = computer;
   const checkpoint = await openNamedModel(storeRoot, adapterOptions.model.default);
   try {
-    const computing = await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads });
-    const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
+    const executor = createExecutor(await resolveComputing(computer), weightSource(checkpoint.weights), threads);
     try {
       const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
       const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, head);
@@ -30,13 +40,13 @@ export async function measurePace({ storeRoot, threads }: Computer): Promise<num
       const text = { ids, typeIds: ids.map(() => 0), target: classTarget(0) };
       const texts = Array.from({ length: probe.texts }, () => text);
       let since = 0;
-      // The first time builds its program.
-      for (let time = 0; time <= probe.times; time++) {
-        if (time === 1) since = performance.now();
+      // The first time builds its program, and kernels are compiled again during the second.
+      for (let time = -2; time < probe.times; time++) {
+        if (time === 0) since = performance.now();
         await session.predict(texts, probe.texts, parameters);
       }
       const tokens = probe.times * probe.texts * probe.tokens;
-      return (performance.now() - since) / 1000 / tokens / layerWeights(checkpoint.config);
+      return (performance.now() - since) / 1000 / tokens / tokenProducts(checkpoint.config, probe.tokens);
     } finally {
       await executor.dispose();
     }

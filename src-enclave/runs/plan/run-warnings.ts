@@ -78,12 +78,12 @@ export function fewCasesWarnings({
 }
 
 export async function longRunWarnings(
-  { plan, definition, texts }: Pick<PreparedRun, 'plan' | 'definition' | 'texts'>,
+  { plan, definition, texts, computing }: Pick<PreparedRun, 'plan' | 'definition' | 'texts' | 'computing'>,
   options: Computer & { readonly local?: boolean },
 ): Promise<readonly RunWarning[]> {
   const work = Object.values(expectedWork(shapeOfPlan(plan, options.local ?? false)));
   const passes = work.reduce((sum, { most }) => sum + most, 0) / plan.data.train;
-  const message = await sayHours(definition, texts.train, passes, options);
+  const message = await sayHours(definition, texts.train, passes, { ...options, ...computing });
   return message === null ? [] : [{ code: 'long-run', message }];
 }
 

@@ -10,14 +10,8 @@ import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import { bytesPerParameter } from '../../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../../report/format.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
-import {
-  largestBytes,
-  layerWeights,
-  programBytes,
-  stepBytes,
-  tokensWithin,
-} from '../../training/batching/step-memory.ts';
-import { measurePace, type Computer } from '../compute/measure-pace.ts';
+import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../training/batching/step-memory.ts';
+import { measurePace, tokenProducts, type Computer } from '../compute/measure-pace.ts';
 
 /** Of a step in int16. One that needs more is taken in float32. */
 const mostInt16StepBytes = 2 ** 32;
@@ -71,7 +65,9 @@ export async function sayHours(
 ): Promise<string | null> {
   const tokens = texts.reduce((sum, { ids }) => sum + ids.length, 0);
   const logits = head.kind === 'languageModel' ? (config.vocabSize * config.hiddenSize) / 2 : 0;
-  const products = passes * tokens * (layerWeights(config) + logits);
+  const sequences = texts.flatMap(({ ids, windows }) => windows ?? ids.length);
+  const products =
+    passes * sequences.reduce((sum, length) => sum + length * (tokenProducts(config, length) + logits), 0);
   if (products < fewProducts) return null;
   const seconds = products * (await paceOf(computer));
   if (seconds < longSeconds) return null;
