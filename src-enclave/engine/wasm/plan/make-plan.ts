@@ -15,8 +15,10 @@ import type { Plan, PlannedStep, Planning, Step } from './steps.ts';
 import { storedValues } from './stored-values.ts';
 import { denseStrides, elementOf, inputOf, widthOf, windowOf, type Value, type Values } from './values.ts';
 
-const narrowedStrides = (value: Value): readonly number[] =>
-  [...denseStrides(value.shape.slice(0, -1)).map((rows) => rows * rowBytesOf(value)), 0];
+const narrowedStrides = (value: Value): readonly number[] => [
+  ...denseStrides(value.shape.slice(0, -1)).map((rows) => rows * rowBytesOf(value)),
+  0,
+];
 
 function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
   const result = planning.locate(value);
