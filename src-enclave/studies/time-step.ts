@@ -3,6 +3,7 @@
 
 import { availableParallelism } from 'node:os';
 import { usualThreads } from '../protocol/options/run-options.ts';
+import { areIntegersTried } from '../engine/choose-arithmetic.ts';
 import { createExecutor } from '../engine/choose-engine.ts';
 import type { Executor } from '../engine/executor.ts';
 import { weightSource } from '../model/weights/weight-source.ts';
@@ -22,7 +23,10 @@ export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model'
   const threads = usualThreads(availableParallelism());
   let executor: Executor | undefined;
   try {
-    const computing = await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads });
+    // An office that never trained is not kept waiting for the trials: most computers take int16.
+    const computing = (await areIntegersTried(storeRoot))
+      ? await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads })
+      : ({ engine: 'onnx', arithmetic: 'int16' } as const);
     executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
     const { task, labels, maxTokens, seed } = recipe;
     const definition = defineModel(checkpoint, recipe, { task, classes: labels.length });
