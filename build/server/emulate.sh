@@ -21,7 +21,8 @@ mkdir -p "$1/tpm"
 cd "$1"
 [ -e tpm/tpm2-00.permall ] || swtpm_setup --tpm2 --tpmstate tpm --pcr-banks sha256 >/dev/null
 
-trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -f tpm.sock' EXIT
+# The machine before its TPM.
+trap 'for job in $(jobs -p | tac); do kill $job 2>/dev/null && wait $job || true; done; rm -f tpm.sock' EXIT
 start_tpm() {
   rm -f tpm.sock
   swtpm socket --tpm2 --tpmstate dir=tpm --log file=tpm/log "$@" &

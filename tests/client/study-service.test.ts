@@ -42,6 +42,14 @@ it.each(['agreement.json', 'left.json', 'invitation.cloister-study'])(
   },
 );
 
+it('says that the app cannot join a study of attested hospitals, and keeps nothing of it', async () => {
+  const { folder, invite } = await makeStudyOnDisk(temporaryFolder(), { isSimulated: false, attestsHospitals: true });
+  const [service, path] = [serviceOf(temporaryFolder()), join(folder, 'ash.cloister-study')];
+  writeFileSync(path, invite('ash', 'ws://127.0.0.1:1'));
+  await expect(service.open({ path })).rejects.toMatchObject({ code: 'machine-refused' });
+  expect(await service.list()).toEqual({ studies: [], damaged: [] });
+});
+
 it('learns from answers that a person has matched with those of the study, where their spelling does not', async () => {
   const { folder, invite } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
   const dataRoot = temporaryFolder();

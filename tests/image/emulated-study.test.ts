@@ -83,6 +83,7 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
 
 it.skipIf(!hasTools)('a hospital in the image is admitted, and trains', async () => {
   const { folder, text } = await follow('## A hospital in the image', '## The image');
+  expect(text('attested.log')).toContain('The state lives in memory');
   expect(text('ward.log')).toMatch(/verified: tpm2.*took part in 1 of 1 rounds/s);
   expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
 });

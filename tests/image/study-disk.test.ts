@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commandOf, readMachineFile } from '../../src-enclave/image/guest/machine-file.ts';
+import { claimDisk, writeHeader } from '../../src-enclave/image/guest/state-header.ts';
 import { listArchive, unpack } from '../../src-enclave/image/guest/tar.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -35,6 +36,24 @@ describe.runIf(process.platform === 'linux')('the archive', () => {
     const disk = archive();
     writeFileSync(disk, readFileSync(disk).subarray(0, 2048));
     expect(() => listArchive(disk)).toThrow(/cut off/);
+  });
+});
+
+describe('the state disk', () => {
+  it('is taken where it is blank, and keeps its salt', () => {
+    const disk = join(temporaryFolder(), 'disk');
+    writeFileSync(disk, Buffer.alloc(1 << 20));
+    const { salt } = claimDisk(disk);
+    expect(claimDisk(disk)).toEqual({ salt, check: null });
+    writeHeader(disk, salt, Buffer.alloc(32, 1));
+    expect(claimDisk(disk)).toEqual({ salt, check: Buffer.alloc(32, 1) });
+  });
+
+  it('is left alone where it only begins with zeros, as ext4 does', () => {
+    const [disk, content] = [join(temporaryFolder(), 'disk'), Buffer.alloc(4096).fill(1, 1024)];
+    writeFileSync(disk, content);
+    expect(() => claimDisk(disk)).toThrow(/holds something else/);
+    expect(readFileSync(disk)).toEqual(content);
   });
 });
 
