@@ -31,7 +31,8 @@ import { makeInitrd } from './initrd.ts';
 const kernelLine = 'linux-image-6.12-cloud-amd64';
 const otherPackages =
   'systemd-boot-efi libc6 libgcc-s1 libstdc++6 e2fsprogs libext2fs2 libcom-err2 libblkid1 libuuid1'.split(' ');
-const commandLine = 'console=ttyS0 quiet panic=10 lockdown=confidentiality ipv6.disable=1';
+/** no_timer_check: on a busy host the kernel takes its timer for broken. */
+const commandLine = 'console=ttyS0 quiet no_timer_check panic=10 lockdown=confidentiality ipv6.disable=1';
 
 /** apt checks them against Debian's signed lists. */
 function download(folder: string): void {
