@@ -61,12 +61,12 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
   for (const name of hospitals) {
     expect(text(`${name}-refuses.log`)).toMatch(/measurement-not-allowed.*Nothing of this hospital was sent/);
     expect(text(`${name}.log`)).toMatch(/verified: tpm2.*took part in 2 of 2 rounds/s);
-    const quotes = globSync(`${name}/studies/*/evidence/*`, { cwd: folder }).map((path) => {
+    const quotes = globSync(`${name}/studies/*/server-evidence/accepted.json`, { cwd: folder }).map((path) => {
       const { evidence } = JSON.parse(atob(JSON.parse(text(path)).message));
       const { pcrs } = JSON.parse(atob(evidence)).tpm_quote;
       return { 2: pcrs[2], 4: pcrs[4], 9: pcrs[9] };
     });
-    expect(quotes).toContainEqual(image.pcrs);
+    expect(quotes).toEqual([image.pcrs]);
   }
   expect(JSON.parse(text('health.json')).status).toBe('finished');
   const state = readFileSync(join(folder, 'server/state.img'));
