@@ -34,7 +34,17 @@ import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { sayStanding } from '../protocol/words/count-words.ts';
 import { countLines } from '../report/describe-counts.ts';
 
-const placeFlags = ['threads', 'weights', 'engine', 'shielded', 'masks', 'accelerator', 'epsilon', 'delta'] as const;
+const placeFlags = [
+  'threads',
+  'weights',
+  'engine',
+  'arithmetic',
+  'shielded',
+  'masks',
+  'accelerator',
+  'epsilon',
+  'delta',
+] as const;
 const defaultReattestMinutes = 30;
 
 /** `gpu` is the first that computes right here. @throws Failure engine-failed. */
@@ -261,6 +271,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     storeRoot: context.storeRoot,
     threads,
     weights: options.weights,
+    ...(options.arithmetic === 'auto' ? {} : { arithmetic: options.arithmetic }),
     ...(options.engine === 'auto' ? {} : { engine: await engineNamed(options) }),
     data: {
       ...fileChoicesOf(options),

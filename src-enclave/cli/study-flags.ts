@@ -93,7 +93,12 @@ export const joinFlags: readonly FlagGroup[] = [
     serverFlag,
     ['--reattest <minutes>', 'how often the server must prove itself again', '30'],
     threadsFlag,
-    ...flagsOf({ weights: computeOptions.weights, engine: computeOptions.engine, ...shieldingOptions }),
+    ...flagsOf({
+      weights: computeOptions.weights,
+      engine: computeOptions.engine,
+      arithmetic: computeOptions.arithmetic,
+      ...shieldingOptions,
+    }),
   ],
   [
     'Where the terms ask hospitals for evidence:',

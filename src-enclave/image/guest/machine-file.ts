@@ -22,18 +22,7 @@ const common = {
 };
 const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int().min(1024).max(65_535).optional() });
 
-const joinFlags = [
-  'approve',
-  'approveSoftware',
-  'officeKey',
-  'server',
-  'dataset',
-  'study',
-  'map',
-  'epsilon',
-  'delta',
-  'threads',
-] as const;
+const joinFlags = z.enum(['approve', 'approveSoftware', 'officeKey', 'server', 'dataset', 'study', 'map', 'epsilon', 'delta', 'threads', 'arithmetic']);
 const hospitalSchema = z.strictObject({
   ...common,
   join: file,
@@ -41,7 +30,7 @@ const hospitalSchema = z.strictObject({
   /** The hospital's data folder, on ext4. */
   homeDisk: disk,
   passphraseFile: file,
-  flags: z.partialRecord(z.enum(joinFlags), value),
+  flags: z.partialRecord(joinFlags, value),
   withoutWithdrawn: z.boolean().optional(),
 });
 
