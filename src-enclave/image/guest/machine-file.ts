@@ -22,7 +22,19 @@ const common = {
 };
 const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int().min(1024).max(65_535).optional() });
 
-const joinFlags = z.enum(['approve', 'approveSoftware', 'officeKey', 'server', 'dataset', 'study', 'map', 'epsilon', 'delta', 'threads', 'arithmetic']);
+const joinFlags = z.enum([
+  'approve',
+  'approveSoftware',
+  'officeKey',
+  'server',
+  'dataset',
+  'study',
+  'map',
+  'epsilon',
+  'delta',
+  'threads',
+  'arithmetic',
+]);
 const hospitalSchema = z.strictObject({
   ...common,
   join: file,
