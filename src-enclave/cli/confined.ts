@@ -43,12 +43,13 @@ export async function confineCommand(dataRoot: string, places: CommandPlaces): P
   });
   const relays = await Promise.all(remote.map(async (one) => [one, await startAcceleratorRelay(one)] as const));
   const named = textsIn(places.named);
+  const passphrase = textsIn(process.env['CLOISTER_PASSPHRASE_FILE']);
   // An adapter's folder stands in its run, whose options and plan are read too.
   const beside = named.flatMap((path) => ['options.json', 'plan.json'].map((name) => join(path, '..', name)));
   const described = [...named, ...beside, ...named.flatMap((path) => [path, join(path, 'adapter')].flatMap(entriesOf))];
   expectConfined(
     await confine({
-      reads: [...named, ...beside, ...pathsNamedIn(described), ...(places.reads ?? [])],
+      reads: [...named, ...passphrase, ...beside, ...pathsNamedIn(described), ...(places.reads ?? [])],
       own: [temporary, ...own],
       addsTo: places.addsTo ?? [],
       tidies: [outer, ...made.map(dirname)],
