@@ -26,6 +26,12 @@ export const studyFormSchema = z.strictObject({
   maxTokens: z.int().min(8).nullable(),
   /** As they were typed, with commas or in lines. */
   hospitals: z.string().max(100_000),
+  /** The same of those that train nothing. */
+  validators: z.string().max(100_000),
+  feasibility: z.boolean(),
+  /** What the office gets of the test rows. */
+  results: z.enum(['none', 'pooled', 'by-hospital']),
+  compareAlone: z.boolean(),
   together: z.enum(['steps', 'rounds']),
   hasMasks: z.boolean(),
   epsilon: hidingEpsilonSchema.nullable(),
@@ -48,6 +54,8 @@ const problemCodes = [
   'nameTwice',
   'fewHospitals',
   'fewForMasks',
+  'needsResults',
+  'aloneHasNoNoise',
   'noiseNeedsMasks',
   'badAddress',
   'plainAddress',
@@ -91,6 +99,7 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   const names = labels.map(({ name }) => name);
   const spelling = new LabelSpelling();
   const hospitals = namesInStudy(form.hospitals);
+  const validators = namesInStudy(form.validators);
   const server = form.server.trim();
   const all: readonly Found[] = [
     ['title', 'missing', form.title.trim() === ''],
@@ -106,6 +115,14 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ['hospitals', 'nameTwice', hospitals.find((name, at) => hospitals.indexOf(name) < at)],
     ['hospitals', 'fewHospitals', hospitals.length < 2],
     ['hospitals', 'fewForMasks', hasMasks && hospitals.length < fewestInSum],
+    ['validators', 'badName', typedNames(form.validators)[validators.indexOf('')]],
+    [
+      'validators',
+      'nameTwice',
+      validators.find((name, at) => hospitals.includes(name) || validators.indexOf(name) < at),
+    ],
+    ['results', 'needsResults', form.results === 'none' && (validators.length > 0 || form.compareAlone)],
+    ['results', 'aloneHasNoNoise', form.compareAlone && form.epsilon !== null],
     ['epsilon', 'noiseNeedsMasks', form.epsilon !== null && form.together === 'steps' && !hasMasks],
     ['server', 'badAddress', !isServerAddress(server) || !URL.canParse(server)],
     ['server', 'plainAddress', serving === 'here' && server.startsWith('wss:')],
@@ -119,7 +136,8 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
 
 /** Without labels and their meanings, which may have the commas and semicolons that flags are divided by. */
 export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | true>> {
-  const { task, model, licence, adapter, maxTokens, together, epsilon } = form;
+  const { task, model, licence, adapter, maxTokens, together, epsilon, results } = form;
+  const validators = namesInStudy(form.validators).join(',');
   return {
     title: form.title.trim(),
     office: form.office.trim(),
@@ -131,6 +149,10 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     together,
     ...(licence !== null && { licence: licence.trim() }),
     ...(maxTokens !== null && { maxTokens: String(maxTokens) }),
+    ...(validators !== '' && { validators }),
+    ...(form.feasibility && { feasibility: true }),
+    ...(results !== 'none' && { results }),
+    ...(form.compareAlone && { compareAlone: true }),
     ...(form.hasMasks && { secureAggregation: true }),
     ...(epsilon !== null && { epsilon: String(epsilon) }),
     ...(form.serving !== 'attested' && { simulated: true }),

@@ -12,6 +12,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { FilePick } from '../../components/file-pick.tsx';
 import { IconButton } from '../../components/icon-button.tsx';
@@ -32,7 +33,7 @@ type FieldsProps = {
   readonly errorOf: (field: FormProblem['field']) => string | undefined;
 };
 
-type TextName = 'title' | 'office' | 'purpose' | 'licence' | 'hospitals' | 'server';
+type TextName = 'title' | 'office' | 'purpose' | 'licence' | 'hospitals' | 'validators' | 'server';
 
 function useField({ form, onChange, errorOf }: FieldsProps): (name: TextName, maxLength?: number) => TextFieldProps {
   const { t } = useTexts();
@@ -167,6 +168,7 @@ function Labels({ form: { labels }, onChange, errorOf }: FieldsProps): ReactElem
 }
 
 export function HospitalsCard(props: FieldsProps): ReactElement {
+  const { form, onChange, errorOf } = props;
   const { t, format } = useTexts();
   const field = useField(props);
   const helpOf = (typed: string): string => {
@@ -176,7 +178,26 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
   return (
     <Card title={t('common.hospitals')}>
       <div className="stack loose">
-        <TextArea {...field('hospitals', 100_000)} rows={3} help={helpOf(props.form.hospitals)} />
+        <div className="study-fields">
+          <TextArea {...field('hospitals', 100_000)} rows={3} help={helpOf(form.hospitals)} />
+          <TextArea {...field('validators', 100_000)} rows={3} help={helpOf(form.validators)} />
+        </div>
+        <Checkbox isSelected={form.feasibility} onChange={(feasibility) => onChange({ feasibility })}>
+          {t('newStudy.fields.feasibility')}
+        </Checkbox>
+        <Select
+          label={t('newStudy.fields.results')}
+          value={form.results}
+          onChange={(results) => onChange({ results })}
+          error={errorOf('results')}
+          options={(['pooled', 'by-hospital', 'none'] as const).map((id) => ({
+            id,
+            label: t(`newStudy.results.${id}`),
+          }))}
+        />
+        <Checkbox isSelected={form.compareAlone} onChange={(compareAlone) => onChange({ compareAlone })}>
+          {t('newStudy.fields.compareAlone')}
+        </Checkbox>
       </div>
     </Card>
   );

@@ -18,6 +18,10 @@ export const newStudy: Texts<typeof english> = {
     adapter: 'Was trainiert wird',
     maxTokens: 'Texte kürzen auf (Token)',
     hospitals: 'Trainierende Krankenhäuser',
+    validators: 'Nur validierende Krankenhäuser',
+    feasibility: 'Zuerst Zeilen und Fälle zählen; ich entscheide dann, ob trainiert wird',
+    results: 'Testergebnisse für die Studienleitung',
+    compareAlone: 'Mit dem vergleichen, was jedes Krankenhaus allein erreicht',
     together: 'Wie die Krankenhäuser trainieren',
     hasMasks: 'Was der Server sieht',
     epsilon: 'Rauschen',
@@ -39,6 +43,11 @@ export const newStudy: Texts<typeof english> = {
   maxTokensHelp: 'Leer: Texte werden ganz gelesen.',
   namesHelp: 'Eines je Zeile.',
   names: 'In der Studie: {{names}}',
+  results: {
+    pooled: 'Aller Krankenhäuser zusammen',
+    'by-hospital': 'Auch einzeln, wo ein Krankenhaus es erlaubt',
+    none: 'Keine',
+  },
   protection: 'Schutz',
   masks: 'Nur die Summe',
   masksHelp: 'Masken verbergen den Beitrag jedes Krankenhauses. Braucht mindestens drei.',
@@ -71,6 +80,10 @@ export const newStudy: Texts<typeof english> = {
     fewHospitals: 'Nennen Sie mindestens zwei Krankenhäuser, eines je Zeile.',
     fewForMasks:
       'Masken brauchen drei Krankenhäuser. Fügen Sie eines hinzu, oder lassen Sie den Server jeden Beitrag sehen.',
+    needsResults:
+      'Validierung und Vergleich brauchen Testergebnisse. Wählen Sie welche, oder verzichten Sie auf beides.',
+    aloneHasNoNoise:
+      'Ein allein trainiertes Modell hat kein Rauschen. Verzichten Sie auf den Vergleich oder auf das Rauschen.',
     noiseNeedsMasks:
       'Beim schrittweisen Training geht Rauschen nur mit Masken. Wählen Sie „Nur die Summe“, oder trainieren Sie in Runden.',
     badAddress: 'Schreiben Sie sie als ws://NAME:PORT, mit TLS als wss://NAME:PORT.',
