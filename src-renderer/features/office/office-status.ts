@@ -10,6 +10,7 @@ export type OfficeSentence =
         | 'offline'
         | 'proxyLogin'
         | 'seenBefore'
+        | 'sendFirst'
         | 'stopped'
         | 'notBegun'
         | 'diskFull'
@@ -41,7 +42,7 @@ export function officeStatus({ state, sinceMs, view, failure }: OfficeRecord): O
       first: { key: failure?.code === 'proxy-login' ? 'proxyLogin' : 'offline' },
       second: [
         { key: 'since', atMs: sinceMs },
-        ...(view === null ? [] : [{ key: 'seenBefore' } as const]),
+        { key: view === null ? 'sendFirst' : 'seenBefore' },
         { key: 'retries' },
       ],
     };

@@ -29,6 +29,7 @@ export const office: Texts<typeof english> = {
     connecting: 'Der Server wird gefragt, wie die Studie steht.',
     offline: 'Der Server antwortet nicht.',
     proxyLogin: 'Der Proxy verlangt Benutzername und Passwort: unter Einstellungen › Proxy eintragen.',
+    sendFirst: 'Hat der Betreiber die unten genannte Datei erhalten und ihn gestartet?',
     seenBefore: 'Angezeigt wird der letzte bekannte Stand.',
     stopped:
       'Sie haben das Tor geschlossen: Nichts wird gefragt und kein Ergebnis geholt. Die Studie selbst geht weiter.',

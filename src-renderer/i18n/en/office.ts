@@ -28,6 +28,7 @@ export const office = defineTexts({
     connecting: 'Asking the server how the study stands.',
     offline: 'The server does not answer.',
     proxyLogin: 'The proxy wants a name and a password: enter them under Settings › Proxy.',
+    sendFirst: 'Has its operator got the file below, and started it?',
     seenBefore: 'What you see is from before.',
     stopped: 'You closed the gate: nothing is asked and no result is fetched. The study itself goes on.',
     notBegun: 'Nobody has joined yet.',
