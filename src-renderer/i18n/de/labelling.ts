@@ -43,7 +43,7 @@ export const labelling: Texts<typeof english> = {
     unkept: 'Neuere Labels stehen noch in keiner Version.',
     model: 'Labels von einem Modell',
     by: '{{name}} ({{rows}})',
-    value: 'Von {{by}}. {{proposed}} von einem Modell vorgeschlagen, {{without}} Zeilen ohne Label.',
+    value: 'Von {{by}}. Ein Modell hat {{proposed}} der Texte ausgewählt; {{without}} haben kein Label.',
   },
   trial: {
     title: 'Probelauf mit Ihren Labels.',

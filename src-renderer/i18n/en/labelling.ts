@@ -44,7 +44,7 @@ export const labelling = defineTexts({
     unkept: 'Newer labels are not in a version yet.',
     model: 'Model-labelled',
     by: '{{name}} ({{rows}})',
-    value: 'By {{by}}. {{proposed}} proposed by a model, {{without}} rows without a label.',
+    value: 'By {{by}}. A model picked {{proposed}} of the texts; {{without}} have no label.',
   },
   trial: {
     title: 'Trial on your labels.',
