@@ -22,7 +22,9 @@ it('gives the office the figures of all test rows in one place', async () => {
   const folder = temporaryFolder();
   const store = join(folder, 'store');
   const here = async (line: string) => lastOf((await cliHere(line.split(' '), folder, store)).lines.join('\n'));
-  const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: store } };
+  const stop = new AbortController();
+  onTestFinished(() => stop.abort());
+  const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: store }, signal: stop.signal };
   const run = async (line: string) =>
     lastOf(
       (await promisify(execFile)(process.execPath, [builtProgram('cloister'), ...line.split(' '), '--json'], place))
