@@ -295,6 +295,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const heard: HospitalEvent[] = [];
   const startedMs = context.nowMs();
   const describe = (event: HospitalEvent): string | null => {
+    if (event.kind === 'evaluation' && validates) return `On all rows here: ${describeMetrics(event.metrics)}`;
     if (event.kind === 'finished' && validates) return `Validated. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || terms.steps === undefined)
       return describeHospitalEvent(event, split !== undefined);
