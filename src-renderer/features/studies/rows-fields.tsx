@@ -72,11 +72,8 @@ export function useRows(study: StudyView): Rows {
       isOfStudy: entry.permissions.some((one) => one.study === record?.id),
     }));
   const fitting = offered.filter(({ fit }) => fit.kind === 'fits');
-  // Records of patients are offered to a server that proves nothing only where they were signed for its study.
-  const likely =
-    fitting.some(({ isOfStudy }) => isOfStudy) || terms.isSimulated
-      ? fitting.filter(({ isOfStudy }) => isOfStudy)
-      : fitting;
+  const signedFor = fitting.filter(({ isOfStudy }) => isOfStudy);
+  const likely = signedFor.length > 0 ? signedFor : fitting;
   const source =
     picked ?? (likely.length === 1 ? likely[0]?.id : undefined) ?? (terms.isSimulated && fitsSample ? 'sample' : null);
   const chosen = fitting.find(({ id }) => id === source);
