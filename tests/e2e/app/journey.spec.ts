@@ -1,0 +1,268 @@
+// A study from the first idea to the paper, by the words on the screens alone: four hospitals, each with an app and data of its own.
+// Clicks and typed fields are counted, so that a way does not grow longer unseen.
+
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { parse } from 'csv-parse/sync';
+import { freePort } from '../../support/free-port.ts';
+import { inFloat32 } from '../../support/in-float32.ts';
+import {
+  importFile,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+} from '../../support/steward.ts';
+import { hasDelirium, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';
+import { expect as expectSoon, isElectron, test, withApp, type RunningApp } from './app-fixture.ts';
+import { importToLabel, labelByKeys, tryLabels } from './labelling.ts';
+import { choose } from './permission-form.ts';
+
+const expect = expectSoon.configure({ timeout: 60_000 });
+const title = 'Delirium in discharge letters';
+
+let folder = '';
+test.beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'cloister-journey-'));
+  writeUnlabelledLetters(join(folder, 'letters.csv'), 300);
+});
+test.afterAll(async () => await rm(folder, { recursive: true, force: true }));
+
+type Effort = { readonly clicks: number; readonly fields: number };
+
+/** What the page itself sees of a person's work: presses of the mouse, and fields that were typed in. */
+async function effortOf(name: string, page: Page, work: () => Promise<unknown>): Promise<Effort> {
+  const seen = await page.evaluateHandle(() => {
+    const counted = { clicks: 0, fields: new Set<EventTarget | null>() };
+    document.addEventListener('pointerdown', () => counted.clicks++, true);
+    const typed = 'textarea, input:not([type="checkbox"], [type="radio"], [type="file"])';
+    document.addEventListener(
+      'input',
+      ({ target }) => void (target instanceof Element && target.matches(typed) && counted.fields.add(target)),
+      true,
+    );
+    return counted;
+  });
+  page.setDefaultTimeout(60_000);
+  const since = Date.now();
+  await test.step(name, work).catch(async (error: unknown) => {
+    process.stdout.write(`${await page.locator('body').ariaSnapshot()}\n`);
+    throw error;
+  });
+  const effort = await seen.evaluate(({ clicks, fields }) => ({ clicks, fields: fields.size }));
+  process.stdout.write(
+    `${name}: ${effort.clicks} clicks, ${effort.fields} fields, ${Math.round((Date.now() - since) / 1000)} s\n`,
+  );
+  return effort;
+}
+
+const press = async (page: Page, name: string): Promise<void> =>
+  await page.getByRole('button', { name, exact: true }).click();
+const type = async (page: Page, label: string, text: string): Promise<void> =>
+  await page.getByLabel(label, { exact: true }).fill(text);
+const see = async (page: Page, words: string | RegExp, timeout = 60_000): Promise<void> =>
+  await expect(page.getByText(words).first()).toBeVisible({ timeout });
+/** By the sidebar; where nothing has run yet, Home has a link instead. */
+const toStudies = async (page: Page): Promise<void> =>
+  await page
+    .getByRole('link', { name: /^(?:Studies|Join a study)/ })
+    .first()
+    .click();
+
+/** @returns The path of what was saved: the only thing there whose name is so. */
+async function saved(app: RunningApp, button: string, name: RegExp): Promise<string> {
+  const target = app.electron === null ? join(app.home, 'exports') : folder;
+  const save = async (): Promise<void> => await press(app.page, button);
+  await (app.electron === null ? save() : app.pick(target, save));
+  const found = async () => (await readdir(target).catch(() => [])).find((one) => name.test(one));
+  await expect.poll(found).toBeDefined();
+  return join(target, (await found()) ?? '');
+}
+
+/** It ends without asking, also when a step has failed while its study runs. */
+async function withQuittingApp(
+  work: (app: RunningApp) => Promise<void>,
+  prepare: (home: string) => Promise<void>,
+): Promise<void> {
+  await withApp(
+    async (app) => {
+      await work(app).finally(async () => await app.api.settings.change({ onCloseDuringRun: 'pause' }));
+    },
+    { prepare },
+  );
+}
+
+/** A hospital whose steward has signed 60 labelled letters, for a study of this title. */
+async function withHospital(place: number, signedFor: string, work: (app: RunningApp) => Promise<void>): Promise<void> {
+  const prepare = async (home: string): Promise<void> => {
+    await inFloat32(home);
+    const [, ...letters] = (await readFile(join(folder, 'letters.csv'), 'utf8')).split('\n');
+    const rows = letters.slice(60 * place, 60 * place + 60).map((row) => `${row},${hasDelirium(row) ? 'yes' : 'no'}`);
+    const file = join(folder, `labelled-${place}.csv`);
+    await writeFile(file, ['patient_id,letter,delirium', ...rows].join('\n'));
+    const data = await openStewardData(home);
+    for (const record of [{ ...pilotStudy, title: signedFor }, pilotApproval]) data.records.add(record, Date.now());
+    const answers = questionAnswers({
+      task: {
+        task: 'classification',
+        dataset: 'letters',
+        title: 'Letters',
+        noun: 'letter',
+        description: '',
+        licence: '',
+      },
+      fields: { columns: { patient_id: 'person', letter: 'text', delirium: 'answer' } },
+    });
+    await importFile(data, file, answers);
+    data.close();
+  };
+  await withQuittingApp(work, prepare);
+}
+
+/** From Home. @param more What this hospital has to do besides. */
+async function joinStudy(name: string, app: RunningApp, file: string, more: () => Promise<void>): Promise<Effort> {
+  const { page } = app;
+  return await effortOf(name, page, async () => {
+    await toStudies(page);
+    await app.pick(file, async () => await press(page, 'Open invitation…'));
+    await see(page, 'Confused or disoriented during the stay');
+    await more();
+    await expect(page.getByLabel('Your name, to sign')).toHaveValue('A. Steward');
+    await page.getByText('I have confirmed the office’s key').click();
+    await page.getByText('I may give this permission').click();
+    await press(page, 'Agree and take part');
+    await see(page, /^Agreed\./);
+  });
+}
+
+const unlock = (page: Page) => async (): Promise<void> => {
+  await type(page, 'Passphrase', passphrase);
+  await press(page, 'Unlock');
+};
+
+async function makeStudy(app: RunningApp): Promise<void> {
+  const { page } = app;
+  await press(page, 'Make a study…');
+  await expect(page.getByLabel('Answer 2', { exact: true })).toHaveValue('yes');
+  await type(page, 'Title', title);
+  await type(page, 'Who runs the study', 'Northfield University');
+  await type(page, 'Purpose', 'To find patients who had a delirium.');
+  await type(page, 'What answer 2 means', 'Confused or disoriented during the stay');
+  await choose(page, /What is trained/, /head/i);
+  await type(page, 'Hospitals that train', 'Northfield\nSt. Anna');
+  await type(page, 'Hospitals that only validate', 'Lakeside');
+  await type(page, 'Address', `ws://127.0.0.1:${await freePort()}`);
+  await press(page, 'Show the terms');
+  await see(page, 'Masks need three hospitals. Add one');
+  await type(page, 'Hospitals that train', 'Northfield\nSt. Anna\nRiverside');
+  await press(page, 'Show the terms');
+  await see(page, 'the server can read only the sum of all hospitals');
+  await press(page, 'Make the study');
+  await see(page, 'It runs on this computer');
+}
+
+/** Its letters were imported without an approval. */
+async function takePartToo(page: Page): Promise<void> {
+  const row = page.getByRole('row', { name: /^northfield\.cloister-study/ });
+  await row.getByRole('button', { name: 'That is us: take part' }).click();
+  await type(page, 'Committee', 'Northfield Research Ethics Committee');
+  await type(page, 'Reference', 'NREC 26/0417');
+  await type(page, 'Expires', '2099-09-30');
+  await type(page, 'Name of this hospital', 'Northfield General');
+  await choose(page, /Legal basis/, /public interest/);
+  await type(page, 'Your name, to sign', 'M. Okafor');
+  await page.getByText('I may give this permission').click();
+  await press(page, 'Agree and take part');
+  await see(page, /aiting for riverside and st-anna/);
+}
+
+async function openStudy(page: Page, list: string): Promise<void> {
+  await toStudies(page);
+  await page.getByRole('region', { name: list }).getByText(title).first().click();
+}
+
+test(
+  '300 letters without labels become a model of three hospitals, which a fourth validates',
+  { tag: '@browser' },
+  async () => {
+    test.skip(
+      isElectron && process.env['CLOISTER_E2E_JOURNEY'] !== '1',
+      'CI has time for one shell; CLOISTER_E2E_JOURNEY=1 runs it here',
+    );
+    test.setTimeout(900_000);
+    await withQuittingApp(async (office) => {
+      const { page } = office;
+      await effortOf('import, 120 labels, trial', page, async () => {
+        await importToLabel(office, join(folder, 'letters.csv'));
+        await labelByKeys(office, 120);
+        await tryLabels(office);
+      });
+      let sent = '';
+      const making = await effortOf('make the study, save its files', page, async () => {
+        await makeStudy(office);
+        sent = await saved(office, 'Save all…', /-send$/);
+      });
+      expect.soft(making).toEqual({ clicks: 7, fields: 7 });
+      const invitation = (hospital: string): string => join(sent, `${hospital}.cloister-study`);
+      await effortOf('the office takes part too', page, async () => await takePartToo(page));
+
+      await withHospital(1, title, async (anna) => {
+        const joining = await joinStudy(
+          'join, with stored data locked',
+          anna,
+          invitation('st-anna'),
+          unlock(anna.page),
+        );
+        expect.soft(joining).toEqual({ clicks: 6, fields: 1 });
+        expect((await anna.api.records.list()).filter(({ kind }) => kind === 'study')).toHaveLength(1);
+        await see(anna.page, /aiting for riverside/);
+        await withHospital(2, 'A pilot of our own', async (riverside) => {
+          await riverside.api.vault.unlock({ passphrase });
+          const chooseApproval = async (): Promise<void> => {
+            await riverside.page.getByText(/^NREC 26\/0417/).click();
+          };
+          const other = await joinStudy(
+            'join, signed for another title',
+            riverside,
+            invitation('riverside'),
+            chooseApproval,
+          );
+          expect.soft(other).toEqual({ clicks: 6, fields: 0 });
+
+          await effortOf('feasibility, training', page, async () => {
+            await openStudy(page, 'Studies that you run');
+            await see(page, 'Is it feasible?');
+            await press(page, 'Begin training');
+            await see(page, 'How good is it?', 420_000);
+          });
+          for (const hospital of [anna, riverside]) await see(hospital.page, 'How good is it?');
+        });
+      });
+      await withHospital(3, title, async (lakeside) => {
+        await lakeside.api.vault.unlock({ passphrase });
+        const validating = await joinStudy('validate', lakeside, invitation('lakeside'), async () => {});
+        expect.soft(validating).toEqual({ clicks: 5, fields: 0 });
+        await see(page, /on \d+ rows of lakeside/);
+      });
+
+      await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
+      await effortOf('report, predict', page, async () => {
+        const report = await saved(office, 'Save report…', /\.html$/);
+        await see(page, /^Saved .*\.html/);
+        expect.soft(await readFile(report, 'utf8')).toMatch(/of 3 hospitals[^]*on \d+ rows of lakeside[^]*TRIPOD/);
+        await openStudy(page, 'Studies of this hospital');
+        await press(page, 'Try it');
+        await office.pick(join(folder, 'letters.csv'), async () => await press(page, 'Choose a file…'));
+        const answers = await saved(office, 'Answer letters.csv', /^answers-letters\.csv$/);
+        await see(page, '300 of 300 rows answered.');
+        const lines = parse<string[]>(await readFile(answers), { bom: true, from: 2 });
+        // Every third letter tells of a delirium.
+        const right = lines.filter((line, row) => line.includes(row % 3 === 0 ? 'yes' : 'no'));
+        expect(right.length).toBeGreaterThan(270);
+      });
+    }, inFloat32);
+  },
+);
