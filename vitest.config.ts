@@ -28,13 +28,16 @@ const patient = {
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
   'tests/confinement/*.test.ts',
-  'tests/cli/{end-to-end-*,whole-*,data-commands,predict,samples}.test.ts',
-  'tests/client/{enclave-process,enclave-runs}.test.ts',
+  'tests/cli/{end-to-end-*,whole-*,chat,data-commands,predict,retrain,samples,spans}.test.ts',
+  'tests/client/{enclave-process,enclave-runs,labelling}.test.ts',
+  'tests/engine/shielded/exchanger.test.ts',
+  'tests/flower/flower-node.test.ts',
+  'tests/server/image.test.ts',
   'tests/main/browser-shell/program.test.ts',
   'tests/main/services/{office-runs,runs,shielded,study-accelerator}.test.ts',
   'tests/released/{interrupted-study,stored-data}.test.ts',
   'tests/runs/{masked-run,round-budget}.test.ts',
-  'tests/simulation/{begin-again,early-stopping,membership,personal-privacy}.test.ts',
+  'tests/simulation/{begin-again,dp-recipe,early-stopping,membership,personal-privacy}.test.ts',
 ];
 
 /** What starts processes takes longest: begun last, it would keep the other cores waiting. */

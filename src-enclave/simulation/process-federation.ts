@@ -361,6 +361,8 @@ export class ProcessFederation {
       case 'left':
       case 'finished':
       case 'waiting':
+      case 'count':
+      case 'counts-sent':
       case 'alone-step':
       case 'compared':
     }

@@ -108,7 +108,7 @@ describe.each([false, true])('where the folder has other things too: %s', (isSha
 });
 
 it.each([
-  [Number.NaN, 'f32', /no numbers/],
+  [Number.NaN, 'f32', /not numbers/],
   [70_000, 'f16', /Export it in f32/],
 ] as const)('%d is not written as %s', (value, precision, message) => {
   const tensors = placeTensors([{ name: 'w', shape: [2], precision, read: () => Float32Array.of(1, value) }], 1);

@@ -40,7 +40,7 @@ describe('the proxy', () => {
 
   it('of SOCKS, or no address at all, has failed, and says what to set', async () => {
     for (const [value, words] of [
-      ['socks5://proxy.ash.example:1080', 'no HTTP proxy'],
+      ['socks5://proxy.ash.example:1080', 'not an HTTP proxy'],
       ['http://', 'not an address'],
       ['http://anna:100%@proxy.ash.example:3128', 'not an address'],
     ] as const) {
