@@ -18,12 +18,14 @@ const ruleFile =
     ? join(process.env['ProgramData'] ?? String.raw`C:\ProgramData`, 'Cloister', 'confinement')
     : '/etc/cloister/confinement';
 
-/** `required`, `off`, or anything else for "where the system can". The administrator's file comes before the environment. */
+/**
+ * `required`, `off`, or anything else for "where the system can". The administrator's file comes before the environment; mistyped
+ * or unreadable, it requires.
+ */
 function confinementRule(): string {
   try {
-    return readFileSync(ruleFile, 'utf8').trim().toLowerCase();
+    return readFileSync(ruleFile, 'utf8').trim().toLowerCase() === 'off' ? 'off' : 'required';
   } catch (error) {
-    // One that is there and cannot be read was meant to say something.
     if (!hasCode(error, 'ENOENT', 'ENOTDIR')) return 'required';
     return process.env['CLOISTER_CONFINEMENT'] ?? '';
   }

@@ -33,7 +33,7 @@ it('shows how the study stands, steers it, invites, and keeps its result when th
   await expect.poll(async () => (await shown())?.state).toBe('connected');
   const { id = '', ...record } = (await shown()) ?? {};
   expect(record).toMatchObject({ study: { title: 'Small' }, view: { state: 'waiting' }, folderName: 'study' });
-  expect(JSON.stringify(record)).not.toContain(study.folder);
+  expect(JSON.stringify(record)).not.toContain(study.study);
 
   await expect(office.order({ id, wish: { kind: 'end' } })).rejects.toMatchObject({ code: 'option-invalid' });
   await expect(office.invite({ id, hospital: 'elm' })).rejects.toMatchObject({ code: 'option-invalid' });
