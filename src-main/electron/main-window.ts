@@ -59,6 +59,8 @@ function frameOf(platform: string): Electron.BrowserWindowConstructorOptions {
   }
 }
 
+const unpaintedMs = 1000;
+
 export function hasNativeFrame(platform: string): boolean {
   return platform === 'darwin' || platform === 'win32';
 }
@@ -108,7 +110,11 @@ export function openMainWindow(options: MainWindowOptions): MainWindow {
   });
 
   const health = watchHealth(window);
-  const isDrawn = new Promise<void>((resolve) => window.once('ready-to-show', () => resolve()));
+  const isDrawn = new Promise<void>((resolve) => {
+    window.once('ready-to-show', () => resolve());
+    // A hidden window is not always painted, and would then never be shown.
+    window.webContents.once('did-finish-load', () => setTimeout(resolve, unpaintedMs));
+  });
   void guarded.then(() => window.loadURL(startUrl));
   return { window, isDrawn, rememberPlace: remember, canAsk: health, bringToFront: () => bringToFront(window) };
 }
