@@ -89,7 +89,11 @@ async function withQuittingApp(
 ): Promise<void> {
   await withApp(
     async (app) => {
-      await work(app).finally(async () => await app.api.settings.change({ onCloseDuringRun: 'pause' }));
+      try {
+        await work(app);
+      } finally {
+        await app.api.settings.change({ onCloseDuringRun: 'pause' });
+      }
     },
     { prepare },
   );
@@ -258,7 +262,7 @@ test(
         await office.pick(join(folder, 'letters.csv'), async () => await press(page, 'Choose a file…'));
         const answers = await saved(office, 'Answer letters.csv', /^answers-letters\.csv$/);
         await see(page, '300 of 300 rows answered.');
-        const lines = parse<string[]>(await readFile(answers), { bom: true, from: 2 });
+        const lines = parse(await readFile(answers), { bom: true, from: 2 });
         // Every third letter tells of a delirium.
         const right = lines.filter((line, row) => line.includes(row % 3 === 0 ? 'yes' : 'no'));
         expect(right.length).toBeGreaterThan(270);
