@@ -1,7 +1,7 @@
 // What is computed lane by lane. WebAssembly has no instructions for curves: those here are right to a few 10⁻⁷.
 
 import type { BinaryKind, UnaryKind } from '../../../tensor/operation.ts';
-import { int, upTo, type KernelWriter, type Vector } from './writer.ts';
+import { int, type KernelWriter, type Vector } from './writer.ts';
 
 /** Comparisons give 1 or 0. */
 export type Formula = BinaryKind | UnaryKind | 'equals' | 'atLeast';
@@ -54,14 +54,23 @@ function erf(writer: KernelWriter, given: Vector): Vector {
   return writer.apply('f32x4.div', odd, polynomial(writer, square, below));
 }
 
-/** By JavaScript: a model takes one or two logarithms for each label. */
-function log(writer: KernelWriter, x: Vector): Vector {
-  return writer.vector((half) =>
-    upTo(4).reduce(
-      (made, lane) => `(f32x4.replace_lane ${lane} ${made} (call $log (f32x4.extract_lane ${lane} ${x[half]})))`,
-      '(v128.const i32x4 0 0 0 0)',
-    ),
-  );
+/** n · ln 2 + ln m, with m from √½ to √2 and ln m = 2 artanh((m − 1) / (m + 1)). */
+function log(writer: KernelWriter, given: Vector): Vector {
+  const choose = (is: Vector, yes: Vector, no: Vector): Vector => writer.apply('v128.bitselect', yes, no, is);
+  const isSmall = writer.apply('f32x4.lt', given, writer.number(2 ** -126));
+  const x = choose(isSmall, writer.apply('f32x4.mul', given, writer.number(2 ** 23)), given);
+  const power = writer.apply('i32x4.shr_s', writer.apply('i32x4.sub', x, writer.number(Math.SQRT1_2)), int(23));
+  const m = writer.apply('i32x4.sub', x, writer.apply('i32x4.shl', power, int(23)));
+  const n = writer.apply('i32x4.sub', power, writer.apply('v128.and', isSmall, writer.bits(23)));
+  const one = writer.number(1);
+  const t = writer.apply('f32x4.div', writer.apply('f32x4.sub', m, one), writer.apply('f32x4.add', m, one));
+  const series = polynomial(writer, writer.apply('f32x4.mul', t, t), [2 / 9, 2 / 7, 2 / 5, 2 / 3, 2]);
+  const ofPower = writer.apply('f32x4.mul', writer.apply('f32x4.convert_i32x4_s', n), writer.number(Math.LN2));
+  // It has the logarithms of 0, of infinity, of what is negative and of NaN, and is finite for all else.
+  const root = writer.apply('f32x4.sqrt', writer.apply('f32x4.add', given, writer.number(0)));
+  const edge = writer.apply('f32x4.sub', root, reciprocal(writer, root));
+  const isFinite = writer.apply('f32x4.lt', writer.apply('f32x4.abs', edge), writer.number(Infinity));
+  return choose(isFinite, multiplyAdd(writer, t, series, ofPower), edge);
 }
 
 export function applyFormula(writer: KernelWriter, formula: Formula, x: Vector, y: Vector = x): Vector {

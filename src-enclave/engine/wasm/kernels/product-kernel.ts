@@ -4,7 +4,7 @@
 import { expectDefined } from '../../../base/expect.ts';
 import { lanes, lineBytes, vectorBytes } from '../sizes.ts';
 import { multiplyAdd } from './formulas.ts';
-import { get, int, KernelWriter, plus, times, upTo, type Vector } from './writer.ts';
+import { get, int, KernelWriter, plus, times, upTo, zeros, type Vector } from './writer.ts';
 
 /** What is summed, and what the sums are multiplied with. */
 export type Sums =
@@ -53,7 +53,7 @@ function sumsOf(
   panel: string,
 ): readonly (readonly Vector[])[] {
   const vectors = upTo(Math.ceil(product.columns / lanes));
-  const sums = upTo(rows).map(() => vectors.map(() => writer.vector(() => '(v128.const i32x4 0 0 0 0)')));
+  const sums = upTo(rows).map(() => vectors.map(() => writer.vector(() => zeros)));
   const [left, right] = [writer.local('i32', get('left')), writer.local('i32', panel)];
   const isFloat = product.sums.of === 'float32';
   const addWord = (index: number): void => {

@@ -12,11 +12,13 @@ export const plus = (a: string, b: string): string => `(i32.add ${a} ${b})`;
 export const times = (a: string, b: string): string => `(i32.mul ${a} ${b})`;
 export const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
 
+export const zeros = '(v128.const i32x4 0 0 0 0)';
+
 type LocalType = 'i32' | 'f32' | 'v128';
 
 export class KernelWriter {
   readonly #parameters: string[] = [];
-  readonly #locals: string[] = [];
+  readonly #locals: LocalType[] = [];
   /** Made once, before all loops: V8 does not move them out. */
   readonly #constants = new Map<string, string>();
   readonly #lines: string[] = [];
@@ -34,9 +36,7 @@ export class KernelWriter {
   }
 
   #declare(type: LocalType): string {
-    const name = `local${this.#locals.length}`;
-    this.#locals.push(`(local $${name} ${type})`);
-    return get(name);
+    return get(`local${this.#locals.push(type) - 1}`);
   }
 
   line(text: string): void {
@@ -58,20 +58,33 @@ export class KernelWriter {
     this.set(local, plus(local, by));
   }
 
+  /**
+   * Vectors that the body makes end with it. Else V8 takes each for needed in the next turn, half by half, and finds that joining them
+   * does not pay (DecideVectorize in src/compiler/turboshaft/wasm-revec-reducer.cc).
+   */
+  #loop(body: () => void, goesOn: string): void {
+    const first = this.#locals.length;
+    this.line('(loop');
+    body();
+    const lasting = new Set(this.#constants.values());
+    for (const [place, type] of this.#locals.entries())
+      if (place >= first && type === 'v128' && !lasting.has(get(`local${place}`)))
+        this.set(get(`local${place}`), zeros);
+    this.line(`(br_if 0 ${goesOn}))`);
+  }
+
   /** @param count At least 1. */
   repeat(count: string, body: () => void): void {
     const left = this.local('i32', count);
-    this.line('(loop');
-    body();
-    this.advance(left, int(-1));
-    this.line(`(br_if 0 ${left}))`);
+    this.#loop(() => {
+      body();
+      this.advance(left, int(-1));
+    }, left);
   }
 
   /** Once at least, and until the body has brought `pointer` to `end`. It needs no register for a count. */
   until(pointer: string, end: string, body: () => void): void {
-    this.line('(loop');
-    body();
-    this.line(`(br_if 0 (i32.ne ${pointer} ${end})))`);
+    this.#loop(body, `(i32.ne ${pointer} ${end})`);
   }
 
   when(condition: string, body: () => void): void {
@@ -171,10 +184,10 @@ export class KernelWriter {
 
   /** A module that exports the kernel as `run`. */
   text(): string {
+    const locals = this.#locals.map((type, place) => `(local $local${place} ${type})`);
     return `(module
       ${this.#memories.map((name) => `(import "Runner" "${name}" (memory $${name} 1 65536 shared))`).join(' ')}
-      (import "Runner" "log" (func $log (param f32) (result f32)))
-      (func (export "run") ${this.#parameters.join(' ')} ${this.#locals.join(' ')}
+      (func (export "run") ${this.#parameters.join(' ')} ${locals.join(' ')}
         ${[...this.#constants].map(([expression, local]) => setting(local, expression)).join('\n')}
         ${this.#lines.join('\n')}))`;
   }

@@ -89,6 +89,12 @@ const scaledRows: readonly Term[] = [
   read(false),
   { kind: 'map', formula: 'mul', isWide: true, inputs: [0, 1] },
 ];
+const logSums: readonly Term[] = [
+  read(true),
+  read(true),
+  { kind: 'map', formula: 'log', isWide: true, inputs: [1] },
+  { kind: 'map', formula: 'add', isWide: true, inputs: [0, 2] },
+];
 const zeroRows: readonly Term[] = [{ kind: 'number', bits: 0, isWide: false, inputs: [] }];
 
 export function attentionStep(planning: Planning, value: ValueOf<'attention'>): Step {
@@ -145,6 +151,7 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
       softmax: planning.kernel({ kind: 'softmax', pass: isBackward ? 'backward' : 'forward' }),
       scale: rowKernel(scaledRows),
       clear: rowKernel(zeroRows),
+      logSum: planning.kernel({ kind: 'rows', terms: logSums, width: tileQueries, storedAs: 'float32' }),
     },
     overKeys: ofTile(4, tileRowBytes),
     tileBytes,

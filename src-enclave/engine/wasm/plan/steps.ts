@@ -99,7 +99,7 @@ export type AttentionStep = Attending & {
   readonly sizes: Readonly<Record<'batch' | 'heads' | 'groups' | 'queries' | 'keys' | 'width', number>>;
   /** Tiles have a multiple of so many queries and keys. */
   readonly multiple: number;
-  readonly kernels: Readonly<Record<'turn' | 'copy' | 'softmax' | 'scale' | 'clear', number>>;
+  readonly kernels: Readonly<Record<'turn' | 'copy' | 'softmax' | 'scale' | 'clear' | 'logSum', number>>;
   /** Of a tile with rows that belong to its keys. */
   readonly overKeys: Multiplier;
   /** Of a tile, and of the rows of its queries or keys as panels. */

@@ -38,7 +38,7 @@ class TextAttention {
     this.#bias = new Float32Array(at.memory, this.#rows(step.bias, 0, 0).address, keys);
     this.#seenKeys = this.#bias.lastIndexOf(0) + 1;
     let key = 0;
-    while (this.#bias[key] === 0) key++;
+    while (key < this.#seenKeys && this.#bias[key] === 0) key++;
     this.#hasGaps = key < this.#seenKeys;
     this.#prefix = keys - queries;
     this.#tile = at.scratch + queryNumbers.bytes;
@@ -220,9 +220,8 @@ class TextAttention {
     }
     this.#scale(output, count, queryNumbers.inverse);
     if (logSums === null) return;
-    const kept = this.#rows(logSums, head, first).address / 4;
-    for (let query = 0; query < count; query++)
-      floats[kept + query] = (floats[largest + query] ?? 0) + Math.log(floats[sum + query] ?? 0);
+    this.#kernel(kernels.logSum)(1, 0, 4 * sum, 0, 0, 4 * largest, 0, 0, 4 * sum, 0, 0);
+    this.#gather(this.#rows(logSums, head, first).address, { address: 4 * sum, stride: 4 }, count);
   }
 
   /** All that one part of a group's queries gives back. */

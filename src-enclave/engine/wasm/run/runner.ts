@@ -95,7 +95,7 @@ export class Runner {
         this.#banks.push(order.memory);
         return;
       case 'kernel': {
-        const imports = { memory: this.#memory, bank: this.#banks[order.bank] ?? this.#memory, log: Math.log };
+        const imports = { memory: this.#memory, bank: this.#banks[order.bank] ?? this.#memory };
         const { run } = new WebAssembly.Instance(order.module, { Runner: imports }).exports;
         if (!isKernel(run)) throw new TypeError('a kernel exports run');
         this.#kernels.push(run);
