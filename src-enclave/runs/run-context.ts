@@ -33,9 +33,9 @@ import {
   type RunWarning,
 } from './plan/run-warnings.ts';
 import { seenWarnings } from './plan/seen-rows.ts';
-import { trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
+import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
 
-/** Steps between two journal entries: what a crash may cost is this much work, never a different result. */
+/** Most steps between two journal entries: what a crash may cost is this much work, never a different result. */
 export const journalEvery = 10;
 
 type Options = SimulateOptions | TrainOptions;
@@ -260,7 +260,7 @@ export class RunContext {
       if (event) yield* emit(event);
       return afterStep ? yield* afterStep(trainer, step) : 'continue';
     };
-    yield* trainResumably(trainer, { every: journalEvery, write }, tell, this.signal);
+    yield* trainResumably(trainer, { isDue: journalPace(journalEvery), write }, tell, this.signal);
     return trainer;
   }
 

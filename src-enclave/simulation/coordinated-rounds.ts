@@ -10,6 +10,7 @@ import type { ParticipantOptions } from '../federation/participant.ts';
 import { inOneProcess, summingOf } from '../federation/sum-part.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { journalEvery, type RunContext } from '../runs/run-context.ts';
+import { journalPace } from '../training/resumable-training.ts';
 import { endRound } from './end-round.ts';
 import { federationWarning } from './federation-warning.ts';
 import { runCoordinator } from './run-coordinator.ts';
@@ -41,10 +42,11 @@ export async function* coordinatedRounds(
     ...summingOf({ aggregation, minimumHospitals: participants.length }, inOneProcess),
   }));
   state.roundSince ??= context.seconds;
+  const isDue = journalPace(journalEvery);
   for await (const event of runFederation<RunEvent>({ coordinator, participants: whole, signal })) {
     if (event.kind !== 'round-completed') {
       if (event.kind === 'contribution-accepted' && contributionsTo !== undefined) continue;
-      yield* tell(context, event, coordinator);
+      yield* tell(context, event, coordinator, isDue);
       continue;
     }
     const { round, loss, adapter, exchange } = event;
@@ -69,13 +71,14 @@ async function* tell(
   context: RunContext,
   event: Exclude<FederationEvent<RunEvent>, { kind: 'round-completed' }>,
   coordinator: AnyCoordinator,
+  isDue: (step: number) => boolean,
 ): AsyncGenerator<RunEvent, void, void> {
   const { state } = context;
   switch (event.kind) {
     case 'training':
       return yield event.event;
     case 'step-completed':
-      if (event.step % journalEvery !== 0 || event.step === event.steps) return;
+      if (!isDue(event.step) || event.step === event.steps) return;
       state.coordinator = coordinator.snapshot();
       await context.journal();
       return await context.pausePoint();

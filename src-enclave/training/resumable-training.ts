@@ -8,9 +8,23 @@ export type TimedStep = TrainingStep & { readonly seconds: number };
 /** After a step: on, on once it is journalled, or journalled and no further. */
 export type Next = 'continue' | 'journal' | 'stop';
 
+/** Sleep and a log-off leave a program about two seconds, less than a step on letters takes: so long steps are saved beforehand. */
+const mostUnsavedMs = 10_000;
+
+/** Says after each step whether it is journalled: every so many are, and sooner ones where they take long. */
+export function journalPace(every: number, nowMs = (): number => performance.now()): (step: number) => boolean {
+  let savedMs: number | null = null;
+  return (step) => {
+    const atMs = nowMs();
+    savedMs ??= atMs;
+    const isDue = step % every === 0 || atMs - savedMs >= mostUnsavedMs;
+    if (isDue) savedMs = atMs;
+    return isDue;
+  };
+}
+
 export type TrainingJournal = {
-  /** Steps between two entries. */
-  readonly every: number;
+  readonly isDue: (step: number) => boolean;
   readonly write: (snapshot: TrainerSnapshot, next: Next) => Promise<unknown>;
 };
 
@@ -24,7 +38,7 @@ export async function* trainResumably<Event>(
   let since = performance.now();
   for await (const step of trainer.run(signal)) {
     const next = yield* tell({ ...step, seconds: (performance.now() - since) / 1000 });
-    if (next !== 'continue' || step.step % journal.every === 0) await journal.write(trainer.snapshot(), next);
+    if (next !== 'continue' || journal.isDue(step.step)) await journal.write(trainer.snapshot(), next);
     if (next === 'stop') return;
     since = performance.now();
   }

@@ -1,5 +1,5 @@
 // What a run needs of the computer's power and session: it stays awake while one is under way, and a log-off or a shutdown
-// waits until it is journalled. Sleep that a person asks for keeps the memory, and the run goes on after it.
+// waits until it is journalled. Sleep waits for no step, so runs journal beforehand (training/resumable-training.ts).
 
 import type { PowerSaveBlocker } from 'electron';
 

@@ -77,7 +77,7 @@ export function journalledTraining<Event>(
         yield events.step(round, step);
         return 'continue';
       };
-      yield* trainResumably(trainer, { every: 1, write }, tell, signal);
+      yield* trainResumably(trainer, { isDue: () => true, write }, tell, signal);
       yield* events.after(round, session, trainer.parameters);
       return {
         adapter: splitParameters(layout, trainer.parameters),

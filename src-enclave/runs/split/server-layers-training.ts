@@ -24,7 +24,7 @@ import { trainerOptions } from '../plan/trainer-options.ts';
 import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
-import { trainResumably, type Next, type TimedStep } from '../../training/resumable-training.ts';
+import { journalPace, trainResumably, type Next, type TimedStep } from '../../training/resumable-training.ts';
 
 const journalEvery = 20;
 
@@ -115,7 +115,7 @@ export async function openServerLayers(
         return step.step === before + steps ? 'stop' : 'continue';
       };
       if (trainer.snapshot().step < before + steps)
-        yield* trainResumably(trainer, { every: journalEvery, write }, tell, signal);
+        yield* trainResumably(trainer, { isDue: journalPace(journalEvery), write }, tell, signal);
       return {
         adapter: splitParameters(layout, trainer.parameters),
         examples: examples.texts.length,
