@@ -51,10 +51,13 @@ export async function fasterIntegers(
   folder: string,
   probe: typeof tryIntegers = tryIntegers,
 ): Promise<readonly Integers[]> {
-  const known = await keptAnswer(fileIn(folder), answerSchema);
-  const here = knownHere(known);
+  const here = knownHere(await keptAnswer(fileIn(folder), answerSchema));
   if (here !== null) return here;
   const found = await probe().catch(() => null);
+  // Programs that begin together disturb each other's times, and may find different answers: the first holds.
+  const known = await keptAnswer(fileIn(folder), answerSchema);
+  const meanwhile = knownHere(known);
+  if (meanwhile !== null) return meanwhile;
   // What was in the way may be gone next time.
   if (found === null) return [];
   const faster = ranked(found);

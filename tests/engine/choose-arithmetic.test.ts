@@ -33,6 +33,16 @@ it.each([
   expect(await fasterIntegers(temporaryFolder(), probe)).toEqual(wanted);
 });
 
+it('takes the answer of a program that was quicker with its trial', async () => {
+  const folder = temporaryFolder();
+  const slower = async () => {
+    await fasterIntegers(folder, answer(0.6, 2));
+    return await answer(2, 0.6)();
+  };
+  expect(await fasterIntegers(folder, slower)).toEqual(['int16']);
+  expect(await fasterIntegers(folder, never)).toEqual(['int16']);
+});
+
 it('does not remember a trial that threw', async () => {
   const folder = temporaryFolder();
   expect(await fasterIntegers(folder, never)).toEqual([]);
