@@ -10,8 +10,15 @@ const system = '/usr /lib /lib64 /bin /etc /opt /nix/store /snap /proc /sys /run
 const devices = /^(null|zero|u?random|tty|dri|kfd|dxg|nvidia.*)$/;
 const libraryVariables = ['LD_LIBRARY_PATH', 'CLOISTER_TFJS_NODE', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
 /** Of a run, a trial, a study, an adapter and the pad books: they say where rows, models and books are. */
-const descriptionName = /^(options|plan|app-run|agreement|adapter_config|pads)\.json$/;
-const pathKeys: ReadonlySet<string> = new Set(['path', 'data', 'labelTable', 'model', 'base_model_name_or_path']);
+const descriptionName = /^(options|plan|app-run|agreement|adapter_config|cloister|pads)\.json$/;
+const pathKeys: ReadonlySet<string> = new Set([
+  'path',
+  'data',
+  'labelTable',
+  'model',
+  'baseModel',
+  'base_model_name_or_path',
+]);
 const largestDescription = 4_000_000;
 
 const ancestorsOf = (path: string): readonly string[] =>

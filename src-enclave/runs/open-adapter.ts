@@ -33,7 +33,10 @@ export const untrained: LoraConfig = {
   layersToTransform: [0],
 };
 
-const baseModelSchema = z.looseObject({ base_model_name_or_path: z.string().nullish() });
+const baseModelSchema = z.looseObject({
+  base_model_name_or_path: z.string().nullish(),
+  baseModel: z.string().optional(),
+});
 
 /** @param path The folder of a run, of a hospital's study or of an adapter. */
 export function adapterFolder(path: string): string {
@@ -43,13 +46,12 @@ export function adapterFolder(path: string): string {
 
 /** The base model that the adapter names; the embedded one for an adapter of Cloister's that names none. */
 export function namedBaseModel(folder: string): string {
-  const file = join(folder, 'adapter_config.json');
-  if (!existsSync(file)) return 'minilm-med';
-  const name = orFail(
-    'adapter-invalid',
-    `adapter_config.json in ${folder} is damaged. Export the adapter again.`,
-    () => baseModelSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).base_model_name_or_path,
+  const file = ['adapter_config.json', 'cloister.json'].find((name) => existsSync(join(folder, name)));
+  if (file === undefined) return 'minilm-med';
+  const named = orFail('adapter-invalid', `${file} in ${folder} is damaged. Export the adapter again.`, () =>
+    baseModelSchema.parse(JSON.parse(readFileSync(join(folder, file), 'utf8'))),
   );
+  const name = named.base_model_name_or_path ?? named.baseModel;
   if (name !== null && name !== undefined) return name;
   if (existsSync(join(folder, 'cloister.json'))) return 'minilm-med';
   throw new Failure(

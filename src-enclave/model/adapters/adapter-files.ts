@@ -47,6 +47,8 @@ const sidecarSchema = z.object({
     .int()
     .positive()
     .max(1 << 24),
+  /** Of a head alone, which has no adapter_config.json to name it. */
+  baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */
   baseModelSha256: z.string().max(64),
   /** Its head counts words, too (./word-file.ts). */
@@ -128,7 +130,8 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
       });
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(fields, null, 2));
     }
-    if (sidecar) await writeFileAtomically(join(folder, 'cloister.json'), `${JSON.stringify(sidecar, null, 2)}\n`);
+    const described = sidecar && { ...sidecar, baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined };
+    if (described) await writeFileAtomically(join(folder, 'cloister.json'), `${JSON.stringify(described, null, 2)}\n`);
     if (save.decision) await writeDecision(folder, save.decision);
   } catch (error) {
     throw asFailure(error, `saving the adapter in ${basename(folder)}`);
