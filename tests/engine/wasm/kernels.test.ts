@@ -4,9 +4,12 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
+import { layOutParameters } from '../../../src-enclave/engine/parameter-layout.ts';
 import { ReferenceExecutor } from '../../../src-enclave/engine/reference/reference-executor.ts';
 import { relativeDistance } from '../../../src-enclave/engine/relative-distance.ts';
 import { WasmExecutor } from '../../../src-enclave/engine/wasm/wasm-executor.ts';
+import { Graph } from '../../../src-enclave/tensor/graph.ts';
+import { operators } from '../../../src-enclave/tensor/operators.ts';
 import { goldenPath } from '../../support/golden.ts';
 import { noWeights, operatorProgram } from '../../support/programs.ts';
 import { randomGraph, wideSizes } from '../../support/random-graphs.ts';
@@ -21,6 +24,20 @@ it.each(Array.from({ length: graphs }, (_, seed) => seed))('random graph %i with
   const wanted = await (await new ReferenceExecutor(noWeights).compile(program)).run(inputs);
   const found = await (await executor.compile(program)).run(inputs);
   expect(relativeDistance(found.gradients, wanted.gradients)).toBeLessThan(1e-4);
+});
+
+it('takes logarithms of all that float32 has', async () => {
+  const edges = [0, -0, -1, Infinity, -Infinity, Number.NaN, 1, 1e-45, 1e-40, 3.4e38];
+  const x = Float32Array.from([...edges, ...Array.from({ length: 4000 }, (_, place) => 1.043 ** (place - 2000))]);
+  const graph = new Graph();
+  const outputs = new Map([['log', operators(graph).log(graph.input('x', [x.length]))]]);
+  const compiled = await executor.compile({ graph, outputs, layout: layOutParameters([]), gradients: [] });
+  const given = { inputs: new Map([['x', x]]), parameters: new Float32Array(), dropout: { seed: 0, step: 0 } };
+  const found = [...((await compiled.run(given)).outputs.get('log') ?? [])];
+  const wanted = Array.from(x, Math.log);
+  expect(found.slice(0, 7)).toEqual(wanted.slice(0, 7));
+  const errors = wanted.map((log, place) => Math.abs((found[place] ?? 0) - log) / Math.max(Math.abs(log), 1e-9));
+  expect(Math.max(...errors.slice(7))).toBeLessThan(3e-7);
 });
 
 it.each([
