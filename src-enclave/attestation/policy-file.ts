@@ -237,3 +237,7 @@ export function readPolicyTrust(bytes: Uint8Array): NonNullable<PolicyTrust> {
     throw new PolicyFileError('policy-malformed', { cause: error });
   }
 }
+
+/** @throws PolicyFileError. */
+export const isNewerPolicy = (text: string, than: string): boolean =>
+  describePolicy(Buffer.from(text)).version > describePolicy(Buffer.from(than)).version;

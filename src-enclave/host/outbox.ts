@@ -1,11 +1,10 @@
 // Saving for an enclave that may write only in its own folder.
 
 import { lstatSync } from 'node:fs';
-import { cp, mkdir, rm, rmdir, stat } from 'node:fs/promises';
+import { mkdir, rm, rmdir, stat } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { z } from 'zod';
-import { hasCode } from '../base/failure.ts';
-import { rename } from '../base/rename.ts';
+import { move } from '../base/move.ts';
 import { savedSchema, type Saved } from '../protocol/contracts/app-records.ts';
 import { savingFailure, underFreeName } from './save-place.ts';
 
@@ -17,16 +16,9 @@ const replySchema = z.object({
   value: z.union([savedHere, z.looseObject({ saved: savedHere })]),
 });
 
-/** Never over what is there, and not in part. */
-async function move(from: string, to: string): Promise<void> {
+async function moveIfFree(from: string, to: string): Promise<void> {
   if (lstatSync(to, { throwIfNoEntry: false })) throw Object.assign(new Error('taken'), { code: 'EEXIST' });
-  await rename(from, to).catch(async (error: unknown) => {
-    if (!hasCode(error, 'EXDEV')) throw error;
-    await cp(from, to, { recursive: true }).catch(async (copying: unknown) => {
-      await rm(to, { recursive: true, force: true });
-      throw copying;
-    });
-  });
+  await move(from, to);
 }
 
 async function delivered(saved: Saved, outbox: string, folder: string): Promise<Saved> {
@@ -34,7 +26,7 @@ async function delivered(saved: Saved, outbox: string, folder: string): Promise<
   try {
     const extension = (await stat(from)).isDirectory() ? '' : extname(from);
     const name = saved.fileName.slice(0, saved.fileName.length - extension.length);
-    const place = await underFreeName(folder, [name, extension], async (to) => await move(from, to));
+    const place = await underFreeName(folder, [name, extension], async (to) => await moveIfFree(from, to));
     return { ...place, checkedAccuracy: saved.checkedAccuracy };
   } finally {
     await rm(from, { recursive: true, force: true });

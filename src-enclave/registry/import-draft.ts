@@ -9,7 +9,7 @@ import { z } from 'zod';
 import { sha256OfJson } from '../base/digest.ts';
 import { asFailure, Failure, whileDoing } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
-import { moveInto } from '../base/move-into.ts';
+import { moveInto } from '../base/move.ts';
 import { importFactsSchema } from '../protocol/datasets/import-facts.ts';
 import { importFormsSchema, type ImportForms } from '../protocol/datasets/import-forms.ts';
 import { importAnswersSchema } from '../protocol/datasets/import-steps.ts';

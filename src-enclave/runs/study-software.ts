@@ -3,7 +3,7 @@
 
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { acceptedSoftware, describePolicy, PolicyFileError } from '../attestation/policy-file.ts';
+import { acceptedSoftware, describePolicy, isNewerPolicy, PolicyFileError } from '../attestation/policy-file.ts';
 import { isWithin, softwareDigest, softwareOfPolicy, softwareSchema } from '../attestation/policy-software.ts';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure, orFail, whileDoing } from '../base/failure.ts';
@@ -22,8 +22,7 @@ type Invited = Pick<CheckedInvitation, 'invitation' | 'officeKey'>;
 /** The invitation's, or a newer one that the same office has signed since. */
 export function newestPolicy({ invitation: { terms, policy }, officeKey }: Invited, renewal: string | null): string {
   const text = renewal === null ? null : readRenewal(Buffer.from(renewal), terms.id, officeKey);
-  const versionOf = (one: string): number => describePolicy(Buffer.from(one)).version;
-  return text !== null && versionOf(text) > versionOf(policy) ? text : policy;
+  return text !== null && isNewerPolicy(text, policy) ? text : policy;
 }
 
 const policyIn = async (folder: string, invited: Invited): Promise<Buffer> =>

@@ -4,6 +4,7 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { asFailure, Failure } from '../../src-enclave/base/failure.ts';
+import { freeName } from '../../src-enclave/host/save-place.ts';
 import type { Client, Emit, Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
 import { sampleSimulation, type EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { ActivityEntry, AppContract, CheckLine, ChosenFile, Saved } from '../contract/index.ts';
@@ -15,7 +16,6 @@ import type { EnclaveSupervisor } from './enclave-supervisor.ts';
 import type { ModelJobs } from './model-jobs.ts';
 import type { Predictions } from './predictions.ts';
 import type { SettingsStore } from './settings-store.ts';
-import { freeName } from './free-name.ts';
 import type { Shell } from './shell.ts';
 import type { AppUpdates } from './updates/app-updates.ts';
 import type { OfficeRuns } from './studies/office-runs.ts';

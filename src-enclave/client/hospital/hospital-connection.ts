@@ -3,7 +3,7 @@
 
 import { randomBytes, type KeyObject } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
-import { describePolicy } from '../../attestation/policy-file.ts';
+import { isNewerPolicy } from '../../attestation/policy-file.ts';
 import type { Check, Proved } from '../../attestation/proved.ts';
 import type { Clock } from '../../base/clock.ts';
 import { Failure, isAbort } from '../../base/failure.ts';
@@ -116,8 +116,6 @@ function isPassing(error: unknown): boolean {
 /** The server was refused by the policy, or goes by another one: the office may have renewed it. */
 const isOfPolicy = (error: unknown): boolean =>
   error instanceof Failure && (error.code === 'policy-refused' || error.code === 'attestation-refused');
-
-const versionOf = (policy: string): number => describePolicy(Buffer.from(policy)).version;
 
 function asRefusal(error: unknown): unknown {
   if (!(error instanceof ChannelError)) return error;
@@ -295,7 +293,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
       const { pipe } = await connect(invitation.server, signal);
       const told = await askRenewal(pipe, AbortSignal.any([signal, AbortSignal.timeout(handshakeMs)]));
       const text = told === null ? null : readRenewal(told, invitation.terms.id, renewal.officeKey);
-      if (told === null || text === null || versionOf(text) <= versionOf(this.#policy)) return false;
+      if (told === null || text === null || !isNewerPolicy(text, this.#policy)) return false;
       await renewal.keep(Buffer.from(told).toString('utf8'));
       this.#policy = text;
       return true;

@@ -7,7 +7,7 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
-import { moveInto } from '../../base/move-into.ts';
+import { moveInto } from '../../base/move.ts';
 import { asFailure, whileDoing } from '../../base/failure.ts';
 import { isLockFile } from '../../base/folder-lock.ts';
 import { simulationChoiceSchema, trainingChoiceSchema } from '../../protocol/contracts/enclave-contract.ts';

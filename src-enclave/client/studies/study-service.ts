@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { describePolicy } from '../../attestation/policy-file.ts';
 import { dataFolders } from '../../base/data-root.ts';
 import { asFailure, Failure, hasCode, orFail } from '../../base/failure.ts';
-import { rename } from '../../base/rename.ts';
+import { move } from '../../base/move.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
 import { decodeEvidence } from '../../channel/evidence-message.ts';
 import { labelsOfColumn } from '../../data/labels-of-column.ts';
@@ -322,12 +322,7 @@ function tableOf({ path, columns }: ChosenTable): Table {
 /** Moves a file that was uploaded for this into the folder of the study. */
 async function keepOwn(folder: string, table: Table): Promise<Table> {
   const path = join(folder, `data${extname(table.path).toLowerCase()}`);
-  try {
-    await rename(table.path, path);
-  } catch (error) {
-    if (!hasCode(error, 'EXDEV')) throw error;
-    await cp(table.path, path);
-  }
+  await move(table.path, path);
   return { ...table, path };
 }
 

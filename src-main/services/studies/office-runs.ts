@@ -22,7 +22,7 @@ import { slugOf } from '../../../src-enclave/protocol/datasets/record-ids.ts';
 import { officeFolders } from '../../../src-enclave/protocol/study/office-work.ts';
 import type { StudyDraft, StudyForm } from '../../../src-enclave/protocol/study/study-form.ts';
 import type { Saved } from '../../contract/index.ts';
-import { freeName } from '../free-name.ts';
+import { freeName } from '../../../src-enclave/host/save-place.ts';
 import type { Shell } from '../shell.ts';
 import { OfficeServer } from './office-server.ts';
 
