@@ -40,6 +40,8 @@ const wholeStudies = [
   'tests/simulation/{begin-again,dp-recipe,early-stopping,membership,personal-privacy}.test.ts',
 ];
 
+const soakOnly = ['tests/image/emulated-study.test.ts', 'tests/processes/pooled-tasks.test.ts'];
+
 /** What starts processes takes longest: begun last, it would keep the other cores waiting. */
 const slowFolders = /\/tests\/(golden|processes|main\/services|client|simulation|cli)\//;
 
@@ -61,16 +63,17 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/**/*.test.ts'],
-          exclude: ['tests/golden/**', 'tests/e2e/**', 'tests/image/emulated-study.test.ts', ...wholeStudies],
+          exclude: ['tests/golden/**', 'tests/e2e/**', ...soakOnly, ...wholeStudies],
           ...patient,
           ...shared,
         },
       },
-      { test: { name: 'studies', include: wholeStudies, ...patient, ...shared } },
+      { test: { name: 'studies', include: wholeStudies, exclude: soakOnly, ...patient, ...shared } },
       {
         test: {
           name: 'soak',
           include: [
+            ...soakOnly,
             'tests/attestation/robustness.test.ts',
             'tests/channel/transfers.test.ts',
             'tests/cli/end-to-end-resume.test.ts',
@@ -78,7 +81,6 @@ export default defineConfig({
             'tests/data/readers/documents/any-markup.test.ts',
             'tests/engine/wasm/kernels.test.ts',
             'tests/federation/frames.test.ts',
-            'tests/image/emulated-study.test.ts',
             'tests/ledger/crash.test.ts',
             'tests/ledger/killed-writer.test.ts',
             'tests/ledger/tampering.test.ts',
