@@ -48,8 +48,9 @@ function download(folder: string): void {
 
 async function bundle(folder: string): Promise<void> {
   const config = commandConfig({ init: 'src-enclave/image/guest/init.ts' }, folder);
-  // These comments would name where the sources lie.
-  await build(mergeConfig(config, { build: { rolldownOptions: { experimental: { attachDebugInfo: 'none' } } } }));
+  // These comments would name where the sources lie, and the order of imports would go by where a linked node_modules does.
+  const rolldownOptions = { experimental: { attachDebugInfo: 'none' } };
+  await build(mergeConfig(config, { resolve: { preserveSymlinks: true }, build: { rolldownOptions } }));
 }
 
 async function buildImage(out: string, given: GivenFlags, work: string): Promise<readonly string[]> {
