@@ -32,7 +32,7 @@ it('a head that was trained alone finds the model under it', async () => {
     adapter: 'head',
   });
   const options = resolveRunOptions('train', chosen, { cores: 1, storeRoot, given: ['adapter'] });
-  await Array.fromAsync(train(options, new AbortController().signal));
+  for await (const _ of train(options, new AbortController().signal));
   const { checkpoint, sidecar } = await openAdapter({ adapter: out, model: null, weights: 'stored', storeRoot });
   expect(sidecar).toMatchObject({ adapter: 'head', baseModel: model, baseModelSha256: checkpoint.sha256() });
   checkpoint.close();
