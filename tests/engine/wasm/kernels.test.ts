@@ -1,12 +1,15 @@
 // Kernels are written for whatever a graph holds, and V8 compiles each twice: at once, and with joined vectors when it has run often.
 
 import { execFile } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
+import wabt from 'wabt';
 import { layOutParameters } from '../../../src-enclave/engine/parameter-layout.ts';
 import { ReferenceExecutor } from '../../../src-enclave/engine/reference/reference-executor.ts';
 import { relativeDistance } from '../../../src-enclave/engine/relative-distance.ts';
+import { softmaxKernel } from '../../../src-enclave/engine/wasm/kernels/softmax-kernel.ts';
 import { WasmExecutor } from '../../../src-enclave/engine/wasm/wasm-executor.ts';
 import { Graph } from '../../../src-enclave/tensor/graph.ts';
 import { operators } from '../../../src-enclave/tensor/operators.ts';
@@ -49,6 +52,18 @@ it.each([
     (await promisify(execFile)(process.execPath, [...flags, program, ...given])).stdout;
   const quick = await hashesWith('--liftoff-only');
   expect(quick).toMatch(/^prefix [\da-f]{64}$/m);
-  // Function 1 of a module is its kernel; this leaves the assembler to the quick compiler.
-  expect(await hashesWith('--wasm-tier-mask-for-testing=2')).toBe(quick);
+  // Function 0 of a module is its kernel; this leaves the assembler to the quick compiler.
+  expect(await hashesWith('--wasm-tier-mask-for-testing=1')).toBe(quick);
+});
+
+const hasAvx2 = existsSync('/proc/cpuinfo') && readFileSync('/proc/cpuinfo', 'utf8').includes(' avx2');
+
+it.runIf(hasAvx2).each(['forward', 'backward'] as const)('V8 joins the vectors of the %s softmax', async (pass) => {
+  const text = softmaxKernel({ kind: 'softmax', pass });
+  const features = { threads: true, relaxed_simd: true, multi_memory: true };
+  const { buffer } = (await wabt()).parseWat('softmax', text, features).toBinary({});
+  const flags = ['--experimental-wasm-revectorize', '--no-liftoff', '--no-wasm-lazy-compilation', '--print-wasm-code'];
+  const compiling = `new WebAssembly.Module(Uint8Array.of(${buffer.join()}))`;
+  const { stdout } = await promisify(execFile)(process.execPath, [...flags, '--input-type=commonjs', '-e', compiling]);
+  expect(new Set(stdout.match(/(?<=vfmadd\d+ps )[xy]mm/g))).toEqual(new Set(['ymm']));
 });
