@@ -138,7 +138,9 @@ function Parts({ split }: { readonly split: SplitFacts }): ReactElement {
         id: part,
         label: t(`importing.split.${part}`),
         figure: format.count(split.rows[part]),
-        ...(people === null ? {} : { detail: t('importing.split.people', { people: format.count(people[part]) }) }),
+        ...(people === null
+          ? {}
+          : { detail: t('data.list.people', { count: people[part], people: format.count(people[part]) }) }),
       }))}
     />
   );

@@ -299,7 +299,6 @@ export const importing: Texts<typeof english> = {
     train: 'Zum Lernen',
     validation: 'Zum Prüfen beim Lernen',
     test: 'Zum Testen am Ende',
-    people: '{{people}} Personen',
     answers: 'Antworten',
     answer: 'Antwort',
     rows: 'Zeilen',

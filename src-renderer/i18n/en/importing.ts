@@ -290,7 +290,6 @@ export const importing = defineTexts({
     train: 'To learn from',
     validation: 'To check while learning',
     test: 'To test at the end',
-    people: '{{people}} people',
     answers: 'Answers',
     answer: 'Answer',
     rows: 'Rows',
