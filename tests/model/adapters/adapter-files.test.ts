@@ -92,7 +92,7 @@ describe('saveAdapter and loadAdapter', () => {
       definition.layout.entries.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     );
     expect(loaded.parameters).toEqual(parameters);
-    expect(loaded.sidecar).toEqual({ ...card, ...(card.adapter === 'head' && { baseModel: 'tiny' }) });
+    expect(loaded.sidecar).toEqual(adapter.kind === 'head' ? { ...card, baseModel: 'tiny' } : card);
     expect(readdirSync(folder).toSorted()).toEqual(
       [
         ...(adapter.kind === 'head' ? [] : ['adapter_config.json']),
