@@ -1,6 +1,7 @@
 // What a finished run prints last for a person: the figures, what federation gained, and where the report lies.
 
 import { join } from 'node:path';
+import type { EpochScore } from '../protocol/results/metrics.ts';
 import type { Metrics, RunResult } from '../protocol/results/run-events.ts';
 import {
   formatBytes,
@@ -12,7 +13,7 @@ import {
   plural,
 } from '../report/format.ts';
 import { rareFinding } from '../protocol/results/case-figures.ts';
-import { figureRows } from '../protocol/words/case-words.ts';
+import { caseWords, figureRows } from '../protocol/words/case-words.ts';
 import { findingLines } from '../protocol/words/finding-words.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
 import { findingOf, mainMetrics } from '../protocol/results/run-finding.ts';
@@ -138,10 +139,17 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
   );
 }
 
+function checkpointLine({ epoch, measure, score }: EpochScore): string {
+  const figure =
+    measure === 'loss' ? `Loss ${formatScore(score)}` : `${caseWords.en.measures[measure]} ${formatPercent(score)}`;
+  return `${en.learning.checkpoint(epoch)} Its validation score: ${figure}.`;
+}
+
 function closingLines(result: RunResult): readonly string[] {
   const tested = result.command === 'evaluate' ? 'chosen' : 'heldOut';
   const lines = findingLines(findingOf(result), 'en', 'each', tested).map(printable);
   if (result.hiding !== undefined && result.localOnly !== undefined) lines.push(en.hospitals.besideNoise.trim());
+  if (result.checkpoint !== undefined) lines.push(checkpointLine(result.checkpoint));
   lines.push(
     `${formatDuration(result.seconds)} on ${plural(result.environment.threads, 'thread', 'threads')}, ` +
       `${formatBytes(result.peakMemoryBytes)} of memory at the peak.`,

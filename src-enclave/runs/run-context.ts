@@ -300,7 +300,7 @@ export class RunContext {
   /** Saves the adapter, writes the report around the result and ends the run. */
   async *finish(
     { parameters, words = null }: Trained,
-    results: Partial<Record<'federated' | 'localOnly' | 'centralised' | 'test', Metrics>>,
+    results: Pick<RunResult, 'federated' | 'localOnly' | 'centralised' | 'test' | 'checkpoint'>,
   ): AsyncGenerator<RunEvent, void, void> {
     const { plan, executor, registered, definition } = this.prepared;
     registered?.expectPermitted();

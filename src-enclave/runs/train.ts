@@ -112,10 +112,14 @@ function whatIsKept({ isTuned, words }: Learned): string {
     : `Kept: ${head}. Held-out rows cannot show that training more of the model gains anything.`;
 }
 
-async function* learn(context: RunContext, options: TrainOptions): AsyncGenerator<RunEvent, Trained, void> {
+async function* learn(
+  context: RunContext,
+  options: TrainOptions,
+): AsyncGenerator<RunEvent, Trained & Pick<Learned, 'isTuned'>, void> {
   const { plan, texts, initial } = context.prepared;
   const tune = watchedTuning(context, options);
-  if (plan.training.headFirst === undefined) return { parameters: yield* tune(texts.train, initial, null) };
+  if (plan.training.headFirst === undefined)
+    return { parameters: yield* tune(texts.train, initial, null), isTuned: true };
   const isTuningAsked = isTuningChosen(options) || options.patience > 0;
   yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
@@ -160,7 +164,8 @@ export async function* train(
       ...evaluation,
     });
     await forgetNoiseKey(context.folder.path);
-    yield* context.finish(trained, { test: evaluation.metrics });
+    const checkpoint = trained.isTuned ? context.state.earlyStopping.kept : null;
+    yield* context.finish(trained, { test: evaluation.metrics, ...(checkpoint && { checkpoint }) });
   } finally {
     await context.close();
   }

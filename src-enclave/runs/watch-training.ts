@@ -1,38 +1,31 @@
-// What happens beside the steps of `cloister train`: whether it learns is looked at early, validation rows say which parameters are
-// kept, and a patience ends it.
+// Runs after each step of `cloister train`. It restarts a training that has collapsed, validates after each epoch, keeps the best
+// checkpoint and applies early stopping.
 
-import type { Metrics, RunEvent } from '../protocol/results/run-events.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
-import { initialEarlyStopping, updateEarlyStopping } from '../training/optimizer/early-stopping.ts';
+import { epochScore, initialSelection, selectCheckpoint } from '../training/checkpoint-selection.ts';
 import { Trainer } from '../training/trainer.ts';
 import {
   beginsAgain,
   countLabels,
   initialWatch,
-  isClearlyBetter,
   isStuck,
   learnedNothing,
   mixOnly,
-  scoreOf,
   stepsBetweenLooks,
   withNorm,
 } from '../training/collapse-detection.ts';
 import type { AfterStep, RunContext } from './run-context.ts';
-import type { RunState } from './folder/run-state.ts';
 
 /** It learns nothing: whoever trains begins again from the first step, with lower rates. */
 export async function* beginAgain(context: RunContext, what: string): AsyncGenerator<RunEvent, void, void> {
   const { state } = context;
   state.watch = { ...initialWatch, restarts: state.watch.restarts + 1 };
   state.best = null;
-  state.earlyStopping = initialEarlyStopping;
+  state.earlyStopping = initialSelection;
   yield* context.emit({ kind: 'warning', code: 'begun-again', message: `${what} ${beginsAgain}` });
 }
 
-/**
- * Looks whether it learns, and evaluates on validation rows after each epoch: the best parameters are kept. A patience says when to
- * stop.
- */
 export function watchTraining(context: RunContext, options: TrainOptions): AfterStep {
   const { state, prepared } = context;
   const { texts, plan } = prepared;
@@ -64,34 +57,28 @@ export function watchTraining(context: RunContext, options: TrainOptions): After
     });
     const { metrics } = evaluation;
     if (step.step === stepsPerEpoch && step.step < step.steps) yield* context.judgeEarly(metrics, trainer.parameters);
-    if (options.patience > 0) return yield* stopInTime(context, trainer, options.patience, metrics.loss);
-    if (restarts !== null) keepBest(state, trainer, metrics, step.step === step.steps);
-    return 'journal';
+    const { patience } = options;
+    if (patience === 0 && restarts === null) return 'journal';
+    const epoch = step.step / stepsPerEpoch;
+    await scoreUnrecordedCheckpoint(context, epoch);
+    state.earlyStopping = selectCheckpoint(state.earlyStopping, metrics, {
+      epoch,
+      isLast: step.step === step.steps,
+      patience,
+    });
+    if (state.earlyStopping.evaluationsSinceBest === 0) state.best = trainer.parameters.slice();
+    if (!state.earlyStopping.shouldStop) return 'journal';
+    const message = `Training stopped after epoch ${epoch}, because the validation score no longer improved.`;
+    yield* context.emit({ kind: 'status', message });
+    return 'stop';
   };
 }
 
-/** The last parameters, unless earlier ones were better by more than chance. */
-function keepBest(state: RunState, trainer: Trainer, metrics: Metrics, isLast: boolean): void {
-  const rule = { better: 'larger', patience: Infinity, minimumImprovement: 0 } as const;
-  state.earlyStopping = updateEarlyStopping(state.earlyStopping, scoreOf(metrics), rule);
-  const { best, evaluationsSinceBest } = state.earlyStopping;
-  if (evaluationsSinceBest === 0) state.best = trainer.parameters.slice();
-  else if (isLast && !isClearlyBetter(best ?? -Infinity, metrics)) state.best = null;
-}
-
-async function* stopInTime(
-  context: RunContext,
-  trainer: Trainer,
-  patience: number,
-  loss: number,
-): AsyncGenerator<RunEvent, 'journal' | 'stop', void> {
+/** Journals of earlier releases hold the best parameters without their score by the task's metric, so they are validated again. */
+async function scoreUnrecordedCheckpoint(context: RunContext, currentEpoch: number): Promise<void> {
   const { state } = context;
-  const rule = { better: 'smaller', patience: patience - 1, minimumImprovement: 0 } as const;
-  state.earlyStopping = updateEarlyStopping(state.earlyStopping, loss, rule);
-  if (state.earlyStopping.evaluationsSinceBest === 0) state.best = trainer.parameters.slice();
-  if (!state.earlyStopping.shouldStop) return 'journal';
-  const epoch = Math.round(trainer.snapshot().step / (trainer.steps / context.options.epochs));
-  const message = `Stopped after epoch ${epoch}: the validation loss did not improve any more. The best epoch is kept.`;
-  yield* context.emit({ kind: 'status', message });
-  return 'stop';
+  if (state.best === null || state.earlyStopping.kept !== null) return;
+  const { metrics } = await context.evaluate(state.best, 'validation');
+  const epoch = currentEpoch - 1 - state.earlyStopping.evaluationsSinceBest;
+  state.earlyStopping = { ...state.earlyStopping, kept: epochScore(epoch, metrics) };
 }

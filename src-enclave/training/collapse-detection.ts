@@ -1,7 +1,6 @@
-// Whether a training learns anything at all, seen early enough to begin again more gently, and which of its states is kept. Pure
+// Whether a training learns anything at all, seen early enough to begin again more gently. Pure
 // decisions over a small state, so that a run that is continued decides alike.
 
-import type { Metrics } from '../protocol/results/run-events.ts';
 import { labelsOf, type Targeted } from '../model/objectives/objective.ts';
 
 type Norms = {
@@ -97,17 +96,3 @@ export function gentlerRate(rate: number, restarts: number): number {
 export const learnedNothing = (steps: number): string =>
   `After ${steps} steps the model knows no more than how common each answer is.`;
 export const beginsAgain = 'It begins again with a third of the learning rate.';
-
-/** What states are compared by: larger is better. */
-export function scoreOf({ accuracy, loss }: Pick<Metrics, 'accuracy' | 'loss'>): number {
-  return accuracy ?? -loss;
-}
-
-/**
- * Whether an earlier state is to be kept instead of the last. The rates end near 0, so the last is the best unless validation rows say
- * otherwise by more than their number lets expect by chance (one standard error).
- */
-export function isClearlyBetter(earlier: number, { accuracy, loss, examples }: Metrics): boolean {
-  if (accuracy === undefined) return earlier > -0.99 * loss;
-  return earlier - accuracy > Math.sqrt(Math.max(earlier * (1 - earlier), accuracy * (1 - accuracy)) / examples);
-}

@@ -3,12 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   countLabels,
-  isClearlyBetter,
   isStuck,
   lossOfMix,
   mixOnly,
   noNorms,
-  scoreOf,
   withNorm,
 } from '../../src-enclave/training/collapse-detection.ts';
 import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
@@ -55,22 +53,5 @@ describe('a training', () => {
   it('is not judged by its warm-up, nor without labels', () => {
     expect(isStuck(0.72, collapsed, 50, alike)).toBe(false);
     expect(isStuck(10, collapsed, 100, null)).toBe(false);
-  });
-});
-
-describe('an earlier state', () => {
-  const metrics = (accuracy: number, examples: number) => ({ accuracy, examples, loss: 1 });
-
-  it('is kept only where chance does not explain that it was better', () => {
-    expect(isClearlyBetter(0.82, metrics(0.8, 100))).toBe(false);
-    expect(isClearlyBetter(0.9, metrics(0.8, 100))).toBe(true);
-    expect(isClearlyBetter(0.82, metrics(0.8, 1000))).toBe(true);
-    expect(isClearlyBetter(scoreOf(metrics(0.8, 100)), metrics(0.8, 100))).toBe(false);
-  });
-
-  it('is judged by its loss where text is generated', () => {
-    expect(scoreOf({ loss: 2 })).toBe(-2);
-    expect(isClearlyBetter(-2, { loss: 2.01, examples: 60 })).toBe(false);
-    expect(isClearlyBetter(-2, { loss: 2.1, examples: 60 })).toBe(true);
   });
 });

@@ -74,7 +74,7 @@ export const commandOptions = {
         value: '<k>',
         otherwise: 'the test rows',
       }),
-      patience: whole(0, 1000, 'stop after n epochs without a better validation loss', {
+      patience: whole(0, 1000, 'stop after n epochs without a better validation score', {
         default: 0,
         otherwise: 'never',
       }),

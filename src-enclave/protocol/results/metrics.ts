@@ -56,6 +56,15 @@ export type LabelFigures = z.infer<typeof labelFiguresSchema>;
 const measureSchema = z.enum(['accuracy', 'f1', 'macroF1', 'microF1']);
 export type Measure = z.infer<typeof measureSchema>;
 
+/** How the checkpoint after an epoch did on the validation set. `score` is the value of `measure`. */
+export const epochScoreSchema = z.object({
+  epoch: z.int().positive(),
+  measure: z.enum([...measureSchema.options, 'loss']),
+  score: z.number(),
+  loss: z.number(),
+});
+export type EpochScore = z.infer<typeof epochScoreSchema>;
+
 /** Another model on the same rows: its `score`, and by how much the model of the result is better, with a 95% interval. */
 const pairedSchema = z.object({
   measure: measureSchema,

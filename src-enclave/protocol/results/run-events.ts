@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { maskingSchema } from '../datasets/masking.ts';
 
 import { aggregationSchema } from '../wire/aggregation-rule.ts';
-import { confusionSchema, metricsSchema } from './metrics.ts';
+import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
 import { toldNoteSchema } from '../words/note-words.ts';
 import { hidingSchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
 import { shownAnswerSchema } from './written.ts';
@@ -272,6 +272,8 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     localOnly: metricsSchema.optional(),
     centralised: metricsSchema.optional(),
     test: metricsSchema.optional(),
+    /** The checkpoint that `train` kept. It is absent if there was no validation set, or if only the fitted head was kept. */
+    checkpoint: epochScoreSchema.optional(),
     seconds: z.number(),
     out: z.string().nullable(),
     /** It was stopped and gone on with; absent where it was not. Only the first `started` event is kept. */

@@ -158,10 +158,12 @@ export function scoreCard(view: RunView): Html | null {
   );
   const ofHospitals = drawn.length > 1 ? say.ownModels : '';
   const measured = hasRounds(view) ? `${say.sharedModel}${ofHospitals}` : say.oneModel;
+  const checkpoint = view.result?.checkpoint;
+  const kept = checkpoint === undefined ? '' : ` ${say.checkpoint(checkpoint.epoch)}`;
   return card({
     id: 'score',
     heading: name,
-    help: `${measured}${say.measuredOn(split)}${lines.length > 0 ? say.dotted : ''}.`,
+    help: `${measured}${say.measuredOn(split)}${lines.length > 0 ? say.dotted : ''}.${kept}`,
     content: html`${chart}${drawn.length > 9 ? legendOf(drawn) : nothing}${tableUnder(view, table)}`,
   });
 }

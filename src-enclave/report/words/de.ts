@@ -121,6 +121,7 @@ export const de: ReportWords = {
     meanLoss: 'Mittlerer Verlust',
     lastStep: 'Letzter Schritt',
     allSteps: 'alle',
+    checkpoint: (epoch) => `Der Checkpoint nach Epoche ${epoch} wurde behalten.`,
     per: (name, unit) => `${name} je ${unit}`,
     ofEach: (name, unit) => `${name} jedes Krankenhauses je ${unit}.`,
     course: (name, split, from, to, unit) =>

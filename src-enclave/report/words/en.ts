@@ -120,6 +120,7 @@ export const en = {
     meanLoss: 'Mean loss',
     lastStep: 'Last step',
     allSteps: 'all',
+    checkpoint: (epoch: number) => `The checkpoint after epoch ${epoch} was kept.`,
     per: (name: string, unit: string) => `${name} per ${unit}`,
     ofEach: (name: string, unit: string) => `${name} of each hospital per ${unit}.`,
     course: (

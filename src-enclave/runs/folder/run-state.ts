@@ -6,9 +6,9 @@ import { Failure } from '../../base/failure.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { coordinatorStateSchema, type CoordinatorSnapshot } from '../../federation/coordinator-snapshot.ts';
 import { decisionSchema, type Decision } from '../../protocol/results/decision.ts';
-import { metricsSchema } from '../../protocol/results/run-events.ts';
+import { epochScoreSchema, metricsSchema } from '../../protocol/results/metrics.ts';
 import { decodeTensorFrame, encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
-import { initialEarlyStopping, type EarlyStoppingState } from '../../training/optimizer/early-stopping.ts';
+import { initialSelection, type SelectionState } from '../../training/checkpoint-selection.ts';
 import { initialWatch, type WatchState } from '../../training/collapse-detection.ts';
 import type { TrainerSnapshot } from '../../training/trainer.ts';
 
@@ -41,7 +41,7 @@ export type RunState = {
   unfollowedRound: number | null;
   progress: Progress | null;
   /** How validation went over the epochs of `train`, and the parameters that did best: null before the first. */
-  earlyStopping: EarlyStoppingState;
+  earlyStopping: SelectionState;
   best: Float32Array | null;
   /** Of `train`: how often it began again, and the sum of losses where it was last looked at whether it learns. */
   watch: WatchState;
@@ -64,7 +64,7 @@ export function initialRunState(inputsSha256: string): RunState {
     coordinator: null,
     unfollowedRound: null,
     progress: null,
-    earlyStopping: initialEarlyStopping,
+    earlyStopping: initialSelection,
     best: null,
     watch: initialWatch,
     folds: [],
@@ -87,7 +87,11 @@ const headerSchema = z.object({
       normSum: z.number().default(0),
     })
     .default(initialWatch),
-  earlyStopping: z.object({ best: z.number().nullable(), evaluationsSinceBest: z.int(), shouldStop: z.boolean() }),
+  earlyStopping: z.object({
+    kept: epochScoreSchema.nullable().default(null),
+    evaluationsSinceBest: z.int(),
+    shouldStop: z.boolean(),
+  }),
   results: resultsSchema,
   decision: decisionSchema.nullable().default(null),
   /** Runs of earlier versions do not say: it follows from their coordinator. */
