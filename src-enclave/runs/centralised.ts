@@ -10,7 +10,7 @@ import { Trainer } from '../training/trainer.ts';
 import { briefly } from '../protocol/results/case-figures.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { RunContext } from './run-context.ts';
-import { trainerOptions } from './plan/trainer-options.ts';
+import { trainerOptions } from '../recipe/schedule.ts';
 import { plannedRecipe } from '../protocol/results/run-events.ts';
 import type { TimedStep } from '../training/resumable-training.ts';
 

@@ -17,7 +17,7 @@ import type { Decision } from '../protocol/results/decision.ts';
 import { besideUntrained } from './evaluation/beside-untrained.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
-import { learningUpTo, whose } from './plan/plan-dp-sgd.ts';
+import { whose } from './plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { saveRunAdapter } from './folder/run-adapter.ts';
@@ -34,6 +34,7 @@ import {
 } from './plan/run-warnings.ts';
 import { seenWarnings } from './plan/seen-rows.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
+import { privacySpent } from '../local/site-noise.ts';
 
 /** Most steps between two journal entries: what a crash may cost is this much work, never a different result. */
 export const journalEvery = 10;
@@ -72,7 +73,7 @@ export type RunHandles = {
 async function expectPrivacy({ plan, registered }: PreparedRun): Promise<void> {
   const trainings = plan.privacy && Object.entries(plan.privacy.parties);
   await registered?.expectBudget(
-    trainings?.map(([name, noisy]) => learningUpTo(noisy, whose(plan, name), noisy.steps)) ?? null,
+    trainings?.map(([name, noisy]) => privacySpent({ ...noisy, ...whose(plan, name) }, noisy.steps)) ?? null,
   );
 }
 

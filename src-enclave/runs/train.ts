@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
-import { forgetNoiseKey, noiseKeyIn } from '../privacy/noise-key.ts';
+import { forgetNoiseKey } from '../privacy/noise-key.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
@@ -18,10 +18,10 @@ import { computeStates } from './split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
 import { withDpRecipe } from './plan/dp-options.ts';
-import { trainerOptions, isTuningChosen } from './plan/trainer-options.ts';
+import { trainerOptions, isTuningChosen } from '../recipe/schedule.ts';
 import { withRecipe } from './plan/fitting-batch.ts';
 import { learnInOnePlace, readOnce } from './centralised.ts';
-import { hiding, learningUpTo, whose, withDpSgd } from './plan/plan-dp-sgd.ts';
+import { plannedNoise, withDpSgd } from './plan/plan-dp-sgd.ts';
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
@@ -30,6 +30,7 @@ import type { Trained } from './evaluation/run-judge.ts';
 import { beginAgain, watchTraining } from './watch-training.ts';
 import { plannedRecipe } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
+import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 
 const name = 'train';
 
@@ -46,13 +47,10 @@ async function* trainToEnd(
   const { plan } = prepared;
   const { restarts: mostRestarts = 0 } = plan.training;
   const steps = options.epochs * Trainer.stepsPerEpoch(texts.length, options.batch);
-  const { privacy } = plan;
-  const noisy = privacy?.parties[name];
-  const hidden =
-    privacy && noisy && hiding(noisy, { clipNorm: privacy.mostLength, key: await noiseKeyIn(context.folder.path) });
+  const noise = plannedNoise(plan, name, context.folder.path);
   const asked = {
-    ...trainerOptions({ ...plannedRecipe(plan), epochs: options.epochs }, hidden?.privacy.steps ?? steps),
-    ...hidden,
+    ...trainerOptions({ ...plannedRecipe(plan), epochs: options.epochs }, noise?.steps ?? steps),
+    ...(noise && { privacy: await dpSgdOptions(noise, noise.steps) }),
     ...(labelOffsets && { roundRules: { labelOffsets } }),
   };
   for (;;) {
@@ -67,7 +65,7 @@ async function* trainToEnd(
         {
           name: restarts === 0 ? name : `${name} ${restarts}`,
           isRound: false,
-          learningOf: noisy && ((taken) => learningUpTo(noisy, whose(plan, name), taken)),
+          learningOf: noise ? (taken) => privacySpent(noise, taken) : undefined,
           session,
         },
         texts,

@@ -17,7 +17,7 @@ import { trainingRecipe, type TrainingNumbers } from '../training/recipe.ts';
 import { Trainer } from '../training/trainer.ts';
 import { areLong } from '../training/batching/windows.ts';
 import { measured } from './measured.ts';
-import { isTuningChosen } from '../runs/plan/trainer-options.ts';
+import { isTuningChosen } from '../recipe/schedule.ts';
 import type { TimedStep } from '../training/resumable-training.ts';
 
 type Party = {

@@ -10,8 +10,8 @@ import type { TrainingResult } from '../federation/participant.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
-import { trainerOptions } from '../runs/plan/trainer-options.ts';
-import { hiddenRound, serverParty } from '../runs/plan/plan-dp-sgd.ts';
+import { trainerOptions } from '../recipe/schedule.ts';
+import { serverParty, plannedNoise } from '../runs/plan/plan-dp-sgd.ts';
 import { computeStates } from '../runs/split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
@@ -24,6 +24,7 @@ import { Trainer } from '../training/trainer.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { plannedRecipe } from '../protocol/results/run-events.ts';
+import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 
 /** The server's place in journals, as released versions call it. */
 const name = 'back half';
@@ -42,7 +43,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
       const message = `${hospital} has sent its hidden states, sealed: ${formatBytes(bytes)}.`;
       yield* context.emit({ kind: 'status', message });
     }
-    const noise = plan.privacy?.parties[serverParty];
+    const noise = plannedNoise(plan, serverParty, folder.path);
     const steps = noise ? noise.steps / rounds : epochs * Trainer.stepsPerEpoch(texts.length, batch);
     const fitted = noise ? null : prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
     const options = {
@@ -51,11 +52,10 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
     };
     const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;
     const train = async function* (round: number): AsyncGenerator<RunEvent, TrainingResult, void> {
-      const hidden = await hiddenRound(plan, { folder: folder.path, hospital: serverParty, round, rounds });
-      const upToNow = hidden && { privacy: { ...hidden.options.privacy, steps: round * steps } };
+      const upToNow = noise && { privacy: await dpSgdOptions(noise, round * steps) };
       // One optimiser over all rounds, which goes on where it stood.
       const trainer = yield* context.train(
-        { name, isRound: true, session, learningOf: hidden?.learningOf },
+        { name, isRound: true, session, learningOf: noise ? () => privacySpent(noise, round * steps) : undefined },
         texts,
         { ...options, epochs: round * epochs, ...upToNow },
         { initial: start },

@@ -4,9 +4,10 @@ import { expect, it } from 'vitest';
 import { openJournal } from '../../src-enclave/base/journal.ts';
 import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
-import { journalledTraining } from '../../src-enclave/client/hospital/round-training.ts';
+import { journalledRound } from '../../src-enclave/client/hospital/round-training.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { lora, meanHead, someParameters, tinySession, tinyTexts } from '../training/tiny-models.ts';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
 
 it('tries its own model also when the process before had trained it to the end', async () => {
   const head = meanHead();
@@ -15,23 +16,14 @@ it('tries its own model also when the process before had trained it to the end',
   const journal = await openJournal(temporaryFolder(), 'training');
   const schedule = { kind: 'linear', totalSteps: 4, warmupSteps: 0 } as const;
   const rates = { learningRate: 0.01, headLearningRate: 0.01, weightDecay: 0, maxGradientNorm: 1 };
+  const options = { ...rates, schedule, seed: 1, stream: 0, epochs: 2, firstEpoch: 0, batchSize: 4, microBatchSize: 4 };
   const training = (isCrashing: boolean) =>
-    journalledTraining<string>(
+    journalledRound<string>(
       {
         layout,
         texts: tinyTexts(head, 8),
         inputsSha256: 'a'.repeat(64),
         journal,
-        trainerOptions: async () => ({
-          ...rates,
-          schedule,
-          seed: 1,
-          stream: 0,
-          epochs: 2,
-          firstEpoch: 0,
-          batchSize: 4,
-          microBatchSize: 4,
-        }),
         withSession: (work) => work(session),
       },
       {
@@ -45,10 +37,10 @@ it('tries its own model also when the process before had trained it to the end',
   const adapter = splitParameters(layout, someParameters(session.definition));
   const told: string[] = [];
   const end = async (isCrashing: boolean) => {
-    const running = training(isCrashing)(1, 1, adapter);
+    const running = training(isCrashing)({ round: 1, adapter, options, spent: null });
     for (;;) {
       const next = await running.next();
-      if (next.done === true) return next.value;
+      if (next.done === true) return expectDefined(next.value, 'trainer');
       told.push(next.value);
     }
   };
@@ -56,7 +48,7 @@ it('tries its own model also when the process before had trained it to the end',
   const first = await end(false);
   expect(told).toEqual(['step 1', 'step 2', 'step 3', 'step 4', 'tried']);
   const again = await end(false);
-  expect([adapterHash(again.adapter), again.loss]).toEqual([adapterHash(first.adapter), first.loss]);
+  expect([again.parameters, again.meanLoss]).toEqual([first.parameters, first.meanLoss]);
 });
 
 it('under noise gives one answer to a round, however it is asked again', async () => {
@@ -78,21 +70,20 @@ it('under noise gives one answer to a round, however it is asked again', async (
     privacy: { noiseMultiplier: 1, sampleRate: 0.5, steps: 2, clipNorm: 1, key: new Uint8Array(32) },
   };
   const adapterOf = (seed: number) => splitParameters(layout, someParameters(session.definition, seed));
-  const answer = async (round: number, seed: number, rows = 8): Promise<string> => {
-    const running = journalledTraining<null>(
+  const answer = async (round: number, seed: number, rows = 8): Promise<string | null> => {
+    const running = journalledRound<null>(
       {
         layout,
         texts: tinyTexts(meanHead(), rows),
         inputsSha256: String(rows).repeat(64),
         journal,
-        trainerOptions: () => Promise.resolve(options),
         withSession: (work) => work(session),
       },
       { step: () => null, after: async function* () {} },
-    )(round, 3, adapterOf(seed));
+    )({ round, adapter: adapterOf(seed), options, spent: null });
     for (;;) {
       const next = await running.next();
-      if (next.done === true) return adapterHash(next.value.adapter);
+      if (next.done === true) return next.value && adapterHash(splitParameters(layout, next.value.parameters));
     }
   };
   const first = await answer(2, 1);
@@ -100,6 +91,6 @@ it('under noise gives one answer to a round, however it is asked again', async (
   await expect(answer(2, 2)).rejects.toThrow('asks for round 2 a second time');
   await expect(answer(1, 1)).rejects.toThrow('asks for round 1 a second time');
   // A person has withdrawn since.
-  expect(await answer(2, 1, 7)).toBe(adapterHash(adapterOf(1)));
-  expect(await answer(3, 2, 7)).not.toBe(adapterHash(adapterOf(2)));
+  expect(await answer(2, 1, 7)).toBeNull();
+  expect(await answer(3, 2, 7)).not.toBeOneOf([null, adapterHash(adapterOf(2))]);
 });

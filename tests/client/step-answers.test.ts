@@ -13,7 +13,7 @@ it('gives no gradient of fewer rows than the terms promise, whatever the server 
   const of = async (rows: number, batch: number): Promise<number> => {
     const train = tinyTexts(head, rows);
     const { answer } = stepAnswers(
-      { train, session: () => session, initial: () => Promise.resolve(someParameters(definition)) },
+      { train, definition, session: () => session, initial: () => Promise.resolve(someParameters(definition)) },
       { terms: { ...sampleTerms(), steps: plan }, hospital: 'ash' },
       { path: '', sums: memoryJournal() },
       null,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { trainerOptions } from '../../src-enclave/runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../src-enclave/recipe/schedule.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { train } from '../../src-enclave/runs/train.ts';
 import { Trainer } from '../../src-enclave/training/trainer.ts';

@@ -19,7 +19,7 @@ import {
   type SimulateOptions,
 } from '../../src-enclave/protocol/options/run-options.ts';
 import { withFittingBatch } from '../../src-enclave/runs/plan/fitting-batch.ts';
-import { trainerOptions } from '../../src-enclave/runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../src-enclave/recipe/schedule.ts';
 import { prepareRun, type PreparedRun } from '../../src-enclave/runs/prepare-run.ts';
 import { runCoordinator } from '../../src-enclave/simulation/run-coordinator.ts';
 import { withWayTogether } from '../../src-enclave/simulation/way-together.ts';

@@ -18,7 +18,7 @@ import type { InvitationBody } from '../../protocol/study/study.ts';
 import { usualNumbers } from '../../protocol/options/usual-numbers.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openAdapter } from '../../runs/open-adapter.ts';
-import { trainerOptions } from '../../runs/plan/trainer-options.ts';
+import { trainerOptions } from '../../recipe/schedule.ts';
 import { judgeModel, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
@@ -30,7 +30,7 @@ import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
 import { areLong } from '../../training/batching/windows.ts';
 import { classOf } from '../../model/objectives/objective.ts';
 import type { HospitalModel } from './hospital-model.ts';
-import { journalledTraining } from './round-training.ts';
+import { journalledRound } from './round-training.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type Keepers, type Opened } from './while-open.ts';
 
@@ -72,15 +72,8 @@ async function* triedAlone(
       ...aloneOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts) } : null),
       ...(labelOffsets && { roundRules: { labelOffsets } }),
     };
-    const training = journalledTraining<HospitalEvent>(
-      {
-        layout,
-        texts,
-        inputsSha256,
-        journal,
-        trainerOptions: async () => await Promise.resolve(options),
-        withSession: (work) => work(model.session()),
-      },
+    const runRound = journalledRound<HospitalEvent>(
+      { layout, texts, inputsSha256, journal, withSession: (work) => work(model.session()) },
       {
         step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }),
         after: async function* () {
@@ -88,7 +81,11 @@ async function* triedAlone(
         },
       },
     );
-    return flatParameters(layout, (yield* training(1, 1, splitParameters(layout, start), signal)).adapter);
+    const trained = yield* runRound(
+      { round: 1, adapter: splitParameters(layout, start), options, spent: null },
+      signal,
+    );
+    return trained?.parameters ?? start;
   };
   const initial = await model.initial();
   if (!isHeadFirst) {

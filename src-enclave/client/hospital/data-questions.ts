@@ -4,12 +4,12 @@
 import { asError, Failure, failureCodes } from '../../base/failure.ts';
 import { parseJsonBytes } from '../../base/json.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
-import type { Train } from '../../federation/participant.ts';
 import type { Learning } from '../../protocol/dp/dp-plan.ts';
 import { datasetGrantSchema } from '../../protocol/datasets/dataset.ts';
 import type { FromEnclave, ToEnclave } from '../../protocol/study/hospital-events.ts';
 import { loadGranted } from '../../registry/stored-rows.ts';
 import { openGrantRequest } from '../../storage/key-grant.ts';
+import type { RunRound } from '../../local/trainer.ts';
 
 export type DataQuestions = {
   /** @throws Failure not-permitted, dataset-damaged, dataset-missing, data-empty. */
@@ -62,19 +62,14 @@ export class DataPort implements DataQuestions {
 /**
  * Nothing is learned or sent in a round that is not permitted.
  * @param data Null: the rows are no registered dataset's.
- * @param learningOf What a round takes of people; left out: no noise hides them.
  */
-export function whilePermitted<Event>(
-  data: DataQuestions | null,
-  train: Train<Event>,
-  learningOf: (round: number) => Learning | null = () => null,
-): Train<Event> {
-  if (data === null) return train;
-  return async function* (...asked) {
-    await data.expectPermitted(learningOf(asked[0]));
-    const trained = yield* train(...asked);
+export function whilePermitted<Event>(data: DataQuestions | null, runRound: RunRound<Event>): RunRound<Event> {
+  if (data === null) return runRound;
+  return async function* (round, signal) {
+    await data.expectPermitted(round.spent);
+    const trained = yield* runRound(round, signal);
     // A round may take hours.
-    await data.expectPermitted(learningOf(asked[0]));
+    await data.expectPermitted(round.spent);
     return trained;
   };
 }

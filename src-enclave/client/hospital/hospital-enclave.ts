@@ -25,7 +25,6 @@ import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { evaluateModel, evenlySpread } from '../../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { numberPeople } from '../../training/activations/cut-parts.ts';
-import { toldLabels } from '../../training/federated/round-rules.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
 import { whilePermitted, type DataQuestions } from './data-questions.ts';
@@ -34,13 +33,14 @@ import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { learningOfServer, privacyHere, roundOptions } from './round-options.ts';
-import { journalledTraining } from './round-training.ts';
+import { hospitalSite, learningOfServer, privacyHere } from './hospital-site.ts';
+import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
 import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './step-answers.ts';
 import { whileOpen, type Keepers, type Opened } from './while-open.ts';
+import { roundTrainer } from '../../local/trainer.ts';
 
 export type HospitalSurroundings = Keepers & {
   readonly connect: Connect;
@@ -195,22 +195,19 @@ class HospitalRun {
 
   /** Of one round. */
   #trainingAlone(): Train<LocalEvent> {
-    const { definition, train, inputsSha256, labels } = this.#model;
-    const { aggregation } = this.#invitation.terms;
-    const { trainerOptions, learningOf } = roundOptions({
+    const { definition, train, inputsSha256 } = this.#model;
+    const site = hospitalSite({
       invitation: this.#invitation,
       job: this.#job,
       model: this.#model,
       folder: this.#folder.path,
     });
-    const training = journalledTraining<LocalEvent>(
+    const runRound = journalledRound<LocalEvent>(
       {
         layout: definition.layout,
         texts: train,
         inputsSha256,
         journal: this.#folder.training,
-        trainerOptions,
-        ...toldLabels(aggregation, train, labels.length),
         withSession: (work) => this.#inTurn(work),
       },
       {
@@ -218,7 +215,7 @@ class HospitalRun {
         after: (round, session, parameters) => this.#tryOwn(round, session, parameters),
       },
     );
-    return whilePermitted(this.#data, training, learningOf);
+    return roundTrainer(site, definition.layout, whilePermitted(this.#data, runRound));
   }
 
   async *#withHiddenStates(

@@ -20,7 +20,7 @@ import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
 import { aloneFolder, judgeAlone, judgeSaved } from './compare-alone.ts';
 import { adapterShapes } from './hospital-model.ts';
-import { privacyHere } from './round-options.ts';
+import { privacyHere } from './hospital-site.ts';
 import { ownDecision, testShared, type Judge } from './shared-result.ts';
 import { adapterFolderIn, type Opened } from './while-open.ts';
 

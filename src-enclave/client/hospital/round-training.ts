@@ -3,33 +3,25 @@
 
 import { Failure } from '../../base/failure.ts';
 import type { Journal } from '../../base/journal.ts';
-import type { NamedTensors } from '../../base/named-tensors.ts';
-import { flatParameters, splitParameters, type ParameterLayout } from '../../engine/parameter-layout.ts';
+import { flatParameters, type ParameterLayout } from '../../engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
-import type { Train, TrainingResult } from '../../federation/participant.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { readTrainingPosition, writeTrainingPosition } from '../../training/training-position.ts';
-import { Trainer, type TrainerOptions, type TrainerSnapshot } from '../../training/trainer.ts';
+import { Trainer, type TrainerSnapshot } from '../../training/trainer.ts';
 import { trainResumably, type Next, type TimedStep } from '../../training/resumable-training.ts';
+import type { RunRound } from '../../local/trainer.ts';
 
-export type RoundTrainingOptions = {
+type RoundTrainingOptions = {
   readonly layout: ParameterLayout;
   readonly texts: readonly EncodedText[];
   /** SHA-256 of the texts and their order: progress on others does not count. */
   readonly inputsSha256: string;
   readonly journal: Journal;
-  readonly trainerOptions: (
-    round: number,
-    start: Float32Array,
-    allLabels: readonly number[] | null,
-  ) => Promise<TrainerOptions>;
-  /** How many texts have each label, where the terms ask for it. */
-  readonly labels?: readonly number[];
   /** Opens the engine for one piece of work and closes it after. Waits for a turn where hospitals take turns. */
   readonly withSession: <T>(
-    work: (session: ModelSession) => AsyncGenerator<T, TrainingResult, void>,
-  ) => AsyncGenerator<T, TrainingResult, void>;
+    work: (session: ModelSession) => AsyncGenerator<T, Trainer, void>,
+  ) => AsyncGenerator<T, Trainer, void>;
 };
 
 /**
@@ -48,7 +40,7 @@ function wasAnswered(
   );
 }
 
-export function journalledTraining<Event>(
+export function journalledRound<Event>(
   options: RoundTrainingOptions,
   events: {
     readonly step: (round: number, step: TimedStep) => Event;
@@ -58,17 +50,15 @@ export function journalledTraining<Event>(
       parameters: Float32Array,
     ) => AsyncGenerator<Event, void, void>;
   },
-): Train<Event> {
-  const { layout, texts, inputsSha256, journal, trainerOptions, withSession } = options;
-  return async function* (round, _rounds, adapter: NamedTensors, signal, allLabels) {
+): RunRound<Event> {
+  const { layout, texts, inputsSha256, journal, withSession } = options;
+  return async function* ({ round, adapter, options: chosen }, signal) {
     const base = adapterHash(adapter);
     const entry = await journal.read();
     const found = entry === null ? null : readTrainingPosition(entry.bytes);
     const isSame = found?.round === round && found.base === base && found.inputs === inputsSha256;
     const initial = flatParameters(layout, adapter);
-    const chosen = await trainerOptions(round, initial, allLabels ?? null);
-    const unchanged = { adapter, examples: texts.length, loss: 0 };
-    if (chosen.privacy && !isSame && wasAnswered(found, { round, base, steps: chosen.privacy.steps })) return unchanged;
+    if (chosen.privacy && !isSame && wasAnswered(found, { round, base, steps: chosen.privacy.steps })) return null;
     return yield* withSession(async function* (session) {
       const trainer = new Trainer(session, texts, chosen, isSame ? { snapshot: found.snapshot } : { initial });
       const write = (snapshot: TrainerSnapshot) =>
@@ -79,13 +69,7 @@ export function journalledTraining<Event>(
       };
       yield* trainResumably(trainer, { isDue: () => true, write }, tell, signal);
       yield* events.after(round, session, trainer.parameters);
-      return {
-        adapter: splitParameters(layout, trainer.parameters),
-        examples: texts.length,
-        // Without noise it would tell of single people.
-        loss: chosen.privacy === undefined ? trainer.meanLoss : 0,
-        ...(options.labels ? { labels: options.labels } : {}),
-      };
+      return trainer;
     });
   };
 }

@@ -19,7 +19,7 @@ import { HospitalFolder } from './hospital-folder.ts';
 import { openHospitalModel, type HospitalModel } from './hospital-model.ts';
 import { KeptRows } from './kept-rows.ts';
 import { ownPrivacyIn } from './own-privacy.ts';
-import { privacyHere } from './round-options.ts';
+import { privacyHere } from './hospital-site.ts';
 
 export type Opened = {
   readonly invitation: InvitationBody;

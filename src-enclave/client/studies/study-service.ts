@@ -24,7 +24,7 @@ import { logRefused, logUsed } from '../../runs/compute/shielded-engine.ts';
 import { approveSoftware, softwareOfStudy } from '../../runs/study-software.ts';
 import { eventsOfFolder } from '../../storage/study-events.ts';
 import { evidenceFolder } from '../hospital/hospital-folder.ts';
-import { privacyHere } from '../hospital/round-options.ts';
+import { privacyHere } from '../hospital/hospital-site.ts';
 import { adapterFolderIn } from '../hospital/while-open.ts';
 import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { studyDataHandlers } from './study-data.ts';

@@ -19,7 +19,7 @@ import { ModelSession } from '../../training/model-session.ts';
 import { Trainer } from '../../training/trainer.ts';
 import { chosenOptions } from '../plan/chosen-options.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
-import { trainerOptions } from '../plan/trainer-options.ts';
+import { trainerOptions } from '../../recipe/schedule.ts';
 import { prepareRun, type PreparedRun } from '../prepare-run.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 

@@ -10,9 +10,10 @@ import type { DpSchedule, Learning, NoisyTraining, PlannedPrivacy, WantedPrivacy
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
-import { textsByPerson, type DpSgdOptions } from '../../training/dp/dp-sgd.ts';
+import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { PreparedRun } from '../prepare-run.ts';
+import type { SiteNoise } from '../../local/site-noise.ts';
 
 /** Who adds the noise behind the cut of a split model. */
 export const serverParty = 'server';
@@ -38,7 +39,7 @@ export function expectDpCompatible(definition: ModelDefinition): void {
   }
 }
 
-export function planDpSgd(people: number, schedule: DpSchedule, { epsilon, delta }: WantedPrivacy): NoisyTraining {
+function planDpSgd(people: number, schedule: DpSchedule, { epsilon, delta }: WantedPrivacy): NoisyTraining {
   return { people, ...planNoise(schedule, epsilon, delta) };
 }
 
@@ -131,45 +132,16 @@ export async function withHiddenHospitals<Whole extends { prepared: PreparedRun;
   return privacy === null ? whole : { ...whole, prepared: { ...prepared, plan: { ...plan, privacy } } };
 }
 
-/** What a trainer needs for one of so many rounds. */
-export function hiding(
-  { people: _people, steps, ...noise }: NoisyTraining,
-  { clipNorm, key, rounds = 1 }: Pick<DpSgdOptions, 'clipNorm' | 'key'> & { readonly rounds?: number },
-): { readonly privacy: DpSgdOptions } {
-  return { privacy: { ...noise, steps: steps / rounds, clipNorm, key } };
-}
-
 /** Whose training it is, as a dataset's account has it. */
 export function whose({ privacy, data }: RunPlan, name: string): Pick<Learning, 'party' | 'sharesPeople'> {
   // Earlier versions dealt rows, not people, to virtual hospitals.
   return { party: name, sharesPeople: privacy?.isByPerson === true && data.splitsByHash === undefined };
 }
 
-export function learningUpTo(
-  { noiseMultiplier, sampleRate, steps: planned }: Omit<NoisyTraining, 'people'>,
-  who: Pick<Learning, 'party' | 'sharesPeople'>,
-  steps: number,
-): Learning {
-  return { noiseMultiplier, sampleRate, steps, planned, ...who };
-}
-
-/** How a virtual hospital, or the server of a split model, hides people in a round; null where the run hides nobody. */
-export async function hiddenRound(
-  plan: RunPlan,
-  {
-    folder,
-    hospital,
-    round,
-    rounds,
-  }: Readonly<Record<'folder' | 'hospital', string> & Record<'round' | 'rounds', number>>,
-) {
+/** Returns the DP-SGD settings of one party of a run, or null without differential privacy. The noise key is kept in `folder`. */
+export function plannedNoise(plan: RunPlan, party: string, folder: string): SiteNoise | null {
   const { privacy } = plan;
-  const noise = privacy?.parties[hospital];
+  const noise = privacy?.parties[party];
   if (privacy === undefined || noise === undefined) return null;
-  const steps = (noise.steps / rounds) * round;
-  return {
-    options: hiding(noise, { clipNorm: privacy.mostLength, key: await noiseKeyIn(folder), rounds }),
-    steps: noise.steps,
-    learningOf: () => learningUpTo(noise, whose(plan, hospital), steps),
-  };
+  return { ...noise, ...whose(plan, party), clipNorm: privacy.mostLength, key: () => noiseKeyIn(folder) };
 }

@@ -20,7 +20,7 @@ import { ModelSession } from '../../training/model-session.ts';
 import { BackModel } from '../../training/activations/split-answers.ts';
 import { Trainer, type TrainerSnapshot } from '../../training/trainer.ts';
 import { readTrainingPosition, writeTrainingPosition } from '../../training/training-position.ts';
-import { trainerOptions } from '../plan/trainer-options.ts';
+import { trainerOptions } from '../../recipe/schedule.ts';
 import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { evaluatorOf } from '../../tasks/index.ts';

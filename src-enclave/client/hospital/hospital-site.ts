@@ -8,27 +8,18 @@ import { planNoise } from '../../privacy/plan-noise.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { Learning, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
-import { trainerOptions } from '../../runs/plan/trainer-options.ts';
-import {
-  expectDpCompatible,
-  planDpSgd,
-  hiding,
-  isByPerson,
-  learningUpTo,
-  strictest,
-} from '../../runs/plan/plan-dp-sgd.ts';
+import { expectDpCompatible, isByPerson, strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
-import { roundRules } from '../../training/federated/round-rules.ts';
-import { Trainer } from '../../training/trainer.ts';
 import type { HospitalModel } from './hospital-model.ts';
-import type { RoundTrainingOptions } from './round-training.ts';
+import { privacySpent } from '../../local/site-noise.ts';
+import type { Site } from '../../local/trainer.ts';
 
 type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital'>;
   readonly job: Pick<HospitalJob, 'privacy'>;
-  readonly model: Pick<HospitalModel, 'train' | 'labels' | 'definition'>;
+  readonly model: Pick<HospitalModel, 'train' | 'definition'>;
   /** Of this hospital in the study: the key of its noise is kept there. */
   readonly folder: string;
 };
@@ -62,39 +53,24 @@ export function learningOfServer({ terms: { recipe }, hospital }: Training['invi
   const { privacy, dpSgd } = recipe;
   if (privacy === undefined || dpSgd === undefined) return null;
   const noise = planNoise(dpSgd, privacy.epsilon, privacy.delta);
-  return learningUpTo(noise, { party: hospital, sharesPeople: false }, noise.steps);
+  return privacySpent({ ...noise, party: hospital, sharesPeople: false }, noise.steps);
 }
 
-type Rounds = Pick<RoundTrainingOptions, 'trainerOptions'> & {
-  /** What people have told of themselves when a round has ended; null where no noise hides them. */
-  readonly learningOf: (round: number) => Learning | null;
-};
-
-/** @throws Failure option-invalid. */
-export function roundOptions({ invitation: { terms, hospital }, job, model, folder }: Training): Rounds {
-  const { recipe, hospitals, rounds } = terms;
-  const { epochs } = recipe;
-  const { train: texts, labels, definition } = model;
+/** Describes this hospital for the local trainer. @throws Failure option-invalid. */
+export function hospitalSite({ invitation: { terms, hospital }, job, model, folder }: Training): Site {
+  const { recipe, hospitals, minimumHospitals, rounds, aggregation } = terms;
+  const { train: texts, definition } = model;
   const wanted = privacyHere(terms, job);
-  const batchSize = batchInStudy(terms, texts.length);
-  const people = textsByPerson(texts).length;
-  const schedule = scheduleOf(recipe, people, rounds);
   if (wanted !== null) expectDpCompatible(definition);
-  const noise = wanted && planDpSgd(people, schedule, wanted);
-  const steps = noise?.steps ?? rounds * epochs * Trainer.stepsPerEpoch(texts.length, batchSize);
-  const ofRound: Rounds['trainerOptions'] = async (round, start, allLabels) => {
-    if (noise !== null && round > rounds)
-      throw new Failure(
-        'not-permitted',
-        `The server asks for round ${round}, and ε was planned for ${rounds}. Nothing was sent. Tell the study office.`,
-      );
-    return {
-      ...trainerOptions({ ...recipe, batch: batchSize }, steps, hospitals.indexOf(hospital), round),
-      ...roundRules(terms.aggregation, { round, start, texts, allLabels }, labels.length),
-      ...(noise && hiding(noise, { clipNorm: schedule.clipNorm, key: await noiseKeyIn(folder), rounds })),
-    };
+  const schedule = scheduleOf(recipe, textsByPerson(texts).length, rounds);
+  const noise = wanted && {
+    ...planNoise(schedule, wanted.epsilon, wanted.delta),
+    clipNorm: schedule.clipNorm,
+    key: () => noiseKeyIn(folder),
+    party: hospital,
+    sharesPeople: isByPerson(texts),
   };
-  const learningOf: Rounds['learningOf'] = (round) =>
-    noise && learningUpTo(noise, { party: hospital, sharesPeople: isByPerson(texts) }, (noise.steps / rounds) * round);
-  return { trainerOptions: ofRound, learningOf };
+  const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
+  const federation = { hospitals, minimumHospitals, rounds, aggregation };
+  return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
 }

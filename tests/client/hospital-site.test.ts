@@ -2,13 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { privacyHere, roundOptions } from '../../src-enclave/client/hospital/round-options.ts';
+import { hospitalSite, privacyHere } from '../../src-enclave/client/hospital/hospital-site.ts';
 import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
 import type { WantedPrivacy } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { meanHead, tinySession, tinyTexts } from '../training/tiny-models.ts';
+import { roundTrainer, type LocalRound } from '../../src-enclave/local/trainer.ts';
+import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cloister-round-options-'));
+const folder = mkdtempSync(join(tmpdir(), 'cloister-hospital-site-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const asked = (privacy?: WantedPrivacy) => {
@@ -20,20 +22,27 @@ it('a hospital keeps to the stricter of the terms and its own wish, over all rou
   const { definition } = tinySession('bert', meanHead(), { kind: 'head' });
   const terms = asked({ epsilon: 8, delta: 1e-4 });
   const [hospital = ''] = terms.hospitals;
-  const model = { definition, labels: ['a', 'b', 'c'], train: tinyTexts(meanHead(), 20) };
-  const { trainerOptions: options, learningOf } = roundOptions({
+  const model = { definition, train: tinyTexts(meanHead(), 20) };
+  const site = hospitalSite({
     invitation: { terms, hospital },
     job: { privacy: { epsilon: 2, delta: 1e-3 } },
     model,
     folder,
   });
-  const start = new Float32Array(definition.layout.length);
-  const [first, last] = [await options(1, start, null), await options(3, start, null)];
+  const adapter = splitParameters(definition.layout, new Float32Array(definition.layout.length));
+  const rounds: LocalRound[] = [];
+  const train = roundTrainer<LocalRound>(site, definition.layout, async function* (round) {
+    yield await Promise.resolve(round);
+    return null;
+  });
+  for (const round of [1, 2, 3]) for await (const local of train(round, 3, adapter)) rounds.push(local);
+  await expect(train(4, 3, adapter).next()).rejects.toThrow('ε was planned for 3');
+  const [first, last] = [rounds[0]?.options, rounds[2]?.options];
   // 2 passes in steps of 4 of 20 people.
-  expect(first.privacy).toMatchObject({ steps: 10, sampleRate: 0.2 });
-  expect(last.privacy).toEqual(first.privacy);
-  expect(learningOf(2)).toMatchObject({ party: hospital, steps: 20, sampleRate: 0.2 });
-  const all = { noiseMultiplier: 0, sampleRate: 1, ...first.privacy, steps: 30 };
+  expect(first?.privacy).toMatchObject({ steps: 10, sampleRate: 0.2 });
+  expect(last?.privacy).toEqual(first?.privacy);
+  expect(rounds[1]?.spent).toMatchObject({ party: hospital, steps: 20, sampleRate: 0.2 });
+  const all = { noiseMultiplier: 0, sampleRate: 1, ...first?.privacy, steps: 30 };
   expect(privacyLossEpsilon([all], 1e-4)).toBeLessThanOrEqual(2);
   expect(privacyLossEpsilon([all], 1e-4)).toBeGreaterThan(1.99);
 });

@@ -1,0 +1,20 @@
+// The DP-SGD settings of one site, and what they mean for its trainer and for the privacy account of its dataset.
+
+import type { SharedNoise } from '../federation/masked-part.ts';
+import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { DpSgdOptions } from '../training/dp/dp-sgd.ts';
+
+/** `steps` covers all rounds. `party` and `sharesPeople` identify the site in the privacy account. */
+export type SiteNoise = Omit<SharedNoise, 'journal'> & Pick<Learning, 'party' | 'sharesPeople'>;
+
+/** Returns the entry for the privacy account after `steps` DP-SGD steps. */
+export function privacySpent(noise: Omit<SiteNoise, 'clipNorm' | 'key'>, steps: number): Learning {
+  const { noiseMultiplier, sampleRate, steps: planned, party, sharesPeople } = noise;
+  return { noiseMultiplier, sampleRate, steps, planned, party, sharesPeople };
+}
+
+/** Returns the options of a trainer that takes `steps` of the planned DP-SGD steps. */
+export async function dpSgdOptions(noise: SiteNoise, steps: number): Promise<DpSgdOptions> {
+  const { noiseMultiplier, sampleRate, clipNorm } = noise;
+  return { noiseMultiplier, sampleRate, steps, clipNorm, key: await noise.key() };
+}

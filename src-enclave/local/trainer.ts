@@ -1,0 +1,128 @@
+// The training that one hospital does on its own rows: the gradient of a step (FedSGD) or a whole round (FedAvg).
+// Virtual and real hospitals both use it. They pass in where checkpoints are saved, where privacy is charged and how progress is
+// reported; everything that decides the numbers is here.
+
+import type { NamedTensors } from '../base/named-tensors.ts';
+import { flatParameters, splitParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
+import { maskingOf, stepsCharged, type SharedNoise } from '../federation/masked-part.ts';
+import type { Train } from '../federation/participant.ts';
+import type { Stepping } from '../federation/step-part.ts';
+import { Failure } from '../base/failure.ts';
+import type { Learning } from '../protocol/dp/dp-plan.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import type { Membership } from '../protocol/wire/masked-steps.ts';
+import { trainerOptions, type TrainerNumbers } from '../recipe/schedule.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
+import { countLabels } from '../training/collapse-detection.ts';
+import { roundRules, toldLabels } from '../training/federated/round-rules.ts';
+import { StepGradients } from '../training/federated/step-gradients.ts';
+import type { FrozenModel } from '../training/head-first/frozen-model.ts';
+import type { ModelSession } from '../training/model-session.ts';
+import type { TimedStep } from '../training/resumable-training.ts';
+import { Trainer, type TrainerOptions } from '../training/trainer.ts';
+import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
+
+/** One hospital in a federation: its rows, and the settings that it trains with. */
+export type Site = Pick<StudyTerms, 'hospitals' | 'minimumHospitals' | 'rounds' | 'aggregation'> & {
+  /** Its position in `hospitals` selects its stream of random numbers. */
+  readonly name: string;
+  readonly texts: readonly EncodedText[];
+  readonly classes: number;
+  readonly numbers: TrainerNumbers;
+  /** Null if the site trains without differential privacy. */
+  readonly noise: SiteNoise | null;
+};
+
+/** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
+export type AnsweredStep = TimedStep & Readonly<Record<'round' | 'before' | 'ahead', number>>;
+
+type StepHost<Event> = {
+  readonly session: () => ModelSession;
+  /** Returns the model before any training. It is given if the head is fitted first. */
+  readonly frozen: (() => Promise<FrozenModel>) | undefined;
+  /** The site never sends a gradient of fewer rows, whatever the server asks for. */
+  readonly minRows: number;
+  readonly sendsLabelCounts: boolean;
+  /** Required for secure aggregation. */
+  readonly membership: Membership | undefined;
+  /** Records the last DP-SGD step that was answered. Null if the site cannot outlive its server. */
+  readonly journal: SharedNoise['journal'];
+  /** Called before every step, with null if there is no differential privacy. It throws if the step is not permitted. */
+  readonly charge: (spent: Learning | null) => Promise<void>;
+  /** Called before the gradient is sent. `examples` is the number of rows or answer tokens behind it. */
+  readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
+};
+
+/** Returns the site's part in synchronous training. The same question always gets the same gradient, bit for bit. */
+export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<Event> {
+  const { texts, numbers, noise } = site;
+  const stream = site.hospitals.indexOf(site.name);
+  const gradients = new StepGradients({ texts, seed: numbers.seed, stream, frozen: host.frozen });
+  const minBatch = Math.min(host.minRows, texts.length);
+  return {
+    rows: texts.length,
+    masking: maskingOf(site, { membership: host.membership, noise: noise && { ...noise, journal: host.journal } }),
+    ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
+    answer: async function* (question, signal) {
+      const { round, step, steps, before, ahead, part, rate } = question;
+      const startMs = performance.now();
+      await host.charge(noise && privacySpent(noise, stepsCharged(noise, part)));
+      const batch = Math.max(question.batch, minBatch);
+      const { answer, told } = await gradients.answer(host.session(), { ...question, batch }, signal);
+      const learningRate = rate * numbers.learningRate;
+      const seconds = (performance.now() - startMs) / 1000;
+      yield* host.report({ round, step, steps, before, ahead, ...told, learningRate, seconds }, answer.examples);
+      return answer;
+    },
+  };
+}
+
+export type LocalRound = {
+  /** Counted from 1. */
+  readonly round: number;
+  /** The shared adapter that the round starts from. */
+  readonly adapter: NamedTensors;
+  readonly options: TrainerOptions;
+  /** The privacy account's entry at the end of this round, or null without differential privacy. */
+  readonly spent: Learning | null;
+};
+
+/** Charges the round and trains it from its last checkpoint. It returns null if the round must not be trained again. */
+export type RunRound<Event> = (
+  round: LocalRound,
+  signal?: AbortSignal,
+) => AsyncGenerator<Event, Pick<Trainer, 'parameters' | 'meanLoss'> | null, void>;
+
+/** Returns the number of optimiser steps that the site takes in each round. */
+export function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
+  return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
+}
+
+/** Returns the site's part in training in rounds. A round throws Failure not-permitted if ε was not planned for it. */
+export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRound: RunRound<Event>): Train<Event> {
+  const { texts, classes, numbers, noise, rounds, aggregation } = site;
+  const steps = stepsPerRound(site);
+  return async function* (round, _rounds, adapter, signal, allLabels) {
+    if (noise !== null && round > rounds)
+      throw new Failure(
+        'not-permitted',
+        `The server asks for round ${round}, and ε was planned for ${rounds}. Nothing was sent. Tell the study office.`,
+      );
+    const start = flatParameters(layout, adapter);
+    const options = {
+      ...trainerOptions(numbers, rounds * steps, site.hospitals.indexOf(site.name), round),
+      ...roundRules(aggregation, { round, start, texts, allLabels: allLabels ?? null }, classes),
+      ...(noise && { privacy: await dpSgdOptions(noise, steps) }),
+    };
+    const spent = noise && privacySpent(noise, round * steps);
+    const trained = yield* runRound({ round, adapter, options, spent }, signal);
+    if (trained === null) return { adapter, examples: texts.length, loss: 0 };
+    return {
+      adapter: splitParameters(layout, trained.parameters),
+      examples: texts.length,
+      // The loss has no noise, so it is not sent under differential privacy.
+      loss: noise ? 0 : trained.meanLoss,
+      ...toldLabels(aggregation, texts, classes),
+    };
+  };
+}
