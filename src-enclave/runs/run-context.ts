@@ -23,6 +23,7 @@ import type { PreparedRun } from './prepare-run.ts';
 import { saveRunAdapter } from './folder/run-adapter.ts';
 import { RunFolder } from './folder/run-folder.ts';
 import { RunJudge, type Judged, type Split, type Trained } from './evaluation/run-judge.ts';
+import { rareLabelWarnings } from './plan/rare-label-warning.ts';
 import { initialRunState, type RunState } from './folder/run-state.ts';
 import {
   earlyWarning,
@@ -181,7 +182,8 @@ export class RunContext {
       yield* this.emit(event);
       const { prepared } = this;
       const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...seenWarnings(prepared.texts)];
-      for (const warning of [...known, ...warnings, ...(await longRunWarnings(prepared, this.options))])
+      const rare = rareLabelWarnings(prepared.plan, prepared.texts.train);
+      for (const warning of [...known, ...rare, ...warnings, ...(await longRunWarnings(prepared, this.options))])
         yield* this.emit({ kind: 'warning', ...warning });
     }
     if (this.#isRemasked && !this.state.isFinished) yield* this.emit({ kind: 'warning', ...remaskedWarning });

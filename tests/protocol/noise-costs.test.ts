@@ -1,5 +1,14 @@
 import { expect, it } from 'vitest';
-import { fewestPeople, noiseCost, sizeSentence, type NoisyRun } from '../../src-enclave/protocol/dp/noise-costs.ts';
+import {
+  fewestPeople,
+  minPositives,
+  noiseCost,
+  rareLabelNote,
+  sizeSentence,
+  type NoisyRun,
+} from '../../src-enclave/protocol/dp/noise-costs.ts';
+import { noteInWords } from '../../src-enclave/protocol/words/note-words.ts';
+import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
 
 const run: NoisyRun = { epsilon: 3, task: 'pair', labels: 2, adapter: 'head', noise: 'once', hospitals: 4 };
 
@@ -24,4 +33,27 @@ it('says when the people are too few', () => {
   expect(fewestPeople(run)).toBe(280);
   expect(sizeSentence(run, 279)?.code).toBe('noise.tooFew');
   expect(sizeSentence(run, 280)).toBeNull();
+});
+
+it('needs more positives for a smaller ε and where each hospital adds all the noise', () => {
+  expect([8, 3, 1].map((epsilon) => minPositives({ ...run, epsilon }))).toEqual([30, 70, 190]);
+  expect(minPositives({ ...run, noise: 'each' })).toBe(230);
+  expect(minPositives({ ...run, task: 'generation' })).toBeNull();
+});
+
+it('states the positives that are needed where the data is not known', () => {
+  expect(inWords(sizeSentence(run, null))).toContain('about 280 people in all, and about 70 people with each label');
+  expect(sizeSentence({ ...run, task: 'generation' }, null)?.code).toBe('noise.needs');
+});
+
+const withPositives = (positives: number | null) => [
+  { label: 'no', positives: 5000 },
+  { label: 'yes', positives },
+];
+
+it('warns about the rarest label, however many people there are', () => {
+  expect(rareLabelNote(run, withPositives(70))).toBeNull();
+  const [rare, hidden] = [rareLabelNote(run, withPositives(69)), rareLabelNote(run, withPositives(null))];
+  expect(rare && noteInWords(rare, 'en')).toMatch(/“yes” has too few positives for ε 3: .* has 69, and about 70/);
+  expect(hidden && noteInWords(hidden, 'de')).toMatch(/„yes“ .* enthalten < \d+, nötig sind etwa 70/);
 });

@@ -44,6 +44,7 @@ it.each([
   const taken = events.flatMap((event) => (event.kind === 'step' ? [`${event.hospital} ${event.step}`] : []));
   expect(new Set(taken).size).toBe(120 * parties.length);
   expect(events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'people-few' }));
+  expect(events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'positives-few' }));
 });
 
 it.each(['', ' --together steps', ' --cut 3'])('a study has the same recipe with --epsilon 8%s', async (flags) => {

@@ -3,6 +3,7 @@
 // sum, over the deviation of one Gaussian noise with the same ε. Twice the people so bear twice the noise.
 
 import type { RunPlan } from '../results/run-events.ts';
+import { smallestCount } from '../study/count-terms.ts';
 import { hasPair, specOf, type Task } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
 import { usualDelta } from './dp-plan.ts';
@@ -20,6 +21,8 @@ const measured = [
 
 /** Below it, runs ended near the commonest answer, or lost half of their accuracy. */
 const leastSignal = 200;
+/** The same limit for the people who have one label. Below it, the binary tasks of docs/privacy.md found few cases or none. */
+const minPositiveSignal = 50;
 
 export type NoisyRun = {
   readonly epsilon: number;
@@ -64,6 +67,32 @@ export function fewestPeople(run: NoisyRun): number {
   return Number((leastSignal / signalOf(run)).toPrecision(2));
 }
 
+/** Returns how many people each label needs in all hospitals together, or null if the task does not label whole texts. */
+export function minPositives(run: NoisyRun): number | null {
+  const { kind } = specOf(run.task).target;
+  return kind === 'class' || kind === 'labels' ? Number((minPositiveSignal / signalOf(run)).toPrecision(2)) : null;
+}
+
+type LabelCount = {
+  readonly label: string;
+  /** Null if the count is too small for a study to show. */
+  readonly positives: number | null;
+};
+
+/** Returns a warning about the rarest label, or null if every label has enough positives for this noise. */
+export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[]) {
+  const needed = minPositives(run);
+  const [rarest] = counts.toSorted((a, b) => (a.positives ?? 0) - (b.positives ?? 0));
+  if (needed === null || rarest === undefined || (rarest.positives ?? 0) >= needed) return null;
+  const args = {
+    label: rarest.label,
+    positives: rarest.positives ?? `< ${smallestCount}`,
+    needed,
+    epsilon: run.epsilon,
+  };
+  return { code: 'positives-few', args } as const;
+}
+
 /** @param people Null where nobody knows yet: it is then said of two sizes that can learn. */
 export function costSentence(run: NoisyRun, people: number | null): Sentence {
   const few = people ?? 2 * fewestPeople(run);
@@ -77,7 +106,10 @@ export function costSentence(run: NoisyRun, people: number | null): Sentence {
 /** Null where the people are known, and enough. */
 export function sizeSentence(run: NoisyRun, people: number | null): Sentence | null {
   const args = { fewest: fewestPeople(run), epsilon: run.epsilon, people };
-  if (people === null) return sentence('noise.needs', args);
+  if (people === null) {
+    const positives = minPositives(run);
+    return sentence(positives === null ? 'noise.needs' : 'noise.needsPositives', { ...args, positives });
+  }
   return people < args.fewest ? sentence('noise.tooFew', args) : null;
 }
 

@@ -1,6 +1,6 @@
 // What came of adding up the counts of hospitals, as sentences and a table: the terminal, the app and the report draw the same.
 
-import { costSentence, sizeSentence } from '../dp/noise-costs.ts';
+import { costSentence, rareLabelNote, sizeSentence } from '../dp/noise-costs.ts';
 import { fewCases, measureOf, rareFinding } from '../results/case-figures.ts';
 import { areTooFewToTell, fewTestRows, intervalOf, type Interval } from '../results/certainty.ts';
 import { smallestCount } from '../study/count-terms.ts';
@@ -8,6 +8,7 @@ import { contenders, type CountView, type Feasibility, type Figures } from '../s
 import type { StudyTerms } from '../study/study.ts';
 import { noisyStudy } from '../study/term-rows.ts';
 import { writes } from '../tasks/index.ts';
+import { noteInWords } from './note-words.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { inWords, wordsOf } from './sentence.ts';
@@ -56,6 +57,8 @@ function ofFeasibility(
   const rarest = Math.min(...test.byLabel.map((cases) => cases ?? 0));
   const label = labels[test.byLabel.indexOf(rarest)];
   const run = privacy && { ...noisyStudy(terms), epsilon: privacy.epsilon };
+  const positives = labels.map((name, at) => ({ label: name, positives: training.byLabel[at] ?? null }));
+  const rare = run && rareLabelNote(run, positives);
   return {
     headline: fewRows
       ? say.fewRows(sizes)
@@ -76,6 +79,7 @@ function ofFeasibility(
         say.margin({ label, interval: interval(intervalOf({ share: 0.8, examples: rarest })) }),
       scarce(training).length > 0 && say.fewToLearn({ cases: fewCases, labels: scarce(training) }),
       run && inWords(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
+      rare && noteInWords(rare, language),
       isRounded && say.rounded({ smallest: smallestCount }),
       say.inSum({ names: hospitals }),
     ]),

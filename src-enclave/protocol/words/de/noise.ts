@@ -5,6 +5,8 @@ export const noise = {
   notMeasured: 'Was solches Rauschen kostet, ist für diese Aufgabe und diesen Adapter nicht gemessen.',
   needs:
     'Bei ε {{epsilon, epsilon}} braucht es insgesamt etwa {{fewest}} Personen. Mit weniger lernt es wohl wenig oder nichts.',
+  needsPositives:
+    'Bei ε {{epsilon, epsilon}} braucht das Training insgesamt etwa {{fewest}} Personen und etwa {{positives}} Personen je Label. Über ein selteneres Label lernt das Modell möglicherweise wenig oder nichts.',
   tooFew:
     '{{people}} Personen sind zu wenige für ε {{epsilon, epsilon}}: Es lernt wohl wenig oder nichts. Es braucht etwa {{fewest}} oder ein größeres ε.',
 };

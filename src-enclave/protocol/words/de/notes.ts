@@ -185,6 +185,8 @@ export const notes = {
     'Die Testzeilen haben {{count}} Fälle mit „{{label}}“, zu wenige, um zu sagen, wie gut es gefunden wird. Eine Kreuzvalidierung testet an allen {{all}}.',
   'cases-few-labelled':
     'Die Testzeilen haben zu wenige Fälle mit „{{label}}“, um zu sagen, wie gut es gefunden wird. Vergeben Sie weitere Labels.',
+  'positives-few':
+    'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts.',
   'labels-commas':
     'Kommas in „{{column}}“ gelten als Trennung von Antworten. Enthält eine Antwort ein Komma, trennen Sie mit Semikolons.',
   'labels-none_one': '{{count}} Zeile hat keine Antwort; es gilt, dass keine zutrifft.',

@@ -7,6 +7,8 @@ export const noise = {
   notMeasured: 'What such noise costs has not been measured for this task and adapter.',
   needs:
     'At ε {{epsilon, epsilon}} it needs about {{fewest}} people in all. With fewer, expect it to learn little or nothing.',
+  needsPositives:
+    'At ε {{epsilon, epsilon}} training needs about {{fewest}} people in all, and about {{positives}} people with each label. The model may learn little or nothing about a rarer label.',
   tooFew:
     '{{people}} people are too few for ε {{epsilon, epsilon}}: expect it to learn little or nothing. It needs about {{fewest}}, or a larger ε.',
 };

@@ -169,6 +169,8 @@ export const notes = {
   'cases-few_other':
     'The test rows have {{count}} cases of “{{label}}”, too few to say how well it is found. Cross-validation tests on all {{all}}.',
   'cases-few-labelled': 'The test rows have too few cases of “{{label}}” to say how well it is found. Label more rows.',
+  'positives-few':
+    'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it.',
   'labels-commas':
     'Commas in “{{column}}” are taken to separate labels. If a label contains one, separate them with semicolons.',
   'labels-none_one': '{{count}} row has no label, and is taken to have none.',
