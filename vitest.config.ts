@@ -36,7 +36,7 @@ const wholeStudies = [
   'tests/main/browser-shell/program.test.ts',
   'tests/main/services/{office-runs,runs,shielded,study-accelerator}.test.ts',
   'tests/released/{interrupted-study,stored-data}.test.ts',
-  'tests/runs/{masked-run,round-budget}.test.ts',
+  'tests/runs/{label-descriptions,masked-run,round-budget}.test.ts',
   'tests/simulation/{begin-again,dp-recipe,early-stopping,membership,personal-privacy}.test.ts',
 ];
 

@@ -22,7 +22,7 @@ import { en } from '../report/words/en.ts';
 import { toldLoss } from '../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../protocol/options/reading.ts';
 import { printable } from './asked.ts';
-import { inWords } from '../protocol/words/sentence.ts';
+import { inWords, sentence } from '../protocol/words/sentence.ts';
 import { aggregationClauses } from '../protocol/wire/aggregation-clauses.ts';
 
 export function settingTitle(setting: Setting): string {
@@ -136,6 +136,8 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   const noise = plannedNoise(plan);
   if (plan.privacy && noise)
     lines.push(`Privacy  ${describePrivacy(plan.privacy)}`, `         ${inWords(costSentence(...noise))}`);
+  const labels = plan.adapter.describedLabels;
+  if (labels) lines.push(`         ${inWords(sentence('noise.described', { labels }))}`);
   if (federation?.split !== undefined)
     lines.push(`Split    ${en.plan.splitValue(federation.split)}`, `         ${en.exchange.readable.states}`);
   if (federation)

@@ -4,6 +4,7 @@ import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { slugOf } from '../protocol/datasets/record-ids.ts';
 import { samples } from '../protocol/datasets/samples.ts';
+import { meaningsOf } from '../runs/label-descriptions.ts';
 import { withDpRecipe } from '../runs/plan/dp-options.ts';
 import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
@@ -20,22 +21,6 @@ import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { supports, hasLabelSets } from '../protocol/tasks/index.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
 import { withGivenFlags } from '../studies/given-adapter.ts';
-
-/** Of `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
-function meaningsOf(text: string, labels: readonly string[]): Record<string, string> {
-  const parts = text.split(';').filter((part) => part.trim() !== '');
-  return Object.fromEntries(
-    parts.map((part) => {
-      const [label = '', ...rest] = part.split('=');
-      const meaning = rest.join('=').trim();
-      if (labels.includes(label.trim()) && meaning !== '') return [label.trim(), meaning];
-      throw new Failure(
-        'option-invalid',
-        `--meanings must be LABEL=WHAT IT MEANS with semicolons between them, not “${part.trim()}”; the labels are ${labels.join(', ') || 'not named'}.`,
-      );
-    }),
-  );
-}
 
 /** Seconds; steps wait shorter than rounds, but longer for the first. */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;

@@ -31,6 +31,7 @@ import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
 import { labelsOutsideNoise } from './plan/dp-labels.ts';
 import { chooseRecipe } from './plan/choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
+import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
 import {
@@ -234,6 +235,8 @@ async function prepareWith(
   );
   const initial = initialParameters(definition, options.seed, checkpoint);
   const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
+  const start = { checkpoint, definition, task: dataset.task, labels: dataset.labels, initial };
+  const describedLabels = options.meanings === null ? null : await startRunFromDescriptions(options.meanings, start);
 
   const plan: RunPlan = {
     schema: 1,
@@ -264,6 +267,7 @@ async function prepareWith(
       ...describeAdapter(options, definition),
       ...sparseOf(options),
       ...(from && { from }),
+      ...(describedLabels && { describedLabels }),
       ...(isAlone && !writes(dataset.task) && { classifier: published ? 'published' : 'new' }),
     },
     training: {

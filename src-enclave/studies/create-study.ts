@@ -28,6 +28,7 @@ import {
   startPrefix,
   type SharedOptions,
 } from '../runs/run-model.ts';
+import { startFromDescriptions } from '../runs/label-descriptions.ts';
 import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
 import type { Reading } from '../protocol/options/reading.ts';
@@ -133,8 +134,12 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
     const { headFirst, ...trained } = chosen;
     const initial = initialParameters(definition, chosen.seed, checkpoint);
     const from = chosen.from && beginFrom(chosen.from, checkpoint, { definition, labels: chosen.labels }, initial);
+    const start = { checkpoint, definition, task: chosen.task, labels: chosen.labels, initial };
+    const hasNewHead = from === undefined && others.counts?.given === undefined;
+    const describedLabels = chosen.privacy && hasNewHead && (await startFromDescriptions(others.meanings ?? {}, start));
     const recipe = {
       ...trained,
+      ...(describedLabels && { describedLabels }),
       ...(from && { from }),
       ...(headFirst && hasLinearHead(definition) && { headFirst }),
       ...chooseReading({ ...chosen, readsWhole: true, stepBytes: mostStepBytes }, definition),

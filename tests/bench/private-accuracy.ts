@@ -1,15 +1,18 @@
 // The table of docs/privacy.md and of protocol/dp/noise-costs.ts: `train` and `simulate` with their defaults, with noise and without.
 // Usage: node tests/bench/private-accuracy.ts DATA_FOLDER [--tasks ade,rqe] [--seeds 1,2,3] [--ways 'train 8;steps 3'] [--rows N] [--keep FILE]
+// With --meanings, training starts from the descriptions below. A task may also be one of the rare ICD-10 codes below, as a binary
+// task; `rare` stands for all of them in turn, and `findings` for one multi-label task with all of them.
 // A way is one of `ways` below, with an ε or without. Each text is read through the frozen encoder once, for all runs; with --keep, for
 // later calls too.
 
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { sumOf } from '../../src-enclave/base/sums.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { noiseCost, plannedNoise } from '../../src-enclave/protocol/dp/noise-costs.ts';
 import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
@@ -26,6 +29,7 @@ const { positionals, values } = parseArgs({
     ways: { type: 'string', default: 'train;steps;masks;train 8;steps 8;rounds 8;train 3;steps 3;rounds 3;train 1' },
     rows: { type: 'string' },
     keep: { type: 'string' },
+    meanings: { type: 'boolean', default: false },
   },
 });
 const folder = expectDefined(positionals[0], 'DATA_FOLDER');
@@ -51,25 +55,60 @@ const splitSchema = z.object({
 });
 const splits = z.record(z.string(), z.unknown()).parse(JSON.parse(readFileSync(join(folder, 'splits.json'), 'utf8')));
 
-function cancer(): z.infer<typeof splitSchema> {
-  const file = 'codiesp-en.jsonl';
-  const lines = readFileSync(join(folder, file), 'utf8').trimEnd().split('\n');
-  const parts = lines.map((line) => z.object({ part: z.string() }).parse(JSON.parse(line)).part);
-  const of = (wanted: string): number[] => [...parts.keys()].filter((row) => parts[row] === wanted);
-  return {
-    file,
-    labels: ['no cancer', 'cancer'],
-    train: of('train'),
-    extra: [],
-    val: of('validation'),
-    test: of('test'),
-  };
+/** Findings that 2.5 to 4.6% of CodiEsp's reports have. */
+const rareCodes: Readonly<Record<string, string>> = {
+  A15: 'tuberculosis',
+  B19: 'viral hepatitis',
+  C64: 'kidney cancer',
+  E66: 'obesity',
+  E78: 'hyperlipidemia',
+  F10: 'alcohol abuse',
+  F32: 'depression',
+  G40: 'epilepsy',
+  I25: 'ischemic heart disease',
+  I48: 'atrial fibrillation',
+  I82: 'venous thrombosis',
+  J18: 'pneumonia',
+  J90: 'pleural effusion',
+  K56: 'intestinal obstruction',
+  N17: 'acute kidney failure',
+  R13: 'dysphagia',
+};
+const meanings: Readonly<Record<string, string>> = {
+  ade: 'yes=adverse effect caused by a drug',
+  cancer: 'cancer=cancer, malignant tumor',
+  findings: Object.entries(rareCodes)
+    .map((entry) => entry.join('='))
+    .join(';'),
+  ...Object.fromEntries(Object.entries(rareCodes).map(([code, description]) => [code, `yes=${description}`])),
+};
+
+const reportSchema = z.object({ part: z.string(), text: z.string(), labels: z.array(z.string()) });
+
+function codiEsp(task: string): z.infer<typeof splitSchema> {
+  const source = 'codiesp-en.jsonl';
+  const lines = readFileSync(join(folder, source), 'utf8').trimEnd().split('\n');
+  const reports = lines.map((line) => reportSchema.parse(JSON.parse(line)));
+  const of = (wanted: string): number[] => [...reports.keys()].filter((row) => reports[row]?.part === wanted);
+  const [training, val, test] = [of('train'), of('validation'), of('test')];
+  if (task === 'cancer')
+    return { file: source, labels: ['no cancer', 'cancer'], train: training, extra: [], val, test };
+  const labelled = reports.map(({ text, labels }) => {
+    const codes = Object.keys(rareCodes).filter((code) => labels.some((label) => label.startsWith(code)));
+    return JSON.stringify({ text, label: task === 'findings' ? codes : codes.includes(task) ? 'yes' : 'no' });
+  });
+  const file = join(scratch, 'rare.jsonl');
+  writeFileSync(file, labelled.join('\n'));
+  const labels = task === 'findings' ? Object.keys(rareCodes) : ['no', 'yes'];
+  // The test part alone has too few positives, and a run with ε fits nothing on the validation part.
+  return { file, labels, train: training, extra: [], val: [], test: [...val, ...test] };
 }
 
 const columns: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   ade: { task: 'classification', text: 'sentence', label: 'adverse' },
   rqe: { task: 'pair', text: 'chq', pair: 'faq', label: 'entails' },
   cancer: { task: 'classification', text: 'text', label: 'label' },
+  findings: { task: 'multi-label', text: 'text', label: 'label' },
   symptoms: { task: 'classification', text: 'symptoms', label: 'condition' },
   medical_abstracts: { task: 'classification', text: 'medical_abstract', label: 'condition_label' },
 };
@@ -119,27 +158,48 @@ async function run(flags: Readonly<Record<string, string | boolean>>) {
 
 const print = (...cells: readonly (string | number)[]): boolean => process.stdout.write(`| ${cells.join(' | ')} |\n`);
 const percent = (share: number): string => (100 * share).toFixed(1);
-print('task', 'people', 'way', 'accuracy %', 'of each seed', 'announced cost');
-for (const task of values.tasks.split(',')) {
-  const { file, extra, ...split } = task === 'cancer' ? cancer() : splitSchema.parse(splits[task]);
+const meanPercent = (shares: readonly (number | null | undefined)[]): string =>
+  shares.every((share) => typeof share === 'number') ? percent(sumOf(shares) / shares.length) : '';
+print(
+  'task',
+  'people',
+  'way',
+  'accuracy or micro-F1 %',
+  'of each seed',
+  'announced cost',
+  'AUROC',
+  'sensitivity',
+  'specificity',
+  'PPV',
+);
+for (const task of values.tasks.split(',').flatMap((name) => (name === 'rare' ? Object.keys(rareCodes) : [name]))) {
+  const { file, extra, ...split } = task in splits ? splitSchema.parse(splits[task]) : codiEsp(task);
   if (values.rows !== undefined) split.train = [...split.train, ...extra].slice(0, Number(values.rows));
   writeFileSync(join(scratch, 'split.json'), JSON.stringify(split));
-  const data = { ...expectDefined(columns[task], task), data: join(folder, file), split: join(scratch, 'split.json') };
+  const data = {
+    ...expectDefined(columns[task in rareCodes ? 'cancer' : task], task),
+    ...(values.meanings && { meanings: expectDefined(meanings[task], `a description for ${task}`) }),
+    data: resolve(folder, file),
+    split: join(scratch, 'split.json'),
+  };
   for (const way of values.ways.split(';')) {
     const [name = '', epsilon] = way.split(' ');
     const results = [];
     for (const seed of values.seeds.split(','))
       results.push(await run({ ...data, ...expectDefined(ways[name], name), seed, ...(epsilon && { epsilon }) }));
-    const each = results.map(({ accuracy = 0 }) => accuracy);
-    const mean = each.reduce((sum, accuracy) => sum + accuracy, 0) / each.length;
+    const each = results.map(({ accuracy, microF1 }) => accuracy ?? microF1 ?? 0);
     const noise = plannedNoise(expectDefined(results[0], 'result').plan);
     print(
       task,
       split.train.length,
       way,
-      percent(mean),
+      meanPercent(each),
       each.map(percent).join(', '),
       (noise && noiseCost(...noise)) ?? '',
+      meanPercent(results.map(({ auroc }) => auroc)),
+      meanPercent(results.map(({ finding, microRecall }) => finding?.sensitivity?.value ?? microRecall)),
+      meanPercent(results.map(({ finding }) => finding?.specificity?.value)),
+      meanPercent(results.map(({ finding, microPrecision }) => finding?.ppv?.value ?? microPrecision)),
     );
   }
   if (values.keep !== undefined) writeFileSync(values.keep, serialize(known));

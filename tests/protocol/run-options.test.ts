@@ -61,6 +61,7 @@ describe('defaults', () => {
       person: null,
       epsilon: null,
       delta: null,
+      meanings: null,
       label: null,
       labelTable: null,
       join: null,

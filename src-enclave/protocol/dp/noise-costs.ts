@@ -4,7 +4,7 @@
 
 import type { RunPlan } from '../results/run-events.ts';
 import { smallestCount } from '../study/count-terms.ts';
-import { hasPair, specOf, type Task } from '../tasks/index.ts';
+import { hasLabelSets, hasPair, specOf, type Task } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../words/sentence.ts';
 import { usualDelta } from './dp-plan.ts';
 import { gaussianNoise } from './gaussian-noise.ts';
@@ -67,10 +67,16 @@ export function fewestPeople(run: NoisyRun): number {
   return Number((leastSignal / signalOf(run)).toPrecision(2));
 }
 
+const labelsWholeTexts = (task: Task): boolean => specOf(task).target.kind === 'class' || hasLabelSets(task);
+
 /** Returns how many people each label needs in all hospitals together, or null if the task does not label whole texts. */
 export function minPositives(run: NoisyRun): number | null {
-  const { kind } = specOf(run.task).target;
-  return kind === 'class' || kind === 'labels' ? Number((minPositiveSignal / signalOf(run)).toPrecision(2)) : null;
+  return labelsWholeTexts(run.task) ? Number((minPositiveSignal / signalOf(run)).toPrecision(2)) : null;
+}
+
+/** True if training with differential privacy can start from descriptions of the labels (`--meanings`). */
+export function acceptsDescriptions({ task, adapter }: Pick<NoisyRun, 'task' | 'adapter'>): boolean {
+  return adapter === 'head' && specOf(task).input === 'text' && labelsWholeTexts(task);
 }
 
 type LabelCount = {
@@ -79,18 +85,24 @@ type LabelCount = {
   readonly positives: number | null;
 };
 
-/** Returns a warning about the rarest label, or null if every label has enough positives for this noise. */
-export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[]) {
-  const needed = minPositives(run);
-  const [rarest] = counts.toSorted((a, b) => (a.positives ?? 0) - (b.positives ?? 0));
-  if (needed === null || rarest === undefined || (rarest.positives ?? 0) >= needed) return null;
-  const args = {
-    label: rarest.label,
-    positives: rarest.positives ?? `< ${smallestCount}`,
-    needed,
-    epsilon: run.epsilon,
-  };
-  return { code: 'positives-few', args } as const;
+/**
+ * Returns a warning about the rarest label, or null if every label has enough positives for this noise. A rare label without a
+ * description is named before one that has a description.
+ */
+export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[], describedLabels: readonly string[] = []) {
+  const needed = minPositives(run) ?? 0;
+  const rare = counts
+    .filter(({ positives }) => (positives ?? 0) < needed)
+    .toSorted((a, b) => (a.positives ?? 0) - (b.positives ?? 0));
+  // Of two classes, a description of either one separates both.
+  const isBinary = !hasLabelSets(run.task) && counts.length === 2;
+  const isDescribed = ({ label }: LabelCount): boolean =>
+    isBinary ? describedLabels.length > 0 : describedLabels.includes(label);
+  const named = rare.find((count) => !isDescribed(count)) ?? rare[0];
+  if (named === undefined) return null;
+  const args = { label: named.label, positives: named.positives ?? `< ${smallestCount}`, needed, epsilon: run.epsilon };
+  if (isDescribed(named)) return { code: 'positives-few-described', args } as const;
+  return { code: acceptsDescriptions(run) ? 'positives-few-undescribed' : 'positives-few', args } as const;
 }
 
 /** @param people Null where nobody knows yet: it is then said of two sizes that can learn. */

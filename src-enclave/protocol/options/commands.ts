@@ -6,6 +6,7 @@ import {
   adapterOptions,
   computeOptions,
   dataOptions,
+  descriptionOptions,
   privacyOptions,
   registeredOptions,
   shieldingOptions,
@@ -48,7 +49,7 @@ export const commandOptions = {
     'Model and adapter:': adapterOptions,
     'Federation:': { ...simulationOptions, ...acceleratorOptions, ...computeOptions },
     'Training:': { ...trainingOptions, words, answers },
-    'People in the data:': privacyOptions,
+    'People in the data:': { ...privacyOptions, ...descriptionOptions },
     'Output:': runFolder,
   },
   train: {
@@ -80,7 +81,7 @@ export const commandOptions = {
       }),
       newHead: toggle('begin with a new classifier though the model came with one for these labels'),
     },
-    'People in the data:': privacyOptions,
+    'People in the data:': { ...privacyOptions, ...descriptionOptions },
     'Output:': runFolder,
   },
   study: {
@@ -88,7 +89,10 @@ export const commandOptions = {
     'What is learned:': {
       task: { ...dataOptions.task, default: 'pair' },
       labels: { ...dataOptions.labels, otherwise: 'those of the sample data' },
-      meanings: text('<a=…;b=…>', 'what labels mean, which hospitals read in the terms'),
+      meanings: text(
+        '<a=…;b=…>',
+        'what labels mean: hospitals read it in the terms, and with --epsilon training starts from it',
+      ),
     },
     'Its server, for one file for each party in the folder send (or later: cloister invite):': {
       server: text('<url>', 'where it will be, such as wss://study.example.org:7443'),

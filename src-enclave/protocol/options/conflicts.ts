@@ -75,6 +75,17 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ],
     ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
     [
+      'meanings',
+      !isStudy && !hasNoise && choices.meanings !== null && 'needs --epsilon: other runs learn from the rows alone',
+    ],
+    [
+      'meanings',
+      !isStudy &&
+        choices.from !== null &&
+        choices.meanings !== null &&
+        'cannot be combined with --from: both set the initial head',
+    ],
+    [
       'batch',
       (sharesNoise || (hasNoise && isSplit)) &&
         choices.batch !== null &&

@@ -126,6 +126,13 @@ export const privacyOptions = {
   delta: real(1e-12, 0.1, 'how rarely that may fail', { otherwise: '0.00001, or less for many people' }),
 };
 
+export const descriptionOptions = {
+  meanings: text(
+    '<a=…;b=…>',
+    'with --epsilon: a short description of each finding, which training starts from; it helps with rare labels',
+  ),
+};
+
 export const computeOptions = {
   weights: choice(
     '<form>',

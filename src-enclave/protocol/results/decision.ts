@@ -70,6 +70,13 @@ export const rareBelow = 0.4;
 
 const yesWords = /^(?:1|1\.0|y|yes|true|pos|positive?|present|j|ja|wahr|positiv|vorhanden)$/i;
 
+/** Returns the index of the label that says yes, or null unless there are two labels and exactly one of them does. */
+export function affirmativeLabel(labels: readonly string[]): 0 | 1 | null {
+  const [isFirstYes, isSecondYes] = labels.map((label) => yesWords.test(label.trim()));
+  if (labels.length !== 2 || isFirstYes === isSecondYes) return null;
+  return isFirstYes === true ? 0 : 1;
+}
+
 /**
  * Which of two labels is looked for: a clearly rarer one, else the one that says yes, else the rarer if it is rare, else the second.
  * @param counts Rows of each label.
@@ -78,7 +85,7 @@ export function findingLabel(labels: readonly string[], counts: readonly number[
   const [first = 0, second = 0] = counts;
   const rarer = first < second ? 0 : 1;
   const share = Math.min(first, second) / Math.max(1, first + second);
-  const [isFirstYes, isSecondYes] = labels.map((label) => yesWords.test(label.trim()));
-  if (share >= 1 / 4 && isFirstYes !== isSecondYes) return isFirstYes === true ? 0 : 1;
+  const affirmative = affirmativeLabel(labels);
+  if (share >= 1 / 4 && affirmative !== null) return affirmative;
   return share < rareBelow ? rarer : 1;
 }

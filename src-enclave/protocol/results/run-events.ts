@@ -127,6 +127,8 @@ export const planSchema = z.object({
     classifier: z.enum(['new', 'published']).optional(),
     /** The earlier adapter that it began from: its name and the beginning of its hash. */
     from: z.string().optional(),
+    /** The labels whose descriptions (`--meanings`) the initial head was computed from. */
+    describedLabels: z.array(z.string()).optional(),
   }),
   training: z.object({
     ...planFields('training'),

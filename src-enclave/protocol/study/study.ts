@@ -50,6 +50,8 @@ const recipeSchema = z.strictObject({
   privacy: wantedPrivacySchema.optional(),
   /** With `privacy`, the same for all. Absent: it follows from `batch` and the people of each. */
   dpSgd: dpScheduleSchema.optional(),
+  /** With `privacy`: the labels whose `meanings` the initial head was computed from. Absent if it starts from random values. */
+  describedLabels: z.array(line).min(1).max(1000).optional(),
   /** Lower layers that stay as they are: each hospital computes them once for each text. Absent in studies without. */
   keptLayers: z.int().min(1).max(1000).optional(),
   /** The model is cut: hospitals send hidden states, the server trains the layers behind the cut. */

@@ -2,7 +2,7 @@
 
 import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
-import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
+import { acceptsDescriptions, costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { isReadWhole } from '../options/reading.ts';
 import { adapterSentence, optionClauses } from '../options/recorded.ts';
 import { specOf } from '../tasks/index.ts';
@@ -264,5 +264,11 @@ function ofNoise(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
     ['caution', sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwo(epsilon, delta, isOneSum)) / 10 })],
     ['cost', costSentence(run, null)],
     ['caution', sizeSentence(run, null)],
+    [
+      'cost',
+      recipe.describedLabels
+        ? sentence('noise.described', { labels: recipe.describedLabels })
+        : acceptsDescriptions(run) && recipe.from === undefined && sentence('noise.undescribed'),
+    ],
   ];
 }

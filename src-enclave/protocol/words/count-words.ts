@@ -58,7 +58,7 @@ function ofFeasibility(
   const label = labels[test.byLabel.indexOf(rarest)];
   const run = privacy && { ...noisyStudy(terms), epsilon: privacy.epsilon };
   const positives = labels.map((name, at) => ({ label: name, positives: training.byLabel[at] ?? null }));
-  const rare = run && rareLabelNote(run, positives);
+  const rare = run && rareLabelNote(run, positives, terms.recipe.describedLabels);
   return {
     headline: fewRows
       ? say.fewRows(sizes)

@@ -1,7 +1,7 @@
 // What the model may say about single people: against whom, and how much.
 
 import { costSentence, plannedNoise } from '../../protocol/dp/noise-costs.ts';
-import { inWords } from '../../protocol/words/sentence.ts';
+import { inWords, sentence } from '../../protocol/words/sentence.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { RunView } from '../run-view.ts';
 import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
@@ -24,12 +24,14 @@ export function privacyCard(view: RunView): Html | null {
       numbers.significant(noiseMultiplier),
     ]),
   );
+  const labels = plan.adapter.describedLabels;
   return card({
     id: 'people',
     heading: title,
     help,
     content: html`<p>${says(privacy)}</p>
       <p>${inWords(costSentence(...noise), view.language)}</p>
+      ${labels ? html`<p>${inWords(sentence('noise.described', { labels }), view.language)}</p>` : null}
       ${tableUnder(view, table)}`,
   });
 }

@@ -256,6 +256,7 @@ export async function readRunOptions(
     headFirst: false,
     keepsPeople: false,
     maskStyle: 'padded',
+    meanings: null,
     arithmetic: 'float32',
     ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
   };

@@ -16,6 +16,6 @@ export function rareLabelWarnings(plan: RunPlan, train: readonly EncodedText[]):
   const people = labels.map(() => new Set<string | number>());
   for (const [row, text] of train.entries()) for (const label of labelsOf(text)) people[label]?.add(text.person ?? row);
   const counts = labels.map((label, index) => ({ label, positives: people[index]?.size ?? 0 }));
-  const note = rareLabelNote(run, counts);
+  const note = rareLabelNote(run, counts, plan.adapter.describedLabels);
   return note === null ? [] : [{ code: 'positives-few', message: noteOf(note.code, note.args).message, note }];
 }

@@ -187,6 +187,10 @@ export const notes = {
     'Die Testzeilen haben zu wenige Fälle mit „{{label}}“, um zu sagen, wie gut es gefunden wird. Vergeben Sie weitere Labels.',
   'positives-few':
     'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts.',
+  'positives-few-undescribed':
+    'Das Label „{{label}}“ hat zu wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, nötig sind etwa {{needed}}. Das Modell lernt darüber möglicherweise wenig oder nichts. Beschreiben Sie den Befund mit --meanings in wenigen Worten; das verbraucht kein Privacy-Budget.',
+  'positives-few-described':
+    'Das Label „{{label}}“ hat wenige positive Fälle für ε {{epsilon, epsilon}}: Die Trainingsdaten enthalten {{positives}}, zum Lernen sind etwa {{needed}} nötig. Das Modell stützt sich vor allem auf die Beschreibung und kann daher auch Texte melden, die den Befund verneinen.',
   'labels-commas':
     'Kommas in „{{column}}“ gelten als Trennung von Antworten. Enthält eine Antwort ein Komma, trennen Sie mit Semikolons.',
   'labels-none_one': '{{count}} Zeile hat keine Antwort; es gilt, dass keine zutrifft.',

@@ -9,6 +9,10 @@ export const noise = {
     'At ε {{epsilon, epsilon}} it needs about {{fewest}} people in all. With fewer, expect it to learn little or nothing.',
   needsPositives:
     'At ε {{epsilon, epsilon}} training needs about {{fewest}} people in all, and about {{positives}} people with each label. The model may learn little or nothing about a rarer label.',
+  described:
+    'Training starts from the descriptions of these labels, which helps with rare findings and costs no privacy: {{labels}}.',
+  undescribed:
+    'Training does not start from descriptions of the labels. The study office can add them (--meanings) to help with rare findings.',
   tooFew:
     '{{people}} people are too few for ε {{epsilon, epsilon}}: expect it to learn little or nothing. It needs about {{fewest}}, or a larger ε.',
 };

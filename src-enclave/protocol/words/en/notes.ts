@@ -171,6 +171,10 @@ export const notes = {
   'cases-few-labelled': 'The test rows have too few cases of “{{label}}” to say how well it is found. Label more rows.',
   'positives-few':
     'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it.',
+  'positives-few-undescribed':
+    'The label “{{label}}” has too few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed. The model may learn little or nothing about it. Describe the finding in a few words with --meanings, which costs no privacy.',
+  'positives-few-described':
+    'The label “{{label}}” has few positives for ε {{epsilon, epsilon}}: the training data has {{positives}}, and about {{needed}} are needed to learn from them. The model will rely mostly on the description, so it may also flag texts that deny the finding.',
   'labels-commas':
     'Commas in “{{column}}” are taken to separate labels. If a label contains one, separate them with semicolons.',
   'labels-none_one': '{{count}} row has no label, and is taken to have none.',

@@ -1,0 +1,105 @@
+// Training with differential privacy that starts from descriptions of the labels (`--meanings`), with the built-in model.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { termsSchema, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
+import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
+import { cliHere, runHere } from '../support/cli-here.ts';
+import { refusalOf, resultOf } from '../support/cli-process.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const findings = [
+  'a pleural effusion',
+  'a broken wrist',
+  'an itching rash',
+  'a migraine',
+  'a kidney stone',
+  'a cataract',
+];
+
+/** Writes 48 notes to train on and 12 to test on. One note in six has each finding. */
+function writeNotes(folder: string): readonly string[] {
+  const rows = Array.from({ length: 60 }, (_, row) => ({
+    note: `The ${30 + row}-year-old patient was found to have ${findings[row % 6]}.`,
+    effusion: row % 6 === 0 ? 'yes' : 'no',
+    codes: [['lung'], ['bone']][row % 6] ?? [],
+  }));
+  writeFileSync(join(folder, 'notes.jsonl'), rows.map((row) => JSON.stringify(row)).join('\n'));
+  const all = [...rows.keys()];
+  writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: all.slice(0, 48), val: [], test: all.slice(48) }));
+  return '--data notes.jsonl --split split.json --text note --threads 1 --arithmetic float32'.split(' ');
+}
+
+const binary = '--task classification --label effusion'.split(' ');
+const described = ['--meanings', 'yes=pleural effusion'];
+
+it.each([
+  'train',
+  'simulate --hospitals 3 --partition iid --no-local --together steps',
+  'simulate --hospitals 3 --partition iid --no-local --method split',
+])('%s finds a rare label from its description, and the saved adapter gives the same result', async (command) => {
+  const folder = temporaryFolder();
+  const data = [...writeNotes(folder), ...binary];
+  const end = await runHere([...command.split(' '), ...data, ...described, '--epsilon', '3', '--out', 'run'], folder);
+  const { federated, test } = resultOf(end);
+  const metrics = federated ?? test;
+  expect(metrics?.auroc).toBe(1);
+  expect(metrics?.finding?.found).toBe(2);
+  const warning = end.events.find((event) => event.kind === 'warning' && event.code === 'positives-few');
+  expect(warning).toMatchObject({ note: { code: 'positives-few-described', args: { label: 'yes', positives: 8 } } });
+  const evaluated = resultOf(await runHere(['evaluate', ...data, '--adapter', 'run/adapter'], folder));
+  expect(evaluated.test?.loss).toBeCloseTo(metrics?.loss ?? NaN, 1);
+});
+
+it('recommends a description for the rare label that has none, in a multi-label task', async () => {
+  const folder = temporaryFolder();
+  const flags = '--task multi-label --label codes --epsilon 3 --out run'.split(' ');
+  const end = await runHere(['train', ...writeNotes(folder), ...flags, '--meanings', 'lung=pleural effusion'], folder);
+  expect(resultOf(end).test?.byLabel?.find(({ label }) => label === 'lung')).toMatchObject({ cases: 2, found: 2 });
+  const warning = end.events.find((event) => event.kind === 'warning' && event.code === 'positives-few');
+  expect(warning).toMatchObject({ message: expect.stringMatching(/“bone” has too few positives.*--meanings/) });
+});
+
+it.each([
+  ['', 'yes=effusion', '--meanings needs --epsilon'],
+  ['--epsilon 3 --adapter lora', 'yes=effusion', 'an encoder with --adapter head'],
+  ['--epsilon 3', 'no=all others', 'a description of the label that is to be found'],
+  ['--epsilon 3', 'maybe=effusion', 'the labels are no, yes'],
+])('refuses descriptions that a run with "%s" cannot use: %s', async (flags, meanings, reason) => {
+  const folder = temporaryFolder();
+  const words = [...writeNotes(folder), ...binary, ...flags.split(' ').filter(Boolean), '--meanings', meanings];
+  expect(refusalOf(await runHere(['train', ...words], folder), 'option-invalid')).toContain(reason);
+});
+
+async function studyWith(flags: readonly string[]): Promise<{ terms: StudyTerms; printed: string }> {
+  const folder = temporaryFolder();
+  const study = 'study pilot --title T --office O --purpose P --hospitals ash,birch,cedar --simulated';
+  const words = `${study} --task classification --labels no,yes`.split(' ');
+  await cliHere([...words, ...flags], folder, join(folder, 'store'));
+  const terms = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'pilot', 'study.json'), 'utf8')));
+  return {
+    terms,
+    printed: termRows(terms)
+      .map(({ says }) => inWords(says))
+      .join('\n'),
+  };
+}
+
+it('a study with ε starts from the description of "yes" alone, and its terms say so', async () => {
+  const plain = await studyWith(['--epsilon', '3']);
+  const one = await studyWith(['--epsilon', '3', ...described]);
+  const both = await studyWith(['--epsilon', '3', '--meanings', 'yes=pleural effusion; no=all others']);
+  expect(plain.printed).toContain('The study office can add them (--meanings)');
+  expect(one.printed).toContain('Training starts from the descriptions of these labels');
+  expect(both.terms.recipe.describedLabels).toEqual(['yes']);
+  expect(one.terms.initialAdapter).not.toBe(plain.terms.initialAdapter);
+  expect(both.terms.initialAdapter).toBe(one.terms.initialAdapter);
+});
+
+it('a study without ε only shows the descriptions', async () => {
+  const flags = ['--adapter', 'head', '--together', 'rounds'];
+  const [plain, shown] = [await studyWith(flags), await studyWith([...flags, ...described])];
+  expect(shown.terms).toEqual({ ...plain.terms, meanings: { yes: 'pleural effusion' } });
+});
