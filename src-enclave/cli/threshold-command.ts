@@ -5,7 +5,7 @@ import { sayCases } from '../protocol/words/case-words.ts';
 import { fewestToFind, pointToFind, toFindSchema, usualToFind } from '../protocol/results/decision.ts';
 import { formatPercent } from '../report/format.ts';
 import { moveThreshold, thresholdOf, type Moved } from '../runs/evaluation/move-threshold.ts';
-import { adapterFolder } from '../runs/open-adapter.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import type { Asked } from './asked.ts';
 import { alignColumns } from './closing-table.ts';
 

@@ -15,7 +15,8 @@ import {
   type ExportFormat,
   type Precision,
 } from '../protocol/results/export-formats.ts';
-import { adapterFolder, openAnswerer } from '../runs/open-adapter.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
+import { openAnswerer } from '../runs/open-adapter.ts';
 import { exportCard, givesAway, originOfRun, type Origin } from './export-card.ts';
 import { cannotHold, fileOf, type Exported, type ExportJob, type Trained } from './export-parts.ts';
 import { loraGguf, mergedGguf } from './gguf.ts';

@@ -34,6 +34,7 @@ import {
   headParameters,
   meanPool,
   ownClassifier,
+  sentencePoolingOf,
   type ClassificationHead,
 } from './heads/classification-head.ts';
 import type { WordHead } from './heads/word-head.ts';
@@ -151,11 +152,11 @@ export class ModelDefinition {
   }
 
   /**
-   * A module's path as PEFT sees it. A mean-pooled encoder is loaded there as the bare encoder (AutoModel), whose
+   * A module's path as PEFT sees it. An encoder with mean or first-token pooling is loaded there as the bare encoder (AutoModel), whose
    * modules have no `bert.` or `roberta.` in front.
    */
   moduleName(path: string): string {
-    const isBare = this.head.kind === 'classification' && this.head.pooling === 'mean';
+    const isBare = sentencePoolingOf(this.head) !== null;
     const { weightPrefix } = this.config;
     return isBare && path.startsWith(weightPrefix) ? path.slice(weightPrefix.length) : path;
   }
@@ -232,6 +233,8 @@ export class ModelDefinition {
     switch (head.pooling) {
       case 'mean':
         return meanPool(graph, text, textRows(graph, last, inputs, text));
+      case 'first':
+        return firstRows(graph, text, textRows(graph, last, inputs, text));
       case 'tokens':
         return textRows(graph, last, inputs, text);
       case 'last':

@@ -7,6 +7,7 @@ import { Failure, orFail } from '../base/failure.ts';
 import { expectDefined } from '../base/expect.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { loadAdapter, type LoadedAdapter } from '../model/adapters/adapter-files.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isEncoder } from '../model/config.ts';
 import type { LoraConfig } from '../model/adapters/lora.ts';
@@ -37,12 +38,6 @@ const baseModelSchema = z.looseObject({
   base_model_name_or_path: z.string().nullish(),
   baseModel: z.string().optional(),
 });
-
-/** @param path The folder of a run, of a hospital's study or of an adapter. */
-export function adapterFolder(path: string): string {
-  const inside = ['adapter', 'SIMULATED-adapter'].map((name) => join(path, name));
-  return inside.find((folder) => existsSync(join(folder, 'adapter_model.safetensors'))) ?? path;
-}
 
 /** The base model that the adapter names; the embedded one for an adapter of Cloister's that names none. */
 export function namedBaseModel(folder: string): string {

@@ -14,6 +14,7 @@ import { computingFor } from './compute/model-computing.ts';
 import type { Executor } from '../engine/executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isPromptMethod, type ModelDefinition } from '../model/model-definition.ts';
+import { poolingNote } from './choose-pooling.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { RunPlan } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
@@ -338,7 +339,7 @@ async function prepareWith(
     frozen: recipe.headFirst === undefined ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,
     registered,
-    dataNotes: [...dataset.notes, note, ofLabels].filter((one) => one !== null),
+    dataNotes: [...dataset.notes, note, poolingNote(checkpoint), ofLabels].filter((one) => one !== null),
     dispose: async () => {
       await engine.dispose();
       checkpoint.close();

@@ -7,6 +7,7 @@ import { hidingOf, type Learning } from '../protocol/dp/dp-plan.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
+import { sentencePoolingOf } from '../model/heads/classification-head.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import type { Evaluation } from '../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
@@ -160,7 +161,14 @@ export class RunContext {
     // How long a written text may be followed from this computer's memory.
     const { task, maxTokens } = prepared.plan.data;
     const length = writes(task) ? { maxTokens } : {};
-    const kept = { ...options, ...length, arithmetic: isFound ? options.arithmetic : computing.arithmetic, ...dataset };
+    const pooling = sentencePoolingOf(prepared.definition.head);
+    const kept = {
+      ...options,
+      ...length,
+      pooling,
+      arithmetic: isFound ? options.arithmetic : computing.arithmetic,
+      ...dataset,
+    };
     const folder = await RunFolder.create(path, prepared.plan, kept);
     return new RunContext(prepared, options, folder, initialRunState(prepared.inputsSha256), false, handles);
   }

@@ -18,6 +18,7 @@ import type { Task } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions, WeightsChoice } from '../protocol/options/run-options.ts';
 import type { Recipe } from '../protocol/study/study.ts';
 import type { ModelSession } from '../training/model-session.ts';
+import { choosePooling } from './choose-pooling.ts';
 import { kindOf } from '../tasks/index.ts';
 
 /** The models that come with the program, by name, with their folders. */
@@ -67,6 +68,8 @@ type AdapterChoices = Pick<
   readonly dora?: boolean | undefined;
   readonly biases?: boolean | undefined;
   readonly readsMean?: boolean | undefined;
+  readonly pooling?: SharedOptions['pooling'] | undefined;
+  readonly from?: string | null | undefined;
 };
 
 /** What is trained besides the adapter, and behind which cut. */
@@ -167,7 +170,9 @@ export function defineModel(
   const { config, weights } = checkpoint;
   const cut = split?.cut ?? keptLayers ?? 0;
   const adapter = adapterConfig(choices, config, cut);
-  const head = published ?? kindOf(task).head(checkpoint, classes, choices.readsMean === true);
+  const pooling =
+    choices.pooling === 'auto' ? choosePooling(checkpoint, choices.from ?? null) : (choices.pooling ?? null);
+  const head = published ?? kindOf(task).head(checkpoint, classes, { pooling, readsMean: choices.readsMean === true });
   const plain = new ModelDefinition(config, adapter, head);
   if (sparse === undefined) return plain;
   const behind = plain.linears.filter(({ path }) => (layerOf(path) ?? -1) >= cut);

@@ -7,7 +7,7 @@ import { Failure } from '../base/failure.ts';
 import { namesIdentifiers, type SecondDetector } from '../data/identifiers/second-detector.ts';
 import { readSidecar } from '../model/adapters/adapter-files.ts';
 import { hasOffsets } from '../protocol/tasks/index.ts';
-import { adapterFolder } from './open-adapter.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import { givenSpans } from './predict/found-spans.ts';
 import { predictTexts } from './predict/predict-texts.ts';
 import { openPredictor } from './predict/predictor.ts';

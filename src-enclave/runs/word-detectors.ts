@@ -8,7 +8,7 @@ import { resolveEngine } from '../engine/choose-engine.ts';
 import type { SecondDetector } from '../data/identifiers/second-detector.ts';
 import { TokenLabeller, tokenLabels } from '../training/token-labels.ts';
 import { openPlainEngine } from './compute/run-engine.ts';
-import { adapterFolder } from './open-adapter.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import { listSpanDetectors, openSpanDetector } from './span-detectors.ts';
 import { embeddedModels, openNamedModel } from './run-model.ts';
 

@@ -9,6 +9,7 @@ import { writeFileAtomically } from '../base/atomic-file.ts';
 import { expectDefined } from '../base/expect.ts';
 import { makeInvitation, parseStudySecret, readInvitation, readTerms, termsHash } from '../channel/invitation.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
+import { sentencePoolingOf } from '../model/heads/classification-head.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
@@ -44,7 +45,9 @@ function termsOf(prepared: PreparedRun, options: SimulateOptions): StudyTerms {
   const fitted: TrainingNumber[] = isLengthOpen ? ['epochs'] : [];
   const head = plan.federation?.headSteps;
   const length = { passes, fitted, ...(restarts === undefined ? {} : { restarts }), ...(head && { head }) };
+  const pooling = options.pooling && sentencePoolingOf(definition.head);
   const recipe = {
+    ...(pooling && { pooling }),
     ...readingOf(plan.data),
     ...recipeOf(options, labels, {
       ...(plan.federation?.split ? { split: plan.federation.split } : {}),

@@ -38,6 +38,7 @@ import { chooseReading } from '../runs/plan/choose-reading.ts';
 import { hasLinearHead } from '../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../training/head-first/head-plan.ts';
 import { writes, expectSupport, specOf } from '../protocol/tasks/index.ts';
+import { choosePooling } from '../runs/choose-pooling.ts';
 import { hasMeanToRead } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
 import { recipeOptions } from '../protocol/options/recorded.ts';
@@ -121,7 +122,11 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
   try {
     // Hospitals with an older version know only what makes a difference.
     const { readsMean, ...plain } = asked;
-    const chosen = readsMean === true && hasMeanToRead(checkpoint) ? asked : plain;
+    const pooling = choosePooling(checkpoint, asked.from ?? null);
+    const chosen = {
+      ...(readsMean === true && hasMeanToRead(checkpoint) ? asked : plain),
+      ...(pooling && { pooling }),
+    };
     if (chosen.split !== undefined) expectCut(chosen.split.cut, checkpoint.config.layers);
     const classes = chosen.labels.length;
     if (chosen.split) expectSupport(chosen.task, 'split');

@@ -9,7 +9,8 @@ import { plainReading, readingOf, type Reading } from '../protocol/options/readi
 import type { CountTerms } from '../protocol/study/count-terms.ts';
 import type { Recipe } from '../protocol/study/study.ts';
 import { classesOf } from '../model/model-definition.ts';
-import { adapterFolder, namedBaseModel, openAdapter } from '../runs/open-adapter.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
+import { namedBaseModel, openAdapter } from '../runs/open-adapter.ts';
 
 async function factsOf(adapter: string, model: string | null, storeRoot: string) {
   const { checkpoint, sidecar, definition } = await openAdapter({ adapter, model, weights: 'stored', storeRoot });

@@ -4,6 +4,7 @@
 import type { Example } from '../data/task-data.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelConfig } from '../model/config.ts';
+import type { PoolingChoice } from '../model/heads/published-classifier.ts';
 import type { HeadConfig } from '../model/model-definition.ts';
 import type { Target } from '../model/objectives/objective.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
@@ -56,8 +57,8 @@ export type TaskKind = {
   ) => FreshText;
   /** Of a made-up text of so many tokens, with which a step is timed. */
   readonly anyTarget: (tokens: number) => Target;
-  /** A new one. @param readsMean An encoder that was published for its mean is read by that, not by its pooler. */
-  readonly head: (checkpoint: Checkpoint, labels: number, readsMean: boolean) => HeadConfig;
+  /** Creates a new, untrained head. */
+  readonly head: (checkpoint: Checkpoint, labels: number, pooling: PoolingChoice) => HeadConfig;
   readonly evaluator: (labels: readonly string[]) => Evaluator;
   /** One for each case of a batch. */
   readonly predict: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;

@@ -95,6 +95,7 @@ describe('defaults', () => {
       open: ['batch', 'epochs', 'learningRate', 'headLearningRate'],
       restarts: 2,
       readsMean: true,
+      pooling: 'auto',
       readsWhole: true,
       headFirst: true,
       words: true,

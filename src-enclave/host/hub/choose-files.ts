@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { describeBytes } from '../../base/disk-space.ts';
 import { Failure } from '../../base/failure.ts';
 import { jsonOrNull } from '../../base/json.ts';
+import { isPoolingFile } from '../../base/pooling-files.ts';
 import { weightFileNames, weightFilesAmong } from '../../base/weight-files.ts';
 import type { HubFile } from './hub-listing.ts';
 
@@ -81,6 +82,7 @@ export function chooseFiles(files: readonly HubFile[], repo: string, wanted: str
     const file = byName.get(name);
     if (file !== undefined) small.push(required(file));
   }
+  small.push(...files.filter(({ path }) => isPoolingFile(path)).map((file) => required(file)));
   for (const file of files)
     if ((LICENCE.test(file.path) || file.path === 'README.md') && file.sizeBytes <= LARGEST_TEXT_BYTES)
       small.push({ file, name: file.path });

@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, rm, rmdir } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { dirname, basename, join } from 'node:path';
 
 import { expectRoom, type FreeBytes, freeDiskBytes } from '../../base/disk-space.ts';
 import { asFailure, Failure } from '../../base/failure.ts';
@@ -200,6 +200,7 @@ function createFetcher(parts: FetcherParts): Fetcher {
   return async (files, totalBytes, bytesBefore) => {
     let finished = bytesBefore;
     for (const { file, name } of files) {
+      await mkdir(dirname(join(target, name)), { recursive: true });
       await downloadFile(client, {
         file,
         url: fileUrl(client.mirror, subject.repo, state.commit, file.path),

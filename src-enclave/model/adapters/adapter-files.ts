@@ -12,7 +12,7 @@ import type { Decision } from '../../protocol/results/decision.ts';
 import { maskingOfEarlierRun, maskingSchema } from '../../protocol/datasets/masking.ts';
 import { readingFields } from '../../protocol/options/reading.ts';
 import type { ModelConfig } from '../config.ts';
-import { headModules } from '../heads/classification-head.ts';
+import { headModules, sentencePoolingOf } from '../heads/classification-head.ts';
 import { isPromptMethod, ModelDefinition, classesOf, type AdapterConfig } from '../model-definition.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
@@ -38,7 +38,7 @@ const sidecarSchema = z.object({
   schema: z.literal(1),
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
-  pooling: z.enum(['mean', 'pooler', 'last', 'own', 'tokens']).nullable(),
+  pooling: z.enum(['mean', 'first', 'pooler', 'last', 'own', 'tokens']).nullable(),
   /** For transformers' from_pretrained, where a text may have several labels. */
   problem_type: z.literal('multi_label_classification').optional(),
   labels: z.array(z.string().max(10_000)).max(100_000),
@@ -78,12 +78,12 @@ type SaveAdapter = {
 function taskType(definition: ModelDefinition): string {
   if (definition.head.kind === 'languageModel') return 'CAUSAL_LM';
   if (definition.head.pooling === 'tokens') return 'TOKEN_CLS';
-  return definition.head.pooling === 'mean' ? 'FEATURE_EXTRACTION' : 'SEQ_CLS';
+  return sentencePoolingOf(definition.head) === null ? 'SEQ_CLS' : 'FEATURE_EXTRACTION';
 }
 
 function savedHeads(definition: ModelDefinition): readonly string[] | null {
   const { head, adapterConfig, config } = definition;
-  if (head.kind !== 'classification' || head.pooling === 'mean') return null;
+  if (head.kind !== 'classification' || sentencePoolingOf(head) !== null) return null;
   const modules = [...new Set(['classifier', 'score', ...headModules(head, config)])];
   return isPromptMethod(adapterConfig) ? [...modules, ...modules] : modules;
 }

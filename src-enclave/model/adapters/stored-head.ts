@@ -53,7 +53,7 @@ export function headOf(
       'adapter-invalid',
       `The adapter's classifier has ${classes} rows and cloister.json names ${sidecar?.labels.length ?? 0} labels. Export the adapter again.`,
     );
-  const isThere = pooling === 'mean' || pooling === 'tokens' ? isRead : pooling === publishedPooling(config);
+  const isThere = ['mean', 'first', 'tokens'].includes(pooling) ? isRead : pooling === publishedPooling(config);
   if (!isThere)
     throw new Failure(
       'adapter-mismatch',

@@ -1,15 +1,16 @@
-// A classifier over one vector per text. A new one is a linear over the mean of real tokens, BERT's pooler, or a decoder's last
-// token; one that came with a published model, or from PEFT, is built as its family has it (config.ts, OwnClassifier).
+// A classifier over one vector per text. A new one is a linear over the mean of real tokens, the first token, BERT's pooler, or a
+// decoder's last token; one that came with a published model, or from PEFT, is built as its family has it (config.ts, OwnClassifier).
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
 import { expectDefined } from '../../base/expect.ts';
+import type { SentencePooling } from '../../protocol/options/pooling.ts';
 import type { AdapterParameter, Initializer } from '../adapters/adapter.ts';
 import { isEncoder, type ModelConfig, type OwnClassifier } from '../config.ts';
 import { applyDropout, type ForwardInputs } from '../families/forward.ts';
 
 /** `own`: the hidden row, linear, activation and norm of the family's own classifier. `tokens`: none, each token is classified. */
-type Pooling = 'mean' | 'pooler' | 'last' | 'own' | 'tokens';
+type Pooling = SentencePooling | 'pooler' | 'last' | 'own' | 'tokens';
 
 export type ClassificationHead = {
   readonly kind: 'classification';
@@ -23,6 +24,13 @@ export type ClassificationHead = {
   /** It begins as the base model has it. */
   readonly isPublished?: boolean;
 };
+
+/** Returns the pooling of a head that reads the bare encoder (AutoModel in transformers), and null for any other head. */
+export function sentencePoolingOf(
+  head: ClassificationHead | { readonly kind: 'languageModel' },
+): SentencePooling | null {
+  return head.kind === 'classification' && (head.pooling === 'mean' || head.pooling === 'first') ? head.pooling : null;
+}
 
 /** The family's own classifier. @throws TypeError for a family whose classifier reads a pooler or the last token. */
 export function ownClassifier(config: ModelConfig): OwnClassifier {

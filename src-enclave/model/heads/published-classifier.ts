@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
+import type { SentencePooling } from '../../protocol/options/pooling.ts';
 import type { Checkpoint } from '../checkpoint.ts';
 import { isEncoder } from '../config.ts';
 import { publishedPooling } from '../adapters/stored-head.ts';
@@ -90,10 +91,18 @@ function hasPooler({ config, weights }: Checkpoint): boolean {
   return pooler !== null && weights.tensors.has(`${pooler}.weight`);
 }
 
-/** Encoders are pooled as they were published (their pooler, else the mean); decoders by the last token. */
-export function newClassifier(checkpoint: Checkpoint, classes: number, readsMean: boolean): ClassificationHead {
+/** `pooling` overrides the default pooling, which `readsMean` selects: see `defaultPooling`. */
+export type PoolingChoice = { readonly pooling: SentencePooling | null; readonly readsMean: boolean };
+
+/** Returns the pooling of an encoder that declares none. Runs of the first release (`readsMean` false) use any pooler that exists. */
+export function defaultPooling(checkpoint: Checkpoint, readsMean: boolean): 'pooler' | 'mean' {
+  return hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';
+}
+
+/** A decoder is always pooled by its last token. */
+export function newClassifier(checkpoint: Checkpoint, classes: number, choice: PoolingChoice): ClassificationHead {
   const { config } = checkpoint;
   if (!isEncoder(config)) return { kind: 'classification', pooling: 'last', classes, module: 'score', dropout: 0 };
-  const pooling = hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';
+  const pooling = choice.pooling ?? defaultPooling(checkpoint, choice.readsMean);
   return { kind: 'classification', pooling, classes, module: 'classifier', dropout: config.hiddenDropout };
 }

@@ -10,7 +10,7 @@ import { rename } from '../../base/rename.ts';
 
 export type SourceFile = {
   readonly path: string;
-  /** Plain name in the target folder. */
+  /** The path inside the target folder. Its parent folder must exist. */
   readonly name: string;
 };
 

@@ -3,9 +3,13 @@
 
 import { z } from 'zod';
 
+import { isPoolingFile } from '../../base/pooling-files.ts';
+
 export const MANIFEST = 'manifest.json';
 
 export const MODEL_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/;
+
+const fileNameSchema = z.string().refine((name) => MODEL_NAME.test(name) || isPoolingFile(name));
 
 const originSchema = z.object({
   /** Address of the hub: `https://huggingface.co`. */
@@ -29,9 +33,7 @@ export const manifestSchema = z.object({
   source: z.string(),
   origin: originSchema.exactOptional(),
   addedAt: z.string(),
-  files: z
-    .array(z.object({ name: z.string().regex(MODEL_NAME), bytes: z.int(), sha256: z.string().length(64) }))
-    .min(1),
+  files: z.array(z.object({ name: fileNameSchema, bytes: z.int(), sha256: z.string().length(64) })).min(1),
 });
 
 export type StoredModel = z.infer<typeof manifestSchema>;

@@ -4,11 +4,12 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { basename, extname, join } from 'node:path';
+import { basename, dirname, extname, join } from 'node:path';
 
 import { syncFolder } from '../../base/atomic-file.ts';
 import { expectRoom, freeDiskBytes, type FreeBytes } from '../../base/disk-space.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../base/failure.ts';
+import { isPoolingFile } from '../../base/pooling-files.ts';
 import { rename } from '../../base/rename.ts';
 import { weightFileNames } from '../../base/weight-files.ts';
 import { openCheckpoint, type Checkpoint } from '../checkpoint.ts';
@@ -229,6 +230,7 @@ async function bringIn(
   let hasMoved = false;
   try {
     await mkdir(temporary);
+    for (const source of sources) await mkdir(dirname(join(temporary, source.name)), { recursive: true });
     onBytes(0);
     const moved = mayMove ? await moveFiles(sources, temporary, { onBytes, signal }) : null;
     hasMoved = moved !== null;
@@ -262,5 +264,10 @@ function sourceFiles(checkpoint: Checkpoint): readonly SourceFile[] {
     .filter((entry) => !entry.isDirectory() && (COMPANIONS.has(entry.name) || LICENCE.test(entry.name)))
     .map(({ name }) => join(checkpoint.path, name))
     .sort();
-  return [...companions, ...checkpoint.weightFiles].map((path) => ({ path, name: basename(path) }));
+  const pooling = readdirSync(checkpoint.path)
+    .flatMap((name) => [name, `${name}/config.json`])
+    .filter(isPoolingFile)
+    .map((name) => ({ path: join(checkpoint.path, name), name }))
+    .filter(({ path }) => existsSync(path));
+  return [...pooling, ...[...companions, ...checkpoint.weightFiles].map((path) => ({ path, name: basename(path) }))];
 }

@@ -1,6 +1,7 @@
 // The options of each command as they are run: the schemas that derive from the table, and the defaults that depend on other choices,
 // which are null in a schema and filled in by resolveRunOptions.
 
+import type { SentencePooling } from './pooling.ts';
 import type { z } from 'zod';
 import { defaultAggregation, type Aggregation } from '../wire/aggregation-rule.ts';
 import type { DpSchedule } from '../dp/dp-plan.ts';
@@ -71,6 +72,8 @@ type OfTraining = {
   readonly restarts: number | null;
   /** An encoder that was published to give a text one vector is read as it learned to. False for runs of versions that did not. */
   readonly readsMean: boolean;
+  /** A new run has `auto` and records what that resolved to. Null means the default pooling, which runs of earlier releases keep. */
+  readonly pooling: SentencePooling | 'auto' | null;
   /** False for runs of versions that cut every text to one sequence. */
   readonly readsWhole: boolean;
   /** The head is fitted before the adapter is trained. False where somebody chose a learning rate, and for runs of versions that did not. */
@@ -135,6 +138,7 @@ export function resolveRunOptions(
     ),
     restarts: hasRates ? 0 : mostRestarts,
     readsMean: true,
+    pooling: 'auto' as const,
     readsWhole: true,
     // A head that is fitted first reads the model as it was published.
     headFirst: !hasRates && choices.from === null,

@@ -3,7 +3,7 @@
 
 type SuggestedModel = {
   /** For the words that describe it. */
-  readonly id: 'many-languages' | 'english' | 'answers';
+  readonly id: 'granite-multilingual' | 'granite-english' | 'many-languages' | 'english' | 'answers';
   readonly repo: string;
   /** What it is for, as `--task` names it. */
   readonly tasks: readonly string[];
@@ -17,13 +17,31 @@ type SuggestedModel = {
 
 export const suggestedModels: readonly SuggestedModel[] = [
   {
+    id: 'granite-multilingual',
+    repo: 'ibm-granite/granite-embedding-107m-multilingual',
+    tasks: ['classification', 'pair'],
+    languages: '12 languages',
+    downloadBytes: 223e6,
+    memoryBytes: 1.3e9,
+    secondsPerThousand: 30,
+  },
+  {
+    id: 'granite-english',
+    repo: 'ibm-granite/granite-embedding-30m-english',
+    tasks: ['classification', 'pair'],
+    languages: 'English',
+    downloadBytes: 62e6,
+    memoryBytes: 0.8e9,
+    secondsPerThousand: 22,
+  },
+  {
     id: 'many-languages',
     repo: 'sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2',
     tasks: ['classification', 'pair'],
     languages: '50 languages',
     downloadBytes: 480e6,
-    memoryBytes: 1.1e9,
-    secondsPerThousand: 121,
+    memoryBytes: 0.9e9,
+    secondsPerThousand: 52,
   },
   {
     id: 'english',
@@ -32,7 +50,7 @@ export const suggestedModels: readonly SuggestedModel[] = [
     languages: 'English',
     downloadBytes: 134e6,
     memoryBytes: 0.7e9,
-    secondsPerThousand: 131,
+    secondsPerThousand: 49,
   },
   {
     id: 'answers',
@@ -40,8 +58,8 @@ export const suggestedModels: readonly SuggestedModel[] = [
     tasks: ['generation'],
     languages: 'English',
     downloadBytes: 270e6,
-    memoryBytes: 2.2e9,
-    secondsPerThousand: 869,
+    memoryBytes: 2.3e9,
+    secondsPerThousand: 253,
   },
 ];
 

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { aggregationSchema, aggregationProblem, isSecure } from '../wire/aggregation-rule.ts';
 import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
+import { sentencePoolingSchema } from '../options/pooling.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
 import { membershipSchema } from '../wire/masked-steps.ts';
@@ -42,6 +43,8 @@ const recipeSchema = z.strictObject({
   from: line.optional(),
   /** As an option of a run. Absent in studies whose model has nothing else to read. */
   readsMean: z.literal(true).optional(),
+  /** All participants use this pooling, whichever files their copy of the model has. If it is absent, they use the default pooling. */
+  pooling: sentencePoolingSchema.optional(),
   /** Who has few rows takes fewer of them at a time than `batch`. Absent in studies without. */
   hasSmallerBatches: z.literal(true).optional(),
   /** Rows of the base that are trained themselves. Absent in studies without, as `split` is. */

@@ -252,6 +252,7 @@ export async function readRunOptions(
   const unsaid = {
     restarts: null,
     readsMean: false,
+    pooling: null,
     readsWhole: false,
     headFirst: false,
     keepsPeople: false,

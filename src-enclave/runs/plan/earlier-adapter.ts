@@ -7,7 +7,8 @@ import { adapterHash } from '../../federation/adapter-hash.ts';
 import { loadAdapter } from '../../model/adapters/adapter-files.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { AdapterConfig, ModelDefinition } from '../../model/model-definition.ts';
-import { adapterFolder, namedBaseModel, openAdapter } from '../open-adapter.ts';
+import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
+import { namedBaseModel, openAdapter } from '../open-adapter.ts';
 
 /**
  * The options that the adapter was made with, as flags.

@@ -123,6 +123,8 @@ export const models: Texts<typeof english> = {
     label: 'Modelle für den Anfang',
     help: 'Das mitgelieferte Modell liest Englisch. Jedes andere Modell des Hubs lässt sich unten angeben.',
     titles: {
+      'granite-multilingual': 'Texte auf Deutsch, Spanisch und in 10 weiteren Sprachen klassifizieren',
+      'granite-english': 'Englische Texte mit einem kleinen, schnellen Modell klassifizieren',
       'many-languages': 'Texte auf Deutsch, Französisch und in 48 weiteren Sprachen einordnen',
       english: 'Englische Texte mit einem größeren Modell einordnen',
       answers: 'Antworten auf Englisch schreiben',

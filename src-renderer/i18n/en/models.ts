@@ -120,6 +120,8 @@ export const models = defineTexts({
     label: 'Models to begin with',
     help: 'The built-in model reads English. Any other model of the hub can be named below.',
     titles: {
+      'granite-multilingual': 'Classifying texts in German, Spanish and 10 other languages',
+      'granite-english': 'Classifying English texts with a small, fast model',
       'many-languages': 'Sorting texts in German, French and 48 other languages',
       english: 'Sorting English texts with a larger model',
       answers: 'Writing answers in English',

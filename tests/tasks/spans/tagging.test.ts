@@ -120,7 +120,11 @@ describe('a token head', () => {
       await executor.dispose();
       checkpoint.close();
     });
-    const definition = new ModelDefinition(checkpoint.config, lora, spans.head(checkpoint, 1, false));
+    const definition = new ModelDefinition(
+      checkpoint.config,
+      lora,
+      spans.head(checkpoint, 1, { pooling: null, readsMean: false }),
+    );
     return { session: new ModelSession(definition, executor), parameters: someParameters(definition) };
   }
 

@@ -212,6 +212,8 @@ export const notes = {
     'Die Labels stammen von einem Modell: Die Kennzahlen sagen, wie gut dieses Modell mit jenem übereinstimmt.',
   'last-layer-left-out':
     'Das Modell kam mit einer letzten Schicht, die keine Texte einordnet. Sie wird weggelassen, und eine neue beginnt.',
+  'pooling-ignored':
+    'Cloister unterstützt diese Teile der sentence-transformers-Konfiguration des Modells nicht oder kann sie nicht lesen: {{parts}}. Sie werden ignoriert, daher kann das Modell weniger genau sein als veröffentlicht.',
   'classifier-left-out':
     'Das Modell kam mit einer Einordnung in andere Antworten ({{answers}}). Sie wird weggelassen, und eine neue beginnt.',
 };

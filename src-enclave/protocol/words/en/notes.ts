@@ -194,6 +194,8 @@ export const notes = {
   'model-labelled': 'The rows are model-labelled: the figures say how well this model agrees with that one.',
   'last-layer-left-out':
     'The model came with a last layer that does not sort texts into classes. It is left out, and a new one begins.',
+  'pooling-ignored':
+    'Cloister does not support or cannot read these parts of the model’s sentence-transformers configuration: {{parts}}. It ignores them, so the model may be less accurate than published.',
   'classifier-left-out':
     'The model came with a classifier for other answers ({{answers}}). It is left out, and a new one begins.',
 };

@@ -1,0 +1,28 @@
+// Chooses the pooling of a new classifier once, when a run or a study is created. The choice is recorded, because the hash of a model
+// covers only its weights: another copy of it may lack the files that declare the pooling.
+
+import { readSidecar } from '../model/adapters/adapter-files.ts';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
+import type { Checkpoint } from '../model/checkpoint.ts';
+import { declaredPooling } from '../model/heads/declared-pooling.ts';
+import { defaultPooling } from '../model/heads/published-classifier.ts';
+import { sentencePoolingSchema, type SentencePooling } from '../protocol/options/pooling.ts';
+import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
+
+/**
+ * Returns the pooling that the model declares, or null if the default pooling applies.
+ * @param from The earlier adapter that training continues from. Its pooling takes precedence, because its head was trained on it.
+ */
+export function choosePooling(checkpoint: Checkpoint, from: string | null): SentencePooling | null {
+  const pooling =
+    from === null
+      ? declaredPooling(checkpoint).pooling
+      : (sentencePoolingSchema.safeParse(readSidecar(adapterFolder(from))?.pooling).data ?? null);
+  return pooling === defaultPooling(checkpoint, true) ? null : pooling;
+}
+
+/** Returns a warning that names the parts of the model's declaration that are ignored, or null if there are none. */
+export function poolingNote(checkpoint: Checkpoint): DataNote | null {
+  const { ignored } = declaredPooling(checkpoint);
+  return ignored.length === 0 ? null : noteOf('pooling-ignored', { parts: ignored.join(', ') });
+}
