@@ -17,7 +17,7 @@ import { listeningAddress, serveStudy, type Serving } from '../server/serve-stud
 import { logLevels } from '../server/server-log.ts';
 import { readStudyFiles } from '../server/study-files.ts';
 import { createStudy } from '../studies/create-study.ts';
-import { choicesOf } from './study-choices.ts';
+import { planStudy } from './study-choices.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
 
@@ -39,15 +39,18 @@ async function make({ form, folder, storeRoot }: Work<'make'>): Promise<StudyDra
   // Invitations carry the address: later it is too late.
   if (form.serving === 'here' && !(await canListen(server)))
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
-  const choices = await choicesOf(flagsOfForm(form), { cores, storeRoot });
+  const labels = labelsOfForm(form);
+  const { choices } = await planStudy(
+    flagsOfForm(form),
+    { cores, storeRoot },
+    labels.map(({ name }) => name),
+  );
   const policy = choices.isSimulated ? trialPolicy(new Date()) : (form.policy ?? '');
   expectUsable(choices, server, policy);
-  const labels = labelsOfForm(form);
   const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
   const terms = await createStudy(folder, {
     ...choices,
     ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
-    recipe: { ...choices.recipe, labels: labels.map(({ name }) => name) },
   });
   if (folder !== null)
     await writeFilesToSend(readOfficeFolder(folder), { server, policy, days: invitedDays }).catch(

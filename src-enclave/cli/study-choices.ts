@@ -4,23 +4,22 @@ import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { slugOf } from '../protocol/datasets/record-ids.ts';
 import { samples } from '../protocol/datasets/samples.ts';
-import { meaningsOf } from '../runs/label-descriptions.ts';
-import { withDpRecipe } from '../runs/plan/dp-options.ts';
-import { recipeOf, type StudyChoices } from '../studies/create-study.ts';
+import { type StudyChoices, resolveStudyRecipe } from '../studies/create-study.ts';
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
 import { parseTrainOptions, parse } from './parse-options.ts';
 import { defaultAggregation, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
-import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { neededText } from './given-flags.ts';
 import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
-import { supports, hasLabelSets } from '../protocol/tasks/index.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
 import { withGivenFlags } from '../studies/given-adapter.ts';
+import type { FederationOptions } from '../recipe/facts.ts';
+import type { Proposal } from '../training/federated/choose-together.ts';
+import { meaningsOf } from '../runs/label-descriptions.ts';
 
 /** Seconds; steps wait shorter than rounds, but longer for the first. */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
@@ -45,32 +44,52 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   return { ...(flower !== undefined && { together: 'steps' }), ...given, aggregate: words };
 }
 
-/** How hospitals train is resolved as for `cloister train`, with one pass in a round where no noise asks for more. */
-async function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): Promise<TrainOptions> {
-  const { task, epsilon, rounds, cut } = chosen;
+/** Reads the training flags as `cloister train` does, with one pass in each round unless differential privacy needs more. */
+function trainingOf(given: GivenFlags, { task, epsilon, delta }: Chosen, context: Machine): TrainOptions {
   const own = Object.entries(given).filter(([name]) => name in adapterOptions || name in trainingOptions);
   const asked = parseTrainOptions(
     { ...(epsilon === null && { epochs: '1' }), ...Object.fromEntries(own) },
     { ...context, datasetTask: task },
   );
-  return await withDpRecipe({ ...asked, epsilon, newHead: true }, { rounds, isSplit: cut !== null });
+  const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
+  return { ...asked, epsilon, delta, open: arePassesOpen ? ['epochs', ...asked.open] : asked.open };
 }
 
-/** What the office chooses, from its flags. @throws Failure option-invalid. */
-export async function choicesOf(flags: GivenFlags, context: Machine): Promise<StudyChoices> {
+function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
+  const { rounds, line, cut, states: format, noise } = chosen;
+  return {
+    rounds,
+    line,
+    together: chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : null),
+    aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
+    split: cut === null ? null : { cut, format, noise, ...(chosen.keepModel && { keepsModel: true }) },
+  };
+}
+
+type PlannedStudy = {
+  readonly choices: StudyChoices;
+  /** Explains the choice between steps and rounds on a connection of `line` Mbit/s. It is null if the office made that choice. */
+  readonly proposal: (Proposal & { readonly line: number }) | null;
+};
+
+/**
+ * Turns the flags of `cloister study` into the study's settings, with a resolved recipe.
+ * @param namedLabels Replaces `--labels`, which cannot express a label that contains a comma.
+ * @throws Failure option-invalid, model-missing.
+ */
+export async function planStudy(
+  flags: GivenFlags,
+  context: Machine,
+  namedLabels?: readonly string[],
+): Promise<PlannedStudy> {
   const given = withSecure(await withEarlierFlags(await withGivenFlags(flags, context.storeRoot), context.storeRoot));
   const chosen = parse(studySchema, given);
-  const { title, office, purpose, cut, rounds, deadline, channel, model, epsilon, delta } = chosen;
-  const training = await trainingOf(given, chosen, context);
-  const { open, restarts } = training;
+  const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
+  const training = trainingOf(given, chosen, context);
+  const federation = federationOf(given, chosen);
   const hospitals = chosen.hospitals.split(',').map((name) => name.trim());
-  const together = chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : 'steps');
-  const aggregation = ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg');
-  const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
-  const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
-  const labels = chosen.labels ?? (given['task'] === undefined ? samples.pairs.labels : []);
-  const split = cut === null ? null : { cut, format: chosen.states, noise: chosen.noise };
-  return {
+  const labels = namedLabels ?? chosen.labels ?? (given['task'] === undefined ? samples.pairs.labels : []);
+  const study = {
     id: slugOf(title) || 'study',
     title,
     office,
@@ -79,37 +98,19 @@ export async function choicesOf(flags: GivenFlags, context: Machine): Promise<St
     isSimulated: chosen.simulated,
     hospitals,
     ...(chosen.closed || cut !== null ? {} : { mayAddHospitals: true as const }),
-    ...(chosen.attestedHospitals && { attestsHospitals: true }),
-    minimumHospitals: minimumOf(chosen, aggregation, hospitals.length),
-    rounds,
-    ...(together === 'steps' && {
-      together: {
-        fitted: arePassesOpen ? ['epochs', ...open] : [...open],
-        line: chosen.together === null ? chosen.line : null,
-        ...(restarts !== null && restarts > 0 && supports(chosen.task, 'restarts') && { restarts }),
-        ...(restarts !== null && restarts > 0 && hasLabelSets(chosen.task) && { fitsHead: true }),
-        startSeconds: deadlineSeconds === null ? null : defaultDeadline.start,
-        roundSeconds: deadline === null ? defaultDeadline.rounds : deadlineSeconds,
-      },
-    }),
-    aggregation,
-    deadlineSeconds,
+    ...(chosen.attestedHospitals && { attestsHospitals: true as const }),
+    minimumHospitals: minimumOf(chosen, federation.aggregation, hospitals.length),
     channel,
     ...flowerFlag(given),
     ...countTermsOf(chosen),
     model,
     licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : neededText(given, 'licence')),
     storeRoot: context.storeRoot,
-    recipe: {
-      ...recipeOf(training, labels, {
-        ...(split && { split: { ...split, ...(chosen.keepModel && { keepsModel: true }) } }),
-        ...(epsilon !== null && { privacy: { epsilon, delta: delta ?? usualDelta } }),
-      }),
-      maxTokens: training.maxTokens,
-      ...(training.headFirst && cut !== null && epsilon === null && { headFirst: true }),
-      ...(training.system !== null && { system: training.system }),
-      ...(training.from !== null && { from: training.from }),
-      ...(open.includes('batch') && { hasSmallerBatches: true }),
-    },
+    ...(training.from !== null && { from: training.from }),
   };
+  const { recipe, proposal } = await resolveStudyRecipe({ ...training, classes: labels, federation });
+  const together = recipe.federation?.steps ? 'steps' : 'rounds';
+  const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
+  const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
+  return { choices: { ...study, recipe, deadlineSeconds, ...start }, proposal: proposal && { ...proposal, line } };
 }

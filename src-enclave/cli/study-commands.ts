@@ -16,20 +16,20 @@ import {
   type OfficeFolder,
   type SentFiles,
 } from '../server/office-folder.ts';
-import { createStudy, studyProposal } from '../studies/create-study.ts';
+import { createStudy } from '../studies/create-study.ts';
 import { rememberOffice } from '../host/known-offices.ts';
 import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy, neededText, wholeNumber } from './given-flags.ts';
-import { choicesOf } from './study-choices.ts';
+import { planStudy } from './study-choices.ts';
 import { describeTogether } from '../report/describe-together.ts';
-import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
 import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { secondsPerStep } from '../studies/time-step.ts';
 import { superLinkFlags } from './flower-flags.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
+import type { Proposal } from '../training/federated/choose-together.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -53,11 +53,10 @@ function placeFlags(
 
 /** @throws Failure. */
 export async function makeStudy(path: string, { given, isJson, context, print }: Asked): Promise<void> {
-  const choices = await choicesOf(given, context);
+  const { choices, proposal } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const terms = await createStudy(path, choices);
-  const { fitted, line } = choices.together ?? { fitted: [], line: null };
-  const reason = line === null || isJson ? [] : ['', await proposalOf(terms, fitted, line, context)];
+  const reason = proposal === null || isJson ? [] : ['', await proposalOf(terms, proposal, context)];
   const folder = readOfficeFolder(path);
   const files = place === null ? null : await writeFilesToSend(folder, place);
   // The app finds the study where it has been told of it; else its folder is opened there.
@@ -86,12 +85,11 @@ function withoutMasks({ steps, recipe, aggregation, hospitals, flower, counts }:
 
 async function proposalOf(
   terms: StudyTerms,
-  fitted: readonly TrainingNumber[],
-  line: number,
+  proposal: Proposal & { readonly line: number },
   { storeRoot }: CliContext,
 ): Promise<string> {
   const stepSeconds = terms.steps === undefined ? null : await secondsPerStep(terms, storeRoot);
-  return describeTogether(studyProposal(terms, [...fitted], line), line, stepSeconds);
+  return describeTogether(proposal, proposal.line, stepSeconds);
 }
 
 const nextSteps = (

@@ -2,7 +2,7 @@
 // told how many there are, and not what they say.
 
 import { LabelSpelling } from '../protocol/datasets/label-spelling.ts';
-import type { Recipe } from '../protocol/study/study.ts';
+import type { StudyRecipe } from '../protocol/study/study.ts';
 import type { ColumnChoice, ColumnLabels } from '../protocol/study/study-record.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { distinctLabels } from './check-labels.ts';
@@ -15,7 +15,7 @@ const mostLabels = 100;
 /** Of the rows that would be learned from. @param known Those of the study, which may be long. @throws Failure as reading them does. */
 export async function labelsOfColumn(
   path: string,
-  { task, labels: known }: Pick<Recipe, 'task' | 'labels'>,
+  { task, labels: known }: Pick<StudyRecipe, 'task' | 'labels'>,
   { text, pair, label }: ColumnChoice,
 ): Promise<ColumnLabels> {
   if (text === null || label === null) return { labels: [], others: 0 };

@@ -1,16 +1,51 @@
-// How a training goes, from the recipe of a study or of a plan (`plannedRecipe`). Hospital 1 and the centralised run draw from the same
-// stream: with one hospital, one round and the same schedule they are the same training.
+// Derives the options of the optimisers from a recipe: a trainer's at one site, and the server's in synchronous training.
+// Hospital 1 and the centralised run use the same random stream, so one hospital with one round trains exactly as `train` does.
 
 import { linearSchedule } from '../training/optimizer/schedule.ts';
-import { maxGradientNorm, type TrainingNumbers } from '../training/recipe.ts';
+import { maxGradientNorm, type TrainingNumbers, warmupFraction } from '../training/recipe.ts';
 import type { TrainerOptions } from '../training/trainer.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
+import { passesOf, type Recipe } from './recipe.ts';
+import { steppingPlan } from '../training/federated/stepping-plan.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 
 export type TrainerNumbers = TrainingNumbers & {
   readonly seed: number;
   readonly weightDecay?: number | undefined;
   readonly warmup?: number | undefined;
 };
+
+/** Returns the share of steps in which the learning rates rise. Training in rounds has no warm-up by default. */
+export function warmupOf({ warmup, federation }: Recipe): number {
+  return warmup ?? (federation === null || federation.steps !== null ? warmupFraction : 0);
+}
+
+/** Returns the numbers that `trainerOptions` needs. */
+export const trainerNumbers = (recipe: Recipe): TrainerNumbers => ({ ...recipe, warmup: warmupOf(recipe) });
+
+/** Returns the coordinator's plan for synchronous training, or null for training in rounds. */
+export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
+  const { task, batch, weightDecay, restarts, dpSgd, federation } = recipe;
+  if (!federation?.steps) return null;
+  const { rounds, aggregation, steps } = federation;
+  return {
+    ...steppingPlan({
+      task,
+      rounds,
+      passes: passesOf(recipe),
+      batch,
+      open: steps.fitted,
+      isMasked: isSecure(aggregation),
+      noisySteps: dpSgd?.steps,
+      warmup: warmupOf(recipe),
+    }),
+    weightDecay,
+    restarts: restarts ?? undefined,
+    head: steps.head ?? undefined,
+    isLengthOpen: steps.isLengthOpen,
+    rateOf,
+  };
+}
 
 /**
  * @param steps Of the schedule, over all rounds: a round (counted from 1) goes on in it, with a fresh optimiser.

@@ -8,6 +8,7 @@ import { declaredPooling } from '../model/heads/declared-pooling.ts';
 import { defaultPooling } from '../model/heads/published-classifier.ts';
 import { sentencePoolingSchema, type SentencePooling } from '../protocol/options/pooling.ts';
 import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
+import type { TrainOptions } from '../protocol/options/run-options.ts';
 
 /**
  * Returns the pooling that the model declares, or null if the default pooling applies.
@@ -19,6 +20,14 @@ export function choosePooling(checkpoint: Checkpoint, from: string | null): Sent
       ? declaredPooling(checkpoint).pooling
       : (sentencePoolingSchema.safeParse(readSidecar(adapterFolder(from))?.pooling).data ?? null);
   return pooling === defaultPooling(checkpoint, true) ? null : pooling;
+}
+
+/** Returns the options with `auto` replaced by the pooling that it stands for. */
+export function withPooling<Options extends Pick<TrainOptions, 'pooling' | 'from'>>(
+  checkpoint: Checkpoint,
+  options: Options,
+): Options {
+  return options.pooling === 'auto' ? { ...options, pooling: choosePooling(checkpoint, options.from) } : options;
 }
 
 /** Returns a warning that names the parts of the model's declaration that are ignored, or null if there are none. */

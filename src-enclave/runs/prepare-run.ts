@@ -14,14 +14,13 @@ import { computingFor } from './compute/model-computing.ts';
 import type { Executor } from '../engine/executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import { isPromptMethod, type ModelDefinition } from '../model/model-definition.ts';
-import { poolingNote } from './choose-pooling.ts';
+import { poolingNote, withPooling } from './choose-pooling.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { RunPlan } from '../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { fingerprintTexts, type EncodedText } from '../training/batching/encode.ts';
 import { openSession } from '../training/activations/activation-cache.ts';
 import type { ModelSession } from '../training/model-session.ts';
-import { maxGradientNorm, warmupFraction } from '../training/recipe.ts';
 import { isSelected } from '../protocol/datasets/dataset.ts';
 import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
@@ -30,32 +29,34 @@ import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import { evaluatorOf } from '../tasks/index.ts';
 import { chooseReading, expectMostlyRead } from './plan/choose-reading.ts';
 import { labelsOutsideNoise } from './plan/dp-labels.ts';
-import { chooseRecipe } from './plan/choose-recipe.ts';
 import { encodeRows } from './encode-rows.ts';
 import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
-import {
-  defineModel,
-  expectCut,
-  initialParameters,
-  openNamedModel,
-  sparseOf,
-  splitOf,
-  startPrefix,
-  type SharedOptions,
-} from './run-model.ts';
+import { expectCut, initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
 import { textsToAnswer } from './evaluation/written-answers.ts';
 import { beginFrom } from './plan/earlier-adapter.ts';
 import { expectMemory } from './plan/what-fits.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../protocol/options/recorded.ts';
+import { askedFrozenLayers, type Recipe } from '../recipe/recipe.ts';
+import { dataFactsOf, type FederationOptions } from '../recipe/facts.ts';
+import { canHoldVectors, resolveRecipe } from '../recipe/resolve.ts';
+import { plannedFederation, plannedTraining, recipeOfRun } from '../recipe/stored.ts';
+import { defineAskedModel, defineRecipeModel, modelFactsOf } from './plan/model-facts.ts';
+import { earlierPlan } from './plan/chosen-options.ts';
+import { planPrivacy } from './plan/plan-dp-sgd.ts';
+import type { ModelConfig } from '../model/config.ts';
+import type { Proposal } from '../training/federated/choose-together.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
 export type PreparedRun = {
   readonly plan: RunPlan;
+  readonly recipe: Recipe;
+  /** Explains the choice between steps and rounds, if the user left it open. */
+  readonly proposal: Proposal | null;
   readonly definition: ModelDefinition;
   readonly session: ModelSession;
   readonly executor: Executor;
@@ -113,18 +114,19 @@ function planHospitals(parts: readonly (readonly number[])[], dataset: TaskDatas
   });
 }
 
-function describeAdapter(options: SharedOptions, definition: ModelDefinition): RunPlan['adapter'] {
+function describeAdapter(recipe: Recipe, definition: ModelDefinition): RunPlan['adapter'] {
   const { adapterConfig: adapter, layout } = definition;
   const isLora = adapter.kind === 'lora';
   return {
-    kind: options.adapter,
+    kind: recipe.adapter,
     rank: isLora ? adapter.rank : null,
     alpha: isLora ? adapter.alpha : null,
     dropout: isLora ? adapter.dropout : 0,
     targets: isLora ? (adapter.targets === 'all-linear' ? ['all-linear'] : [...adapter.targets]) : [],
-    ...planOptions('adapter', options),
-    virtualTokens: isPromptMethod(adapter) ? options.virtualTokens : null,
+    ...planOptions('adapter', recipe),
+    virtualTokens: isPromptMethod(adapter) ? recipe.virtualTokens : null,
     trainableParameters: layout.length,
+    ...(recipe.sparse && { sparse: recipe.sparse }),
   };
 }
 
@@ -151,12 +153,38 @@ export async function prepareRun(
   controls: DataControls = {},
 ): Promise<PreparedRun> {
   const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
-  try {
-    return await prepareWith(checkpoint, options, datasets, openEngine, controls);
-  } catch (error) {
+  let engine: Awaited<ReturnType<OpenEngine>> | undefined;
+  const dispose = async (): Promise<void> => {
+    await engine?.dispose();
     checkpoint.close();
+  };
+  const openExecutor = async (computing: Computing): Promise<Executor> => {
+    engine = await openEngine(checkpoint, { ...options, computing });
+    return engine.executor;
+  };
+  try {
+    return { ...(await prepareWith(checkpoint, options, datasets, openExecutor, controls)), dispose };
+  } catch (error) {
+    await dispose();
     throw error;
   }
+}
+
+function federationOf(options: SimulateOptions, config: ModelConfig): FederationOptions {
+  const { rounds, aggregate: aggregation, together, line } = options;
+  return { rounds, aggregation, together, line, split: splitOf(options, config) };
+}
+
+/** @throws Failure option-invalid if cross-validation was asked for and no head is fitted first. */
+function expectFolds({ task, headFirst }: Recipe, canHold: boolean): void {
+  expectSupport(task, 'folds');
+  if (headFirst !== null) return;
+  throw new Failure(
+    'option-invalid',
+    canHold
+      ? '--folds needs labels, an encoder with a new head, and no learning rate of your own. Leave it out, or change those.'
+      : '--folds is for few rows: these are enough to test on a part of them. Leave it out.',
+  );
 }
 
 /** Of letters that are longer together, only the tokens are held. */
@@ -166,16 +194,15 @@ async function prepareWith(
   checkpoint: Checkpoint,
   options: SimulateOptions | TrainOptions,
   datasets: OpenDatasets | null,
-  openEngine: OpenEngine,
+  openExecutor: (computing: Computing) => Promise<Executor>,
   controls: DataControls,
-): Promise<PreparedRun> {
+): Promise<Omit<PreparedRun, 'dispose'>> {
   const { config } = checkpoint;
   const command = 'hospitals' in options ? 'simulate' : 'train';
   // Refused before any data is read.
-  const { split, keptLayers } = 'hospitals' in options ? splitOf(options, config) : {};
-  if (split) expectSupport(options.task, 'split');
-  const askedCut = ('hospitals' in options ? keptLayers : options.cut) ?? null;
-  if (askedCut !== null) expectCut(askedCut, config.layers);
+  const federation = 'hospitals' in options ? federationOf(options, config) : null;
+  if (federation?.split) expectSupport(options.task, 'split');
+  expectCut(federation?.split?.cut ?? askedFrozenLayers(options) ?? 0, config.layers);
   const { dataset: chosen, registered } = await openChosenData(
     options,
     command,
@@ -188,7 +215,8 @@ async function prepareWith(
       'data-empty',
       'The split leaves no test rows, so nothing could be said about the result. Give a split with test rows, or more data.',
     );
-  if (registered !== null && isSelected(registered.card) && 'folds' in options && options.folds !== null)
+  const folds = 'folds' in options ? options.folds : null;
+  if (registered !== null && isSelected(registered.card) && folds !== null)
     throw new Failure(
       'option-invalid',
       `Proposals chose the training rows of ${registered.card.title}, so cross-validation would not test on a random sample. Leave it out, or label all rows.`,
@@ -200,25 +228,19 @@ async function prepareWith(
     await withMaskedSpansNoted(chosen),
     !isAlone || options.newHead,
   );
-  const classes = dataset.labels.length;
-  const defineWith = (cut: number | null): ModelDefinition =>
-    defineModel(checkpoint, options, {
-      task: dataset.task,
-      classes,
-      ...sparseOf(options),
-      split: cut === null ? split : { cut },
-      ...(published && { published }),
-    });
-  const asked = defineWith(askedCut);
+  const stated = { ...withPooling(checkpoint, options), task: dataset.task, classes: dataset.labels, federation };
+  const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
   const reading = chooseReading(options, asked);
   const tokenizer = checkpoint.tokenizer();
   const { train, validation, test } = await encodeRows(dataset, tokenizer, config, reading, controls);
   expectMostlyRead({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
-  const recipe = chooseRecipe(options, asked, reading, train.texts);
-  const cut = recipe.cut ?? askedCut;
-  const definition = cut === askedCut ? asked : defineWith(cut);
   const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
-  const hospitals = parts ? planHospitals(parts, dataset) : null;
+  const hospitals = planHospitals(parts ?? [], dataset);
+  const sites = hospitals.map((hospital, index) => {
+    const rows = expectDefined(parts?.[index], 'rows');
+    return { ...hospital, rows, texts: rows.map((row) => expectDefined(train.texts[row], 'text')) };
+  });
+  const textsByHospital = parts && new Map(sites.map(({ id, texts }) => [id, texts]));
 
   const { shielding } = options;
   // An accelerator multiplies integers of its own kind.
@@ -226,6 +248,18 @@ async function prepareWith(
     checkpoint,
     shielding === null ? options : { ...options, arithmetic: 'float32' },
   );
+  const executor = await openExecutor(computing);
+  const saved = await earlierPlan(options);
+  const data = dataFactsOf(train.texts, sites);
+  const open = { ...stated, reading };
+  const { recipe, proposal } = saved
+    ? { recipe: recipeOfRun(saved, options), proposal: null }
+    : resolveRecipe(open, await modelFactsOf(checkpoint, open, asked, executor), data);
+  if (folds !== null) expectFolds(recipe, canHoldVectors(config, data.windows));
+  const definition = defineRecipeModel(checkpoint, { ...recipe, labels: [...dataset.labels] }, published ?? undefined);
+  const splitsByHash = options.splitsByHash === true;
+  const privacy = planPrivacy(recipe, definition, { train: train.texts, hospitals: textsByHospital, splitsByHash });
+  const ownNoise = isAlone ? privacy?.parties['train'] : undefined;
   expectMemory(checkpoint, definition, [...train.texts, ...validation.texts, ...test.texts], computing.arithmetic);
   const toAnswer = await textsToAnswer(
     dataset,
@@ -265,84 +299,57 @@ async function prepareWith(
       ...(options.splitsByHash && { splitsByHash: true }),
     },
     adapter: {
-      ...describeAdapter(options, definition),
-      ...sparseOf(options),
+      ...describeAdapter(recipe, definition),
       ...(from && { from }),
       ...(describedLabels && { describedLabels }),
       ...(isAlone && !writes(dataset.task) && { classifier: published ? 'published' : 'new' }),
     },
     training: {
-      ...planOptions('training', options),
-      epochs: options.epochs,
-      batchSize: options.batch,
-      learningRate: options.learningRate,
-      headLearningRate: options.headLearningRate,
-      warmupFraction: options.warmup ?? (command === 'train' ? warmupFraction : 0),
-      weightDecay: options.weightDecay,
-      maxGradientNorm,
-      ...(command === 'train' && options.restarts !== null ? { restarts: options.restarts } : {}),
-      ...recipe,
-      ...(cut === null ? {} : { cut }),
+      ...plannedTraining(recipe),
+      ...(folds !== null && { folds }),
+      // DP-SGD draws its batches, so the plan records their expected size.
+      ...(ownNoise && { batchSize: Math.max(1, Math.round(ownNoise.sampleRate * ownNoise.people)) }),
     },
     ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
     ...(shielding === null ? {} : { shielding }),
+    ...(privacy && { privacy }),
     federation:
-      'hospitals' in options && hospitals
+      'hospitals' in options
         ? {
             hospitals,
-            rounds: options.rounds,
+            ...plannedFederation(recipe),
             partition:
               options.partition.kind === 'dirichlet' ? `dirichlet:${options.partition.alpha}` : options.partition.kind,
-            aggregation: options.aggregate,
             compare: options.compare,
-            ...(split && { split }),
           }
         : null,
   };
   const texts = { train: train.texts, validation: validation.texts, test: test.texts };
   const fingerprint = await inputsSha256(texts, parts, controls.signal);
-  const engine = await openEngine(checkpoint, { ...options, computing });
   // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk, as a split model's server does.
-  const isOnDisk = command === 'train' && recipe.headFirst === undefined && supports(dataset.task, 'split');
-  const kept = isOnDisk ? 0 : (cut ?? 0);
-  const session = openSession(definition, engine.executor, kept, Object.values(texts));
-  try {
-    if (from === null) await startPrefix(session, tokenizer, initial);
-  } catch (error) {
-    await engine.dispose();
-    throw error;
-  }
+  const isOnDisk = command === 'train' && recipe.headFirst === null && supports(dataset.task, 'split');
+  const session = openSession(definition, executor, isOnDisk ? 0 : recipe.frozenLayers, Object.values(texts));
+  if (from === null) await startPrefix(session, tokenizer, initial);
   return {
     plan,
+    recipe,
+    proposal,
     definition,
     session,
-    executor: engine.executor,
+    executor,
     computing,
     baseModel: options.model,
     texts,
     labels: dataset.labels,
     evaluator: evaluatorOf(dataset),
-    hospitals:
-      parts && hospitals
-        ? new Map(
-            hospitals.map(({ id }, index) => [
-              id,
-              expectDefined(parts[index], 'rows').map((row) => expectDefined(train.texts[row], 'text')),
-            ]),
-          )
-        : null,
-    hospitalRows:
-      parts && hospitals ? new Map(hospitals.map(({ id }, index) => [id, expectDefined(parts[index], 'rows')])) : null,
+    hospitals: textsByHospital,
+    hospitalRows: parts && new Map(sites.map(({ id, rows }) => [id, rows])),
     initial,
     toAnswer,
     tokenizer,
-    frozen: recipe.headFirst === undefined ? null : new FrozenModel(session, initial),
+    frozen: recipe.headFirst === null ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,
     registered,
     dataNotes: [...dataset.notes, note, poolingNote(checkpoint), ofLabels].filter((one) => one !== null),
-    dispose: async () => {
-      await engine.dispose();
-      checkpoint.close();
-    },
   };
 }

@@ -14,12 +14,12 @@ import { isEncoder, type ModelConfig } from '../model/config.ts';
 import { embeddingSite } from '../model/families/forward.ts';
 import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../model/model-definition.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
-import type { Task } from '../protocol/results/run-events.ts';
-import type { SimulateOptions, TrainOptions, WeightsChoice } from '../protocol/options/run-options.ts';
-import type { Recipe } from '../protocol/study/study.ts';
+import type { Task, Split } from '../protocol/results/run-events.ts';
+import type { SimulateOptions, WeightsChoice } from '../protocol/options/run-options.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import { choosePooling } from './choose-pooling.ts';
 import { kindOf } from '../tasks/index.ts';
+import type { SharedOptions } from '../recipe/recipe.ts';
 
 /** The models that come with the program, by name, with their folders. */
 export function embeddedModels(): Readonly<Record<string, string>> {
@@ -59,8 +59,6 @@ function moduleNames(targets: readonly string[], config: ModelConfig): readonly 
   ];
 }
 
-export type SharedOptions = Omit<TrainOptions, 'patience' | 'shielded' | 'newHead' | 'folds'>;
-
 type AdapterChoices = Pick<
   SharedOptions,
   'adapter' | 'virtualTokens' | 'projection' | 'rank' | 'alpha' | 'dropout' | 'rslora' | 'targets'
@@ -81,13 +79,6 @@ type BaseChoices = {
   readonly keptLayers?: number | undefined;
 };
 
-/** Rows of the base that a person chose to train. */
-export function sparseOf({ spf, spfRanking }: Pick<SharedOptions, 'spf' | 'spfRanking'>): {
-  readonly sparse?: SparseConfig;
-} {
-  return spf === null ? {} : { sparse: { ratio: spf, ranking: spfRanking } };
-}
-
 /** @throws Failure option-invalid where no layer would be left behind the cut. */
 export function expectCut(cut: number, layers: number): void {
   if (cut < layers) return;
@@ -99,15 +90,12 @@ export function expectCut(cut: number, layers: number): void {
   );
 }
 
-/** Where a person cuts this model. @throws Failure option-invalid. */
+/** Returns where a simulation splits this model, or null if it does not. */
 export function splitOf(
   { method, cut, states, noise }: Pick<SimulateOptions, 'method' | 'cut' | 'states' | 'noise'>,
   { layers }: ModelConfig,
-): Pick<Recipe, 'split' | 'keptLayers'> {
-  if (method !== 'split' && (cut ?? 0) === 0) return {};
-  const chosen = cut ?? Math.max(1, Math.floor(layers / 2));
-  expectCut(chosen, layers);
-  return method === 'split' ? { split: { cut: chosen, format: states, noise } } : { keptLayers: chosen };
+): Split | null {
+  return method === 'split' ? { cut: cut ?? Math.max(1, Math.floor(layers / 2)), format: states, noise } : null;
 }
 
 function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number): AdapterConfig {

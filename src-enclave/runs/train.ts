@@ -17,20 +17,18 @@ import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates } from './split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
-import { withDpRecipe } from './plan/dp-options.ts';
-import { trainerOptions, isTuningChosen } from '../recipe/schedule.ts';
-import { withRecipe } from './plan/fitting-batch.ts';
+import { trainerOptions, isTuningChosen, trainerNumbers } from '../recipe/schedule.ts';
 import { learnInOnePlace, readOnce } from './centralised.ts';
-import { plannedNoise, withDpSgd } from './plan/plan-dp-sgd.ts';
+import { plannedNoise } from './plan/plan-dp-sgd.ts';
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
 import { RunContext, type RunHandles } from './run-context.ts';
 import type { Trained } from './evaluation/run-judge.ts';
 import { beginAgain, watchTraining } from './watch-training.ts';
-import { plannedRecipe } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
+import { withResolved } from '../recipe/stored.ts';
 
 const name = 'train';
 
@@ -44,12 +42,12 @@ async function* trainToEnd(
   { start, labelOffsets }: { readonly start: Float32Array; readonly labelOffsets: Float32Array | null },
 ): AsyncGenerator<RunEvent, Trainer, void> {
   const { state, prepared } = context;
-  const { plan } = prepared;
-  const { restarts: mostRestarts = 0 } = plan.training;
-  const steps = options.epochs * Trainer.stepsPerEpoch(texts.length, options.batch);
+  const { plan, recipe } = prepared;
+  const maxRestarts = recipe.restarts ?? 0;
+  const steps = recipe.epochs * Trainer.stepsPerEpoch(texts.length, recipe.batch);
   const noise = plannedNoise(plan, name, context.folder.path);
   const asked = {
-    ...trainerOptions({ ...plannedRecipe(plan), epochs: options.epochs }, noise?.steps ?? steps),
+    ...trainerOptions(trainerNumbers(recipe), noise?.steps ?? steps),
     ...(noise && { privacy: await dpSgdOptions(noise, noise.steps) }),
     ...(labelOffsets && { roundRules: { labelOffsets } }),
   };
@@ -76,7 +74,7 @@ async function* trainToEnd(
       );
       if (state.watch.restarts === restarts) return trainer;
     } catch (error) {
-      if (!(error instanceof Diverged) || error.step === 1 || restarts >= mostRestarts) throw error;
+      if (!(error instanceof Diverged) || error.step === 1 || restarts >= maxRestarts) throw error;
       yield* beginAgain(context, `The loss was no longer a number at step ${error.step}.`);
       await context.journal();
     }
@@ -135,9 +133,9 @@ export async function* train(
   onReading?: DataControls['onReading'],
   { pausePoint = async () => undefined, onSign }: Partial<Omit<RunHandles, 'signal'>> = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const { options: asked, resumed } = await chosenOptions(await withDpRecipe(given));
-  const ready = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
-  const { prepared, options } = asked.epsilon === null ? withRecipe(ready, asked) : await withDpSgd(ready, asked);
+  const { options: asked, resumed } = await chosenOptions(given);
+  const prepared = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
+  const options = withResolved(asked, prepared.recipe);
   if (options.patience > 0 && prepared.texts.validation.length === 0) {
     await prepared.dispose();
     throw new Failure(

@@ -8,11 +8,11 @@ import { termsHash } from '../channel/invitation.ts';
 import type { SteppingPlan } from '../federation/coordinator-options.ts';
 import { openCoordinator, type AnyCoordinator } from '../federation/open-coordinator.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
-import { isSecure } from '../protocol/wire/aggregation-rule.ts';
-import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { serverLayersId } from './server-layers.ts';
 import { ContributionFiles } from './contribution-files.ts';
 import type { StudyDatabase } from './study-database.ts';
+import { steppingOf } from '../recipe/schedule.ts';
+import { recipeOfTerms } from '../recipe/stored.ts';
 
 type Opening = {
   readonly terms: StudyTerms;
@@ -50,30 +50,14 @@ export function openStudyCoordinator(
     contributions,
     aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,
   };
-  return [openCoordinator(options, steppingOf(terms), saved), contributions];
+  return [openCoordinator(options, studyStepping(terms), saved), contributions];
 }
 
-/** Null where hospitals train by themselves. */
-function steppingOf({ steps, recipe, rounds, aggregation }: StudyTerms): SteppingPlan | null {
-  if (steps === undefined) return null;
-  const { task, batch, learningRate, warmup, weightDecay } = recipe;
-  return {
-    ...steppingPlan({
-      task,
-      rounds,
-      passes: steps.passes,
-      batch,
-      open: steps.fitted,
-      isMasked: isSecure(aggregation),
-      noisySteps: recipe.dpSgd?.steps,
-      warmup,
-    }),
-    weightDecay,
-    leastRows: steps.leastRows,
-    restarts: steps.restarts,
-    head: steps.head,
-    isLengthOpen: steps.fitted.includes('epochs'),
-    startMs: steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000,
-    rateOf: (tensor) => steps.rates[tensor] ?? learningRate,
-  };
+/** Returns null for training in rounds. */
+function studyStepping(terms: StudyTerms): SteppingPlan | null {
+  const { steps, recipe } = terms;
+  const plan = steppingOf(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate);
+  if (plan === null || steps === undefined) return null;
+  const startMs = steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000;
+  return { ...plan, leastRows: steps.leastRows, startMs };
 }

@@ -6,7 +6,7 @@ import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { usualNumbers } from '../protocol/options/usual-numbers.ts';
 import { aloneRows } from '../runs/evaluation/evaluated-rows.ts';
-import { trainingHospitals } from '../runs/plan/fitting-batch.ts';
+import { trainingHospitals } from '../runs/plan/planned-steps.ts';
 import { learnInOnePlace, plainTuning, readOnce } from '../runs/centralised.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import type { Judged } from '../runs/evaluation/run-judge.ts';

@@ -5,14 +5,13 @@ import { sha256OfJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
-import type { SteppingPlan } from '../federation/coordinator-options.ts';
 import { openCoordinator, type AnyCoordinator } from '../federation/open-coordinator.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import type { RunState } from '../runs/folder/run-state.ts';
-import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { tensorRates } from '../training/optimizer/tensor-rates.ts';
+import { steppingOf } from '../recipe/schedule.ts';
 
-type Planned = Pick<PreparedRun, 'plan' | 'definition' | 'initial'>;
+type Planned = Pick<PreparedRun, 'plan' | 'recipe' | 'definition' | 'initial'>;
 
 /**
  * @param participants Everybody who trains.
@@ -23,10 +22,10 @@ export function runCoordinator(
   participants: readonly string[],
   { shared, coordinator: saved }: Pick<RunState, 'shared' | 'coordinator'>,
 ): AnyCoordinator {
-  const { plan, definition, initial } = prepared;
+  const { plan, recipe, definition, initial } = prepared;
   const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
   const rule = aggregation === 'fedavg' ? undefined : aggregation;
-  const stepping = steppingOf(prepared);
+  const stepping = steppingOf(recipe, tensorRates(definition, recipe));
   const completed = shared?.round ?? 0;
   const hasMemory = stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
   if (saved === null && completed > 0 && hasMemory)
@@ -48,21 +47,4 @@ export function runCoordinator(
   // Where a server trains behind a cut, runs of earlier versions name the hospitals instead of it.
   const state = saved && { ...saved.state, participants: participants.toSorted(), quorum: participants.length };
   return openCoordinator(options, stepping, saved && state && { ...saved, state });
-}
-
-/** Null where hospitals train by themselves. */
-function steppingOf({ plan, definition }: Planned): SteppingPlan | null {
-  const { rounds, together, headSteps } = expectDefined(plan.federation, 'federation');
-  if (together === undefined) return null;
-  const { epochs, batchSize: batch, restarts, isLengthOpen, warmup, weightDecay } = plan.training;
-  const passes = Math.round(rounds * epochs);
-  const noisySteps = Object.values(plan.privacy?.parties ?? {})[0]?.steps;
-  return {
-    ...steppingPlan({ task: plan.data.task, rounds, passes, batch, open: [], warmup, noisySteps }),
-    weightDecay,
-    rateOf: tensorRates(definition, plan.training),
-    restarts,
-    isLengthOpen,
-    head: headSteps,
-  };
 }

@@ -9,8 +9,6 @@ import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { aloneRows, evaluationBatch, glanceRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
-import { withDpRecipe } from '../runs/plan/dp-options.ts';
-import { withHiddenHospitals } from '../runs/plan/plan-dp-sgd.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
@@ -23,7 +21,8 @@ import { measured } from './measured.ts';
 import type { RunRounds, SimulationParts } from './simulation-parts.ts';
 import { splitRounds } from './split-rounds.ts';
 import { roundsOfHospitals } from './virtual-hospitals.ts';
-import { withWayTogether } from './way-together.ts';
+import { withResolved } from '../recipe/stored.ts';
+import { describeTogether } from '../report/describe-together.ts';
 
 class Simulation {
   readonly #context: RunContext;
@@ -120,10 +119,9 @@ export async function* simulate(
     onReading,
   }: SimulationParts = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const training = { rounds: given.rounds, isSplit: given.method === 'split' };
-  const { options: asked, resumed } = await chosenOptions(await withDpRecipe(given, training));
+  const { options: asked, resumed } = await chosenOptions(given);
   const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
-  const whole = await withHiddenHospitals(await withWayTogether({ prepared: ready, options: asked }));
+  const whole = { prepared: ready, options: withResolved(asked, ready.recipe) };
   // A run that goes on keeps its plan.
   const { prepared, options, warnings } =
     resumed === null
@@ -134,7 +132,8 @@ export async function* simulate(
     yield* context.start(warnings);
     const finished = await context.finishedResult();
     if (finished) return yield finished;
-    if (whole.reason !== null) yield* context.emit({ kind: 'status', message: whole.reason });
+    if (ready.proposal !== null)
+      yield* context.emit({ kind: 'status', message: describeTogether(ready.proposal, options.line, null) });
     const simulation = new Simulation(context, options);
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
     // Hospitals with accelerators are parts of the process that has them.

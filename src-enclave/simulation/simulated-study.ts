@@ -9,19 +9,17 @@ import { writeFileAtomically } from '../base/atomic-file.ts';
 import { expectDefined } from '../base/expect.ts';
 import { makeInvitation, parseStudySecret, readInvitation, readTerms, termsHash } from '../channel/invitation.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
-import { sentencePoolingOf } from '../model/heads/classification-head.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
-import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
-import { recipeOf, stepsOf, writeStudy } from '../studies/create-study.ts';
+import { writeStudy } from '../studies/create-study.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import { textsSha256 } from '../training/batching/encode.ts';
 import { glanceRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../attestation/context.ts';
-import { readingOf } from '../protocol/options/reading.ts';
+import { termsOfRecipe } from '../recipe/stored.ts';
 
 const dayMs = 86_400_000;
 /** A policy that nobody signed, for a year. */
@@ -36,29 +34,10 @@ export function simulatedPolicy(nowMs: number, accept: Policy): string {
   return JSON.stringify({ schema: 1, policy, signatures: [] });
 }
 
-function termsOf(prepared: PreparedRun, options: SimulateOptions): StudyTerms {
-  const { plan, definition, initial, baseModel, labels } = prepared;
+function termsOf(prepared: PreparedRun): StudyTerms {
+  const { plan, recipe, definition, initial, baseModel } = prepared;
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   const tensors = splitParameters(definition.layout, initial);
-  const passes = Math.round(options.rounds * options.epochs);
-  const { restarts, isLengthOpen } = plan.training;
-  const fitted: TrainingNumber[] = isLengthOpen ? ['epochs'] : [];
-  const head = plan.federation?.headSteps;
-  const length = { passes, fitted, ...(restarts === undefined ? {} : { restarts }), ...(head && { head }) };
-  const pooling = options.pooling && sentencePoolingOf(definition.head);
-  const recipe = {
-    ...(pooling && { pooling }),
-    ...readingOf(plan.data),
-    ...recipeOf(options, labels, {
-      ...(plan.federation?.split ? { split: plan.federation.split } : {}),
-      ...(plan.training.cut === undefined ? {} : { keptLayers: plan.training.cut }),
-      ...(plan.privacy && { privacy: { epsilon: plan.privacy.epsilon, delta: plan.privacy.delta } }),
-    }),
-    ...(plan.federation?.split && plan.training.headFirst && !plan.privacy && { headFirst: true as const }),
-    // Each hospital's steps are then as large as its people ask for.
-    ...(plan.privacy && options.open.includes('batch') ? { hasSmallerBatches: true as const } : {}),
-    epochs: Math.ceil(passes / options.rounds),
-  };
   return {
     schema: 1,
     id: 'simulation',
@@ -67,13 +46,10 @@ function termsOf(prepared: PreparedRun, options: SimulateOptions): StudyTerms {
     purpose: 'To see what a federation would reach.',
     isSimulated: true,
     model: { name: baseModel, sha256: plan.model.sha256, licence: 'as on this computer' },
-    recipe,
-    ...(options.together === 'steps' ? { steps: stepsOf(definition, recipe, length) } : {}),
+    ...termsOfRecipe(recipe, definition),
     hospitals: [...hospitals.keys()],
     minimumHospitals: hospitals.size,
-    rounds: options.rounds,
     deadlineSeconds: null,
-    aggregation: options.aggregate,
     channel: 'keystream',
     initialAdapter: adapterHash(tensors),
     adapterBytes: encodeTensorFrame(null, tensors).length,
@@ -103,7 +79,7 @@ export async function openSimulatedStudy(
       policyFile,
       simulatedPolicy(Date.now(), { allowSimulated: true, measurement: [measurement] }),
     );
-    const terms = termsOf(prepared, options);
+    const terms = termsOf(prepared);
     await writeStudy(folder, terms, splitParameters(prepared.definition.layout, prepared.initial));
   }
   const terms = readTerms(await readFile(join(folder, studyFiles.terms)));

@@ -10,7 +10,7 @@ import type { TrainingResult } from '../federation/participant.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 import { formatBytes } from '../report/format.ts';
-import { trainerOptions } from '../recipe/schedule.ts';
+import { trainerOptions, trainerNumbers } from '../recipe/schedule.ts';
 import { serverParty, plannedNoise } from '../runs/plan/plan-dp-sgd.ts';
 import { computeStates } from '../runs/split/compute-states.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
@@ -23,7 +23,6 @@ import { ModelSession } from '../training/model-session.ts';
 import { Trainer } from '../training/trainer.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
-import { plannedRecipe } from '../protocol/results/run-events.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 
 /** The server's place in journals, as released versions call it. */
@@ -31,7 +30,7 @@ const name = 'back half';
 
 export const splitRounds: RunRounds = async function* (context, { epochs, batch, rounds }, followRound) {
   const { prepared, state, folder } = context;
-  const { definition, executor, plan, initial } = prepared;
+  const { definition, executor, plan, recipe, initial } = prepared;
   const split = expectDefined(plan.federation?.split, 'split');
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   if (state.shared?.round === rounds) return;
@@ -47,7 +46,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
     const steps = noise ? noise.steps / rounds : epochs * Trainer.stepsPerEpoch(texts.length, batch);
     const fitted = noise ? null : prepared.frozen && startFromHead(new FrozenModel(session, initial), texts, context);
     const options = {
-      ...trainerOptions(plannedRecipe(plan), rounds * steps),
+      ...trainerOptions(trainerNumbers(recipe), rounds * steps),
       ...(fitted && { roundRules: { labelOffsets: fitted.labelOffsets } }),
     };
     const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;

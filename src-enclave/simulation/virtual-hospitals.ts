@@ -12,19 +12,19 @@ import type { RunContext } from '../runs/run-context.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import { measured } from './measured.ts';
 import type { RunRounds } from './simulation-parts.ts';
-import { plannedRecipe } from '../protocol/results/run-events.ts';
 import { roundTrainer, stepsPerRound, stepTrainer, type RunRound, type Site } from '../local/trainer.ts';
 import { leastRows } from '../training/federated/stepping-plan.ts';
+import { trainerNumbers } from '../recipe/schedule.ts';
 
 export const roundsOfHospitals: RunRounds = async function* (context, options, followRound) {
-  const { plan, definition, labels, hospitals } = context.prepared;
+  const { plan, recipe, definition, labels, hospitals } = context.prepared;
   const rows = expectDefined(hospitals, 'hospitals');
   const { aggregation, rounds } = expectDefined(plan.federation, 'federation');
   const federation = { hospitals: [...rows.keys()], minimumHospitals: rows.size, aggregation, rounds };
   const office = generateKeyPairSync('ed25519').privateKey;
   const participants = [...rows].map(([name, texts]) => {
     const noise = plannedNoise(plan, name, context.folder.path);
-    const site = { ...federation, name, texts, classes: labels.length, numbers: plannedRecipe(plan), noise };
+    const site = { ...federation, name, texts, classes: labels.length, numbers: trainerNumbers(recipe), noise };
     const train =
       options.together === 'steps'
         ? virtualSteps(context, site, office)

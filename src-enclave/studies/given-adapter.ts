@@ -7,7 +7,7 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { modelFileNames, packFiles } from '../federation/counts/model-files.ts';
 import { plainReading, readingOf, type Reading } from '../protocol/options/reading.ts';
 import type { CountTerms } from '../protocol/study/count-terms.ts';
-import type { Recipe } from '../protocol/study/study.ts';
+import type { StudyRecipe } from '../protocol/study/study.ts';
 import { classesOf } from '../model/model-definition.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import { namedBaseModel, openAdapter } from '../runs/open-adapter.ts';
@@ -34,14 +34,14 @@ export async function withGivenFlags<Given extends Flags>(given: Given, storeRoo
 }
 
 type GivenAdapter = {
-  readonly terms: { readonly counts: CountTerms; readonly recipe: Recipe };
+  readonly terms: { readonly counts: CountTerms; readonly recipe: StudyRecipe };
   readonly files: NamedTensors;
 };
 
 /** Null for a study that trains. @param counts With the path of the adapter. @throws Failure option-invalid. */
 export async function givenAdapter(
   counts: CountTerms | undefined,
-  { whole: _whole, window: _window, system: _system, ...recipe }: Recipe,
+  { whole: _whole, window: _window, system: _system, ...recipe }: StudyRecipe,
   { model, storeRoot }: { readonly model: string; readonly storeRoot: string },
 ): Promise<GivenAdapter | null> {
   if (counts?.given === undefined) return null;

@@ -1,20 +1,21 @@
 import { expect, it } from 'vitest';
-import { choicesOf } from '../../src-enclave/cli/study-choices.ts';
+import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 import { specOf, supports, taskNames } from '../../src-enclave/protocol/tasks/index.ts';
 import { fakeContext } from './support/fake-context.ts';
 
 const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch' };
 
 it.each(taskNames)('a study of the task %s has that task’s defaults', async (task) => {
-  const { recipe, together } = await choicesOf({ ...study, task }, fakeContext());
+  const { recipe } = (await planStudy({ ...study, task, labels: 'a,b' }, fakeContext())).choices;
   const { batch, learningRate, targets = ['q', 'v'] } = specOf(task).defaults;
   expect(recipe).toMatchObject({ task, batch, learningRate, targets });
   // Hospitals tell how many rows have each label for these alone.
-  expect(together?.restarts !== undefined).toBe(supports(task, 'restarts'));
+  expect(recipe.restarts !== null).toBe(supports(task, 'restarts'));
 });
 
 it('says what labels mean, and refuses a meaning of none', async () => {
-  const choose = async (meanings: string) => await choicesOf({ ...study, labels: 'yes,no', meanings }, fakeContext());
+  const choose = async (meanings: string) =>
+    (await planStudy({ ...study, labels: 'yes,no', meanings }, fakeContext())).choices;
   expect((await choose('yes=CAM = positive, any day; no=never;')).meanings).toEqual({
     yes: 'CAM = positive, any day',
     no: 'never',

@@ -10,7 +10,7 @@ import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weight
 import { askServer } from '../../src-enclave/client/hospital/hospital-asking.ts';
 import { runHospital } from '../../src-enclave/client/hospital/hospital-enclave.ts';
 import type { HospitalEvent, ServerAnswer } from '../../src-enclave/protocol/study/hospital-events.ts';
-import { studyFiles, type Recipe } from '../../src-enclave/protocol/study/study.ts';
+import { studyFiles, type StudyRecipe } from '../../src-enclave/protocol/study/study.ts';
 import { simulatedProvider } from '../../src-enclave/server/evidence/simulated.ts';
 import { StudyServer } from '../../src-enclave/server/study-server.ts';
 import { openServerLayers } from '../../src-enclave/runs/split/server-layers-training.ts';
@@ -19,7 +19,7 @@ import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** One hospital, to the end of the study. */
-async function trained(more: Partial<Recipe> = {}) {
+async function trained(more: Partial<StudyRecipe> = {}) {
   const folder = temporaryFolder();
   const state = temporaryFolder();
   const split = { cut: 1, format: 'fp32', noise: 0, keepsModel: true } as const;

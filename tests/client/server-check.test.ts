@@ -9,7 +9,7 @@ import { makeSimulated } from '../../src-enclave/attestation/simulated/verify.ts
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { encodeEvidence } from '../../src-enclave/channel/evidence-message.ts';
 import { expectProved, serverCheck, ServerRefused } from '../../src-enclave/client/hospital/server-check.ts';
-import type { Recipe } from '../../src-enclave/protocol/study/study.ts';
+import type { StudyRecipe } from '../../src-enclave/protocol/study/study.ts';
 import { casesNamed, filesOf, verifyCase } from '../attestation/evidence-cases.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 
@@ -75,7 +75,7 @@ it('refuses simulated evidence in a study that is none, whatever the policy lets
 });
 
 it('takes the signature of a chip alone where hidden states are sent', () => {
-  const recipe: Recipe = { ...sampleTerms().recipe, split: { cut: 1, format: 'fp16', noise: 0 } };
+  const recipe: StudyRecipe = { ...sampleTerms().recipe, split: { cut: 1, format: 'fp16', noise: 0 } };
   const terms = sampleTerms({ isSimulated: false, recipe });
   const judged = (evidenceClass: Proved['class']) => (): void =>
     expectProved(terms, {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { StudyChoices } from '../../src-enclave/studies/create-study.ts';
 import { faultSchedule, runChaos } from '../support/federation/chaos.ts';
-import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
+import { makeStudyOnDisk, type StudyChanges } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const isSoak = process.env['CLOISTER_SOAK'] === '1';
@@ -10,9 +9,9 @@ const seedsOf = (seed: number): readonly number[] =>
   isSoak ? Array.from({ length: Number(process.env['CLOISTER_SCHEDULES'] ?? 200) }, (_, index) => index + 1) : [seed];
 const choices = isSoak ? {} : { hospitals: ['ash', 'birch', 'cedar'], rounds: 3 };
 const secure = { rule: 'mean', clip: 2, secure: true } as const;
-const ways: readonly (readonly [string, readonly number[], Partial<StudyChoices>])[] = [
+const ways: readonly (readonly [string, readonly number[], StudyChanges])[] = [
   ['rounds', seedsOf(25), {}],
-  ['steps', seedsOf(47), { together: { fitted: [], line: null } }],
+  ['steps', seedsOf(47), { steps: { fitted: [] } }],
   // Every day, secure-study.test.ts stands for it.
   ...(isSoak
     ? [['rounds that hide each part', seedsOf(25), { aggregation: secure, minimumHospitals: 3 }] as const]

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { readInvitation } from '../../src-enclave/channel/invitation.ts';
 import { startHospital } from '../../src-enclave/host/hospital-host.ts';
-import type { Recipe, StudyView } from '../../src-main/contract/index.ts';
+import type { StudyRecipe, StudyView } from '../../src-main/contract/index.ts';
 import { falseServer } from '../../src-enclave/simulation/false-server.ts';
 import { openApp, type OpenApp } from '../support/open-app.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
@@ -25,7 +25,7 @@ import { builtProgram } from '../support/built-programs.ts';
 
 let folder = '';
 let study: StudyOnDisk;
-const recipe: Recipe = {
+const recipe: StudyRecipe = {
   ...sampleTerms().recipe,
   labels: ['false', 'true'],
   batch: 8,

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
 import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
-import { choicesOf } from '../../src-enclave/cli/study-choices.ts';
+import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 import type { Option } from '../../src-enclave/protocol/options/option.ts';
 import { adapterOptions, trainingOptions } from '../../src-enclave/protocol/options/table.ts';
 import { planSchema } from '../../src-enclave/protocol/results/run-events.ts';
@@ -57,7 +57,10 @@ async function recordsOf(flags: GivenFlags) {
   await prepared.dispose();
   const plan = planSchema.parse(prepared.plan);
   const study = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', licence: 'MIT', rounds: '1', model };
-  const terms = await createStudy(join(temporaryFolder(), 'study'), await choicesOf({ ...study, ...flags }, context));
+  const terms = await createStudy(
+    join(temporaryFolder(), 'study'),
+    (await planStudy({ ...study, ...flags }, context)).choices,
+  );
   const report = renderReport([{ kind: 'started', startedAt: '2025-01-01T00:00:00Z', resumed: false, plan }]);
   return {
     plan,

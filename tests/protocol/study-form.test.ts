@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { choicesOf } from '../../src-enclave/cli/study-choices.ts';
+import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 import { flagsOfForm, problemsOfForm, type StudyForm } from '../../src-enclave/protocol/study/study-form.ts';
 import { fakeContext } from '../cli/support/fake-context.ts';
 import { studyForm } from '../support/study-form.ts';
@@ -41,7 +41,7 @@ it('stands for the command', async () => {
   };
   const more = { hospitals: 'st-anna,weissensee,koln', together: 'steps', secureAggregation: true, simulated: true };
   expect(problemsOfForm(form)).toEqual([]);
-  expect(await choicesOf(flagsOfForm(form), fakeContext())).toEqual(
-    await choicesOf({ ...flags, ...more }, fakeContext()),
+  expect(await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b'])).toEqual(
+    await planStudy({ ...flags, ...more, labels: 'a,b' }, fakeContext()),
   );
 });

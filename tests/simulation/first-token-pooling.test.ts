@@ -9,11 +9,12 @@ import { defineModel } from '../../src-enclave/runs/run-model.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';
-import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { inFloat32 } from '../support/in-float32.ts';
 import { firstTokenFiles, writeFiles } from '../support/pooling-files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { createStudy } from '../../src-enclave/studies/create-study.ts';
+import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 
 async function setUp() {
   const folder = temporaryFolder();
@@ -59,11 +60,16 @@ it('a run of an earlier release, and training from its adapter, keep mean poolin
 it('the terms of a study decide the pooling, and not the files that a hospital has', async () => {
   const [declaring, plain] = [temporaryFolder(), temporaryFolder()];
   writeFiles(join(declaring, 'tiny'), firstTokenFiles);
-  const [first, mean] = [await makeStudyOnDisk(declaring), await makeStudyOnDisk(plain)];
-  expect(mean.terms.recipe).not.toHaveProperty('pooling');
+  const termsIn = async (folder: string) => {
+    const model = await writeTinyModel(join(folder, 'tiny'));
+    const flags = { title: 'T', office: 'O', purpose: 'P', hospitals: 'ash,birch', model, licence: 'none' };
+    return await createStudy(null, (await planStudy(flags, { cores: 1, storeRoot: join(folder, 'store') })).choices);
+  };
+  const [first, mean] = [await termsIn(declaring), await termsIn(plain)];
+  expect(mean.recipe).not.toHaveProperty('pooling');
   const heads = [
-    { recipe: first.terms.recipe, folder: plain },
-    { recipe: mean.terms.recipe, folder: declaring },
+    { recipe: first.recipe, folder: plain },
+    { recipe: mean.recipe, folder: declaring },
   ].map(({ recipe, folder }) => {
     const checkpoint = openCheckpoint(join(folder, 'tiny'));
     const { head } = defineModel(checkpoint, recipe, { ...recipe, classes: 2 });

@@ -18,11 +18,9 @@ import {
   simulateSchema,
   type SimulateOptions,
 } from '../../src-enclave/protocol/options/run-options.ts';
-import { withFittingBatch } from '../../src-enclave/runs/plan/fitting-batch.ts';
 import { trainerOptions } from '../../src-enclave/recipe/schedule.ts';
 import { prepareRun, type PreparedRun } from '../../src-enclave/runs/prepare-run.ts';
 import { runCoordinator } from '../../src-enclave/simulation/run-coordinator.ts';
-import { withWayTogether } from '../../src-enclave/simulation/way-together.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { evaluateModel } from '../../src-enclave/training/evaluation/evaluation.ts';
 import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
@@ -31,6 +29,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
 import { singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
 import { plannedRecipe } from '../../src-enclave/protocol/results/run-events.ts';
+import { withResolved } from '../../src-enclave/recipe/stored.ts';
 
 const changed = (tensors: NamedTensors, change: (value: number, name: string, index: number) => number): NamedTensors =>
   new Map(
@@ -115,8 +114,8 @@ async function prepareSample(together: 'steps' | 'rounds'): Promise<Ready> {
   const choices = simulateSchema.parse({ hospitals: 8, together, partition: 'iid', maxTokens: 48, cut: 3 });
   const around = { cores: 2, storeRoot: temporaryFolder(), given: [] };
   const options = resolveRunOptions('simulate', choices, around);
-  const whole = { prepared: await prepareRun(options, null), options };
-  return together === 'steps' ? await withWayTogether(whole) : withFittingBatch(whole.prepared, options);
+  const prepared = await prepareRun(options, null);
+  return { prepared, options: withResolved(options, prepared.recipe) };
 }
 
 async function accuracyUnder(ready: Ready, attack: string | null): Promise<number> {

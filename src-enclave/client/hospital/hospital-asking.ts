@@ -9,7 +9,7 @@ import type { Transport } from '../../channel/transport.ts';
 import type { ServerAnswer } from '../../protocol/study/hospital-events.ts';
 import type { AskingJob } from '../../protocol/study/hospital-job.ts';
 import { encodeSplitMessage } from '../../protocol/wire/split-messages.ts';
-import type { Recipe } from '../../protocol/study/study.ts';
+import type { StudyRecipe } from '../../protocol/study/study.ts';
 import { askedText } from '../../runs/predict/asked-text.ts';
 import { streamAnswer } from '../../training/generation/answers.ts';
 import type { AnsweringModel } from '../../training/model-session.ts';
@@ -72,7 +72,7 @@ export async function askServer(
   }
 }
 
-function keptSplit({ split }: Recipe): NonNullable<Recipe['split']> {
+function keptSplit({ split }: StudyRecipe): NonNullable<StudyRecipe['split']> {
   if (split?.keepsModel === true) return split;
   throw new Failure(
     'option-invalid',
@@ -96,7 +96,7 @@ function asking(transport: Transport, tell: (answer: ServerAnswer) => void): Ask
 async function* answersOf(
   { checkpoint }: StudyModel,
   front: AnsweringModel,
-  recipe: Recipe,
+  recipe: StudyRecipe,
   { question, pair, maxNewTokens, temperature, topP, seed }: AskingJob,
   signal: AbortSignal,
 ): AsyncGenerator<ServerAnswer, void, void> {

@@ -17,7 +17,7 @@ import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
-import type { InvitationBody, Recipe } from '../../protocol/study/study.ts';
+import type { InvitationBody, StudyRecipe } from '../../protocol/study/study.ts';
 import { describeHidden } from '../../report/describe-privacy.ts';
 import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
 import { fewCasesIn } from '../../runs/plan/run-warnings.ts';
@@ -219,7 +219,7 @@ class HospitalRun {
   }
 
   async *#withHiddenStates(
-    split: NonNullable<Recipe['split']>,
+    split: NonNullable<StudyRecipe['split']>,
     transport: Transport,
     signal: AbortSignal,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {

@@ -19,7 +19,7 @@ const steadySeconds = 5;
 /** Beside a plain step: docs/shielding.md. */
 const shieldedFactor = 5;
 
-/** As runs/plan/choose-recipe.ts will find of the texts themselves. */
+/** As recipe/resolve.ts will find of the texts themselves. */
 function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: ModelConfig): RunShape {
   const isSimulated = choice.kind === 'simulate';
   const method = isSimulated ? choice.method : ({ kind: 'federated' } as const);

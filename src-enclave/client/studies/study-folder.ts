@@ -19,7 +19,7 @@ import {
   studyAcceleratorSchema,
   studyDatasetSchema,
 } from '../../protocol/study/study-record.ts';
-import type { Recipe } from '../../protocol/study/study.ts';
+import type { StudyRecipe } from '../../protocol/study/study.ts';
 
 const files = { invitation: 'invitation.cloister-study', agreement: 'agreement.json', left: 'left.json' } as const;
 
@@ -140,7 +140,7 @@ export class StudyFolder {
   }
 }
 
-export function localData(recipe: Recipe, { data, labelMap }: Pick<Agreement, 'data' | 'labelMap'>): LocalData {
+export function localData(recipe: StudyRecipe, { data, labelMap }: Pick<Agreement, 'data' | 'labelMap'>): LocalData {
   const file = data !== null && 'path' in data ? data : null;
   const columns = file?.columns ?? { text: null, pair: null, label: null, answer: null };
   return {

@@ -5,12 +5,12 @@ import { sumBy } from '../../base/sums.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import { contenders, type Contender } from '../../protocol/study/counts.ts';
-import type { Recipe } from '../../protocol/study/study.ts';
+import type { StudyRecipe } from '../../protocol/study/study.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import type { Judgement } from '../../training/evaluation/evaluation.ts';
 import { binOf, type Histogram } from './score-histogram.ts';
 
-export type Counted = Pick<Recipe, 'task' | 'labels'>;
+export type Counted = Pick<StudyRecipe, 'task' | 'labels'>;
 
 export const writtenNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
 /** The three of matches are over texts: right², right · all and all², where all is given + wanted. The variance of micro-F1 needs them. */

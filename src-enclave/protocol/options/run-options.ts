@@ -82,7 +82,7 @@ type OfTraining = {
   readonly keepsPeople: boolean;
   /** Under DP-SGD (data/by-hash.ts). Absent in runs of versions that shuffled. */
   readonly splitsByHash?: true;
-  /** Of runs/plan/dp-options.ts. */
+  /** The DP-SGD schedule that recipe/resolve.ts chose. */
   readonly dpSgd?: DpSchedule;
   /** Of `maskIdentifiers`. */
   readonly maskStyle: MaskStyle;

@@ -62,10 +62,10 @@ const recipeSchema = z.strictObject({
   /** Of a split study: the server fits the head on all hidden states before its first step. */
   headFirst: z.literal(true).optional(),
 });
-export type Recipe = z.infer<typeof recipeSchema>;
+export type StudyRecipe = z.infer<typeof recipeSchema>;
 
 /** Words that were in no text keep their values, so that the adapter says which were in some. */
-export const trainsWords = ({ adapter, targets }: Pick<Recipe, 'adapter' | 'targets'>): boolean =>
+export const trainsWords = ({ adapter, targets }: Pick<StudyRecipe, 'adapter' | 'targets'>): boolean =>
   adapter === 'lora' && targets !== 'all' && targets.includes('embeddings');
 
 /** Of a hospital in one step of the head: who has more takes turns through them, and so reads no more than this before it answers. */

@@ -10,7 +10,7 @@ import { aggregationClauses } from '../wire/aggregation-clauses.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
-import { mostHeadRows, trainsWords, type InvitationBody, type Recipe, type StudyTerms } from './study.ts';
+import { mostHeadRows, trainsWords, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
 import { countsAlone, countTopics, fewestFor, namedFor, smallestCount } from './count-terms.ts';
 
 /** `terms.topics.<topic>` is its heading. */
@@ -164,7 +164,7 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
 
 /** What the server may make of the passes that are planned: training/recipe.ts, federation/step-course.ts and shares.ts. */
 function morePasses(
-  { task }: Recipe,
+  { task }: StudyRecipe,
   { passes, fitted, restarts = 0 }: NonNullable<StudyTerms['steps']>,
   rounds: number,
 ): Sentence {

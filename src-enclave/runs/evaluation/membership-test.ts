@@ -10,7 +10,7 @@ import { createRandom } from '../../base/random.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { loadAdapter } from '../../model/adapters/adapter-files.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
-import { planSchema, type RunPlan, plannedRecipe } from '../../protocol/results/run-events.ts';
+import { planSchema, type RunPlan } from '../../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { judgeAttack, type AttackResult } from '../../training/dp/membership.ts';
@@ -65,14 +65,14 @@ async function lossesOf(
 
 /** A model like the one in question that learned from other texts; where text is written, the model before any training. */
 async function reference(
-  { plan, session, initial }: PreparedRun,
+  { plan, recipe, session, initial }: PreparedRun,
   texts: readonly EncodedText[],
   signal: AbortSignal,
 ): Promise<Float32Array> {
   if (writes(plan.data.task)) return initial;
   const perPass = Trainer.stepsPerEpoch(texts.length, 16);
   const epochs = Math.max(1, Math.min(3, Math.floor(mostSteps / perPass)));
-  const options = trainerOptions({ ...plannedRecipe(plan), epochs, batch: 16, warmup: 0.06 }, epochs * perPass);
+  const options = trainerOptions({ ...recipe, epochs, batch: 16, warmup: 0.06 }, epochs * perPass);
   const trainer = new Trainer(session, texts, options, { initial });
   for await (const _ of trainer.run(signal));
   return trainer.parameters;

@@ -195,18 +195,23 @@ function comparable({ adapter: { classifier, ...all }, ...plan }: RunPlan): stri
   return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
 }
 
-/** Compares with plan.json, or writes it where the run was stopped before it could. */
-async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
+/** @throws Failure run-invalid. */
+export async function readRunPlan(path: string): Promise<RunPlan> {
   const file = join(path, 'plan.json');
-  if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
-  let saved: RunPlan;
   try {
-    saved = planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+    return planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
   } catch (error) {
     throw new Failure('run-invalid', `plan.json in ${path} is damaged. Start a new run with another --out.`, {
       cause: asFailure(error, `reading ${file}`),
     });
   }
+}
+
+/** Compares with plan.json, or writes it where the run was stopped before it could. */
+async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
+  const file = join(path, 'plan.json');
+  if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
+  const saved = await readRunPlan(path);
   if (saved.model.sha256 !== plan.model.sha256) throw changed(path, 'the model');
   if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
     throw changed(path, `the data file ${saved.data.name}`);

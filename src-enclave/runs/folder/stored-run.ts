@@ -20,8 +20,9 @@ import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-o
 import { ModelSession } from '../../training/model-session.ts';
 import { chosenOptions } from '../plan/chosen-options.ts';
 import type { AdapterOrigin } from './run-adapter.ts';
-import { defineModel, initialParameters, openNamedModel, sparseOf, startPrefix } from '../run-model.ts';
+import { defineModel, initialParameters, openNamedModel, startPrefix } from '../run-model.ts';
 import { decodeRunState } from './run-state.ts';
+import { sparseOf } from '../../recipe/recipe.ts';
 
 export type StoredRun = AdapterOrigin & {
   readonly checkpoint: Checkpoint;

@@ -1,13 +1,15 @@
 // The options that a run really has: with its folder and name, and on --resume those that it began with.
 
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import { splitBeside } from '../run-data.ts';
-import { newestRun, readRunOptions } from '../folder/run-folder.ts';
+import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import { flagOf } from '../../protocol/options/option.ts';
+import type { RunPlan } from '../../protocol/results/run-events.ts';
 
 export const runsFolder = 'runs';
 
@@ -32,7 +34,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     const drawn = options.epsilon === null ? options : { ...options, splitsByHash: true };
     return { options: withPlace(drawn, command), resumed: null };
   }
-  const path = options.resume.kind === 'latest' ? await newestRun(runsFolder) : options.resume.path;
+  const path = await earlierFolder(options.resume);
   const saved = await readRunOptions(path, command);
   const current: Readonly<Record<string, unknown>> = options;
   for (const name of options.given) {
@@ -59,6 +61,17 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
   const { run: _run, again: _again, ...same } = kept;
   return { options: withPlace({ ...options, ...same }, command), resumed: null };
+}
+
+async function earlierFolder(resume: Exclude<Options['resume'], { kind: 'no' }>): Promise<string> {
+  return resume.kind === 'latest' ? await newestRun(runsFolder) : resume.path;
+}
+
+/** Returns the plan of the run that is resumed or repeated. It is null for a new run, and for one that stopped before saving its plan. */
+export async function earlierPlan({ resume }: Options): Promise<RunPlan | null> {
+  if (resume.kind === 'no') return null;
+  const path = await earlierFolder(resume);
+  return existsSync(join(path, 'plan.json')) ? await readRunPlan(path) : null;
 }
 
 function withPlace<T extends Options>(options: T, command: string): T {

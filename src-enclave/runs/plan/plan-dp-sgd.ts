@@ -4,25 +4,18 @@
 import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
-import { deltaFor, planNoise } from '../../privacy/plan-noise.ts';
+import { planNoise } from '../../privacy/plan-noise.ts';
 import { rightGuesses } from '../../privacy/privacy-loss.ts';
 import type { DpSchedule, Learning, NoisyTraining, PlannedPrivacy, WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { RunPlan } from '../../protocol/results/run-events.ts';
-import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
-import type { PreparedRun } from '../prepare-run.ts';
 import type { SiteNoise } from '../../local/site-noise.ts';
+import type { Recipe } from '../../recipe/recipe.ts';
 
 /** Who adds the noise behind the cut of a split model. */
 export const serverParty = 'server';
-
-type Chosen = { readonly epsilon: number | null; readonly delta: number | null };
-
-function wantedPrivacy({ epsilon, delta }: Chosen, people: number): WantedPrivacy | null {
-  return epsilon === null ? null : { epsilon, delta: delta ?? deltaFor(people) };
-}
 
 /** @throws Failure option-invalid for an adapter whose gradients cannot be told apart by text. */
 export function expectDpCompatible(definition: ModelDefinition): void {
@@ -55,45 +48,31 @@ export function strictest(...wanted: readonly (WantedPrivacy | null | undefined)
 
 export const isByPerson = (texts: readonly EncodedText[]): boolean => texts.some(({ person }) => person !== undefined);
 
-/** Owns the run where it throws. */
-async function orDispose<Result>(prepared: Pick<PreparedRun, 'dispose'>, plan: () => Result): Promise<Result> {
-  try {
-    return plan();
-  } catch (error) {
-    await prepared.dispose();
-    throw error;
-  }
-}
+type Rows = {
+  readonly train: readonly EncodedText[];
+  /** Null for centralised training. */
+  readonly hospitals: ReadonlyMap<string, readonly EncodedText[]> | null;
+  /** True if people, not rows, were assigned to hospitals. */
+  readonly splitsByHash: boolean;
+};
 
-/** The run with its noise. @throws Failure option-invalid. */
-export async function withDpSgd(
-  prepared: PreparedRun,
-  options: TrainOptions,
-): Promise<{ readonly prepared: PreparedRun; readonly options: TrainOptions }> {
-  const parties = new Map([['train', prepared.texts.train]]);
-  const privacy = await orDispose(prepared, () => planPrivacy(prepared, parties, options, 1));
-  const { plan } = prepared;
-  const own = privacy?.parties['train'];
-  if (privacy === null || own === undefined) return { prepared, options };
-  const training = { ...plan.training, batchSize: Math.max(1, Math.round(own.sampleRate * own.people)) };
-  return { prepared: { ...prepared, plan: { ...plan, training, privacy } }, options };
-}
-
-/** @param parties The texts of each who adds noise. Null without any. */
-function planPrivacy(
-  { definition }: Pick<PreparedRun, 'definition'>,
-  parties: ReadonlyMap<string, readonly EncodedText[]>,
-  options: Chosen & Parameters<typeof scheduleOf>[0],
-  rounds: number,
+/** Plans the noise of each party that adds some. It returns null without differential privacy. @throws Failure option-invalid. */
+export function planPrivacy(
+  recipe: Recipe,
+  definition: ModelDefinition,
+  { train, hospitals, splitsByHash }: Rows,
 ): PlannedPrivacy | null {
+  const { privacy: wanted, federation, split } = recipe;
+  if (wanted === undefined) return null;
+  if (splitsByHash) expectEachInOne([...(hospitals?.values() ?? [])]);
+  const parties = split ? new Map([[serverParty, train]]) : (hospitals ?? new Map([['train', train]]));
+  const rounds = federation?.rounds ?? 1;
   const people = [...parties].map(([id, texts]) => [id, textsByPerson(texts).length] as const);
   const most = people.reduce((largest, [, count]) => Math.max(largest, count), 1);
-  const wanted = wantedPrivacy(options, most);
-  if (wanted === null) return null;
   expectDpCompatible(definition);
   const known = new Map<number, NoisyTraining>();
   const ofEach = people.map(([id, count]) => {
-    const schedule = scheduleOf(options, count, rounds);
+    const schedule = scheduleOf(recipe, count, rounds);
     const noise = known.get(schedule.sampleRate) ?? planDpSgd(count, schedule, wanted);
     known.set(schedule.sampleRate, noise);
     return [id, { ...noise, people: count }] as const;
@@ -101,7 +80,7 @@ function planPrivacy(
   return {
     ...wanted,
     isByPerson: [...parties.values()].some(isByPerson),
-    mostLength: scheduleOf(options, most, rounds).clipNorm,
+    mostLength: scheduleOf(recipe, most, rounds).clipNorm,
     rightGuesses: Math.max(...[...known.values()].map((noise) => rightGuesses([noise]))),
     parties: Object.fromEntries(ofEach),
   };
@@ -115,21 +94,6 @@ function expectEachInOne(hospitals: readonly (readonly EncodedText[])[]): void {
     'option-invalid',
     'The split file gives rows of one person to several hospitals, so --epsilon would not hold for them. Give each person to one hospital, or take the hospitals out of the file.',
   );
-}
-
-/** The simulation whose hospitals hide their people. @throws Failure option-invalid. */
-export async function withHiddenHospitals<Whole extends { prepared: PreparedRun; options: SimulateOptions }>(
-  whole: Whole,
-): Promise<Whole> {
-  const { prepared, options } = whole;
-  const { plan, hospitals, texts } = prepared;
-  const privacy = await orDispose(prepared, () => {
-    if (options.splitsByHash) expectEachInOne([...(hospitals?.values() ?? [])]);
-    const parties = options.method === 'split' ? new Map([[serverParty, texts.train]]) : (hospitals ?? new Map());
-    const hasSmallerBatches = options.open.includes('batch');
-    return planPrivacy(prepared, parties, { ...options, hasSmallerBatches }, options.rounds);
-  });
-  return privacy === null ? whole : { ...whole, prepared: { ...prepared, plan: { ...plan, privacy } } };
 }
 
 /** Whose training it is, as a dataset's account has it. */

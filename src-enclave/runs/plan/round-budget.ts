@@ -159,8 +159,12 @@ export async function withinBudget(
     if (rounds === asked) return { prepared, options, warnings: [] };
     const seconds = Math.round(estimateSeconds(work, cost, asked));
     const message = `This computer would need about ${seconds} seconds for ${asked} rounds, more than the ${budget} that were given. The run has ${rounds}.`;
+    const recipe = {
+      ...prepared.recipe,
+      federation: { ...expectDefined(prepared.recipe.federation, 'federation'), rounds },
+    };
     return {
-      prepared: { ...prepared, plan: { ...prepared.plan, federation: { ...federation, rounds } } },
+      prepared: { ...prepared, recipe, plan: { ...prepared.plan, federation: { ...federation, rounds } } },
       options: { ...options, rounds },
       warnings: [{ code: 'rounds-shortened', message }],
     };

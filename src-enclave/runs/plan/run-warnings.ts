@@ -12,7 +12,7 @@ import { learningAdvice } from '../../protocol/words/finding-words.ts';
 import { formatCount, formatPercent, formatPerplexity, plural } from '../../report/format.ts';
 import { Trainer } from '../../training/trainer.ts';
 import { countLabels } from '../../training/collapse-detection.ts';
-import { stepsOf, trainingHospitals } from './fitting-batch.ts';
+import { stepsOf, trainingHospitals } from './planned-steps.ts';
 import { expectedWork, shapeOfPlan } from './expected-work.ts';
 import { sayHours } from './what-fits.ts';
 import type { Computer } from '../compute/measure-pace.ts';

@@ -3,6 +3,7 @@
 
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { Trainer } from '../trainer.ts';
+import { sumOf } from '../../base/sums.ts';
 
 /** With as many steps or more a batch stays as large as it is. */
 const enoughSteps = 60;
@@ -13,6 +14,12 @@ export function fittingBatch(largest: number, stepsWith: (batch: number) => numb
   let batch = largest;
   while (batch > smallestBatch && stepsWith(batch) < enoughSteps) batch = Math.floor(batch / 2);
   return batch;
+}
+
+/** Returns the steps of one pass at the site of an average row. @param rowsOfEach The number of rows at each site. */
+export function meanSteps(rowsOfEach: readonly number[], batch: number): number {
+  const all = sumOf(rowsOfEach);
+  return sumOf(rowsOfEach.map((rows) => (rows / all) * Trainer.stepsPerEpoch(rows, batch)));
 }
 
 /** Examples in a step of who trains on so many rows in a study. */

@@ -1,10 +1,10 @@
 // Which columns of a table a task reads, and a first guess of them by their names. Pure.
 
-import { specOf, type ColumnChoice, type Recipe } from '../../../src-main/contract/index.ts';
+import { specOf, type ColumnChoice, type StudyRecipe } from '../../../src-main/contract/index.ts';
 
 export type ColumnUse = keyof ColumnChoice;
 
-export const columnsOfTask = (task: Recipe['task']): readonly ColumnUse[] => specOf(task).columns;
+export const columnsOfTask = (task: StudyRecipe['task']): readonly ColumnUse[] => specOf(task).columns;
 
 /** Names that say what a column is for; a guess is made only where one name fits one column. */
 const hints: Readonly<Record<ColumnUse, RegExp>> = {
@@ -14,7 +14,7 @@ const hints: Readonly<Record<ColumnUse, RegExp>> = {
   answer: /^(answer|output|response|summary|target)$/i,
 };
 
-export function suggestColumns(task: Recipe['task'], columns: readonly string[]): ColumnChoice {
+export function suggestColumns(task: StudyRecipe['task'], columns: readonly string[]): ColumnChoice {
   const choice: Record<ColumnUse, string | null> = { text: null, pair: null, label: null, answer: null };
   for (const use of columnsOfTask(task)) {
     const fitting = columns.filter((name) => hints[use].test(name));
@@ -28,7 +28,7 @@ export function usedColumns(columns: ColumnChoice): number {
 }
 
 /** Every column of the task is chosen, and none twice. */
-export function isComplete(task: Recipe['task'], columns: ColumnChoice): boolean {
+export function isComplete(task: StudyRecipe['task'], columns: ColumnChoice): boolean {
   const wanted = columnsOfTask(task);
   return wanted.every((use) => columns[use] !== null) && usedColumns(columns) === wanted.length;
 }

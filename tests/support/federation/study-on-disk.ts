@@ -11,6 +11,8 @@ import { studyFiles, type StudyTerms } from '../../../src-enclave/protocol/study
 import { createStudy, type StudyChoices } from '../../../src-enclave/studies/create-study.ts';
 import { writeSmallData } from '../cli-data.ts';
 import { writeTinyModel } from '../tiny-model.ts';
+import { recipeOfTerms } from '../../../src-enclave/recipe/stored.ts';
+import { leastRows } from '../../../src-enclave/training/federated/stepping-plan.ts';
 
 export const simulatedPolicy = JSON.stringify({
   schema: 1,
@@ -35,7 +37,36 @@ export type StudyOnDisk = {
   readonly job: (hospital: string, invitation: string) => HospitalJob;
 };
 
-export async function makeStudyOnDisk(folder: string, choices: Partial<StudyChoices> = {}): Promise<StudyOnDisk> {
+/** What differs from the small study. The recipe is given as the terms store it. */
+export type StudyChanges = Partial<
+  Omit<StudyChoices, 'recipe'> & Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation'>
+> & {
+  /** Hospitals train synchronously. The default is training in rounds. */
+  readonly steps?: Pick<NonNullable<StudyTerms['steps']>, 'fitted' | 'restarts' | 'head'>;
+};
+
+const smallRecipe: StudyTerms['recipe'] = {
+  task: 'pair',
+  labels: ['false', 'true'],
+  maxTokens: 64,
+  adapter: 'lora',
+  rank: 4,
+  alpha: 8,
+  dropout: 0.05,
+  targets: ['q', 'v'],
+  rslora: false,
+  virtualTokens: 8,
+  projection: false,
+  epochs: 1,
+  batch: 8,
+  hasSmallerBatches: true,
+  learningRate: 2e-3,
+  headLearningRate: 5e-3,
+  seed: 11,
+};
+
+export async function makeStudyOnDisk(folder: string, changes: StudyChanges = {}): Promise<StudyOnDisk> {
+  const { recipe = smallRecipe, rounds = 5, aggregation, steps, ...choices } = changes;
   const model = await writeTinyModel(join(folder, 'tiny'));
   writeSmallData(folder, { train: 96, validation: 8, test: 8 });
   const hospitals = choices.hospitals ?? ['ash', 'birch', 'cedar', 'elm'];
@@ -48,33 +79,18 @@ export async function makeStudyOnDisk(folder: string, choices: Partial<StudyChoi
     isSimulated: true,
     hospitals,
     minimumHospitals: Math.min(2, hospitals.length),
-    rounds: 5,
     deadlineSeconds: null,
-    // The server trains where a study is split.
-    aggregation: choices.recipe?.split === undefined ? defaultAggregation : 'fedavg',
     channel: 'keystream',
     model,
     licence: 'none',
     storeRoot: join(folder, 'store'),
-    recipe: {
-      task: 'pair',
-      labels: ['false', 'true'],
-      maxTokens: 64,
-      adapter: 'lora',
-      rank: 4,
-      alpha: 8,
-      dropout: 0.05,
-      targets: ['q', 'v'],
-      rslora: false,
-      virtualTokens: 8,
-      projection: false,
-      epochs: 1,
-      batch: 8,
-      hasSmallerBatches: true,
-      learningRate: 2e-3,
-      headLearningRate: 5e-3,
-      seed: 11,
-    },
+    recipe: recipeOfTerms({
+      recipe,
+      rounds,
+      // The server trains where a study is split.
+      aggregation: aggregation ?? (recipe.split === undefined ? defaultAggregation : 'fedavg'),
+      ...(steps && { steps: { leastRows, passes: rounds * recipe.epochs, rates: {}, ...steps } }),
+    }),
     ...choices,
   });
   const policyFile = join(folder, 'policy.json');

@@ -1,0 +1,66 @@
+// The inputs of `resolveRecipe`: what the user chose, and what is known about the model and the data.
+
+import type { Reading } from '../protocol/options/reading.ts';
+import type { HeadSteps, Split, Together } from '../protocol/results/run-events.ts';
+import type { Aggregation } from '../protocol/wire/aggregation-rule.ts';
+import type { EncodedText } from '../training/batching/encode.ts';
+import { areLong, windowCount } from '../training/batching/windows.ts';
+import { textsByPerson } from '../training/dp/dp-sgd.ts';
+import type { SharedOptions } from './recipe.ts';
+
+export type FederationOptions = {
+  readonly rounds: number;
+  readonly aggregation: Aggregation;
+  /** Null if the user did not choose between steps and rounds. */
+  readonly together: Together | null;
+  /** The speed of the slowest hospital's connection in Mbit/s. */
+  readonly line: number;
+  readonly split: Split | null;
+};
+
+export type RecipeOptions = SharedOptions & {
+  readonly classes: readonly string[];
+  readonly reading: Reading;
+  /** Null for centralised training. */
+  readonly federation: FederationOptions | null;
+};
+
+export type ModelFacts = {
+  readonly layers: number;
+  readonly hiddenSize: number;
+  /** True if the head is a new linear layer on one vector for each text. */
+  readonly hasLinearHead: boolean;
+  /** True if training continues from the classifier that the model was published with. */
+  readonly hasPublishedHead: boolean;
+  /** The learning rate and penalty that suit the model's vectors. It is null if they were not measured. */
+  readonly headSteps: HeadSteps | null;
+  /** Returns the size of the trained tensors in float32. */
+  readonly adapterBytes: (frozenLayers: number) => number;
+};
+
+type HospitalFacts = { readonly rows: number; readonly people: number; readonly labelCounts: readonly number[] };
+
+/** Facts about the training rows. A study's office does not know them. */
+export type DataFacts = {
+  readonly rows: number;
+  readonly people: number;
+  /** The number of sequences that the model reads for all rows. */
+  readonly windows: number;
+  /** True for documents rather than sentences. */
+  readonly isLong: boolean;
+  /** Empty for centralised training. */
+  readonly hospitals: readonly HospitalFacts[];
+};
+
+export function dataFactsOf(
+  train: readonly EncodedText[],
+  hospitals: readonly { readonly texts: readonly EncodedText[]; readonly labelCounts: readonly number[] }[],
+): DataFacts {
+  const sizeOf = (texts: readonly EncodedText[]) => ({ rows: texts.length, people: textsByPerson(texts).length });
+  return {
+    ...sizeOf(train),
+    windows: windowCount(train),
+    isLong: areLong(train),
+    hospitals: hospitals.map(({ texts, labelCounts }) => ({ ...sizeOf(texts), labelCounts })),
+  };
+}

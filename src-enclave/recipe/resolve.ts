@@ -1,0 +1,189 @@
+// The one place that decides how a new run or study trains. It is pure, and it does not know which command called it: the result
+// depends only on the options, the model and the data. A run that is resumed reads its recipe instead (stored.ts).
+
+import { deltaFor } from '../privacy/plan-noise.ts';
+import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import type { TrainingNumber } from '../protocol/results/run-events.ts';
+import { supports } from '../protocol/tasks/index.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
+import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
+import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
+import { steppingPlan } from '../training/federated/stepping-plan.ts';
+import { trainingRecipe } from '../training/recipe.ts';
+import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
+import { askedFrozenLayers, passesOf, statedSettings, type Recipe } from './recipe.ts';
+
+type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
+
+export type Resolved = {
+  readonly recipe: Recipe;
+  /** Explains the choice between steps and rounds. It is null if the user made that choice. */
+  readonly proposal: Proposal | null;
+};
+
+/**
+ * Fills in everything that the user left open.
+ * @param data Null if the rows are unknown. The batch size and the passes then stay open, and are fitted once the rows are counted.
+ */
+export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: DataFacts | null): Resolved {
+  const inputs = { options, model, data };
+  const { federation } = options;
+  const headFirst = headFirstOf(inputs);
+  const hasOwnBatches =
+    federation !== null && options.open.includes('batch') && (data === null || options.epsilon !== null);
+  const recipe: Recipe = {
+    ...statedSettings(options),
+    labels: [...options.classes],
+    ...options.reading,
+    ...(federation?.split && { split: federation.split }),
+    ...(hasOwnBatches && { hasSmallerBatches: true }),
+    headFirst,
+    frozenLayers: askedFrozenLayers(options) ?? (headFirst === null ? 0 : defaultFrozenLayers(inputs)),
+    restarts: options.restarts,
+    federation: null,
+    ...privateSettings(inputs),
+  };
+  if (federation === null) return { recipe: centralised(recipe, inputs), proposal: null };
+  if (federation.together === 'rounds') return { recipe: inRounds(recipe, federation, inputs), proposal: null };
+  const synchronous = inSteps(recipe, federation, inputs);
+  const proposal = federation.together === null ? proposalFor(synchronous, federation, inputs) : null;
+  return { recipe: proposal?.together === 'rounds' ? inRounds(recipe, federation, inputs) : synchronous, proposal };
+}
+
+/** The numbers that are fitted to the rows. The options of a run that has already begun hold fitted numbers. */
+const openNumbers = ({ open, resume }: RecipeOptions): readonly TrainingNumber[] => (resume.kind === 'no' ? open : []);
+
+/** With more rows than this allows, training the head together with the adapter works just as well. */
+const maxVectorBytes = 4e8;
+
+/** True if the frozen model's vectors for all windows are small enough to keep in memory. */
+export const canHoldVectors = ({ hiddenSize }: Pick<ModelFacts, 'hiddenSize'>, windows: number): boolean =>
+  Float32Array.BYTES_PER_ELEMENT * hiddenSize * windows <= maxVectorBytes;
+
+function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
+  // The fit has no noise. In a federation with differential privacy, only the local-only comparison uses it.
+  if (options.epsilon !== null && options.federation === null) return null;
+  if (!options.headFirst || !supports(options.task, 'head-first') || !model.hasLinearHead) return null;
+  if (data !== null && !canHoldVectors(model, data.windows)) return null;
+  // If texts are cut, word counts would see the part that the model does not.
+  return { words: options.words && options.reading.whole === true };
+}
+
+/** For long texts, LoRA is trained in the top third of the layers only. */
+function defaultFrozenLayers({ options, model: { layers }, data }: Inputs): number {
+  const { epsilon, shielding, federation, adapter, spf, targets } = options;
+  const isPlain = epsilon === null && shielding === null && !federation?.split;
+  const isInLayers = adapter === 'lora' && spf === null && !targets.includes('embeddings');
+  return isPlain && isInLayers && data?.isLong === true ? layers - Math.max(1, Math.round(layers / 3)) : 0;
+}
+
+/** A user who gives one of these options has chosen an adapter. */
+const adapterChoices: ReadonlySet<string> = new Set(
+  'adapter rank alpha dropout targets rslora dora biases spf learningRate'.split(' '),
+);
+
+/** DP-SGD takes few steps and clipping shortens them, so the head's learning rate is higher than without noise. */
+const privateHeadRateFactor = 2;
+
+/** Noise is added to every trained value, so few values tolerate it best: by default an encoder only gets a new head. */
+function privateSettings(inputs: Inputs): Partial<Recipe> {
+  const { options, model } = inputs;
+  const { epsilon, adapter, open } = options;
+  if (epsilon === null) return {};
+  const privacy = { epsilon, delta: options.delta ?? defaultDelta(inputs) };
+  if (options.resume.kind !== 'no') return { privacy };
+  const rounds = options.federation?.rounds ?? 1;
+  const isAdapterOpen =
+    adapter === 'lora' && !options.given.some((name) => adapterChoices.has(name)) && !askedFrozenLayers(options);
+  const head = isAdapterOpen || adapter === 'head' ? model.headSteps : null;
+  const isHeadOnly = head !== null;
+  const rate = head && open.includes('headLearningRate') ? privateHeadRateFactor * head.rate : options.headLearningRate;
+  const epochs = open.includes('epochs') ? Math.ceil(dpPasses(isHeadOnly) / rounds) : options.epochs;
+  return {
+    privacy,
+    ...(isHeadOnly && { adapter: 'head', learningRate: rate, headLearningRate: rate }),
+    epochs,
+    ...(open.includes('batch') && { dpSgd: dpRecipe({ isHeadOnly, passes: rounds * epochs, rounds }) }),
+    // Monitoring the loss and keeping the best checkpoint would use the data without noise.
+    restarts: null,
+  };
+}
+
+/** δ must suit the largest group of people that one party adds noise for. */
+function defaultDelta({ options: { federation }, data }: Inputs): number {
+  if (data === null) return usualDelta;
+  const parties = federation === null || federation.split ? [data] : data.hospitals;
+  return deltaFor(Math.max(1, ...parties.map(({ people }) => people)));
+}
+
+/** A published classifier is changed gently, because a rate that suits a new one would undo its training. */
+const publishedHeadRate = 1e-4;
+
+function centralised(recipe: Recipe, { options, model, data }: Inputs): Recipe {
+  if (recipe.privacy !== undefined || data === null || options.resume.kind !== 'no') return recipe;
+  const { task, open } = options;
+  const isPublished = model.hasPublishedHead && open.includes('headLearningRate');
+  const given = isPublished ? { ...recipe, headLearningRate: publishedHeadRate } : recipe;
+  const isLong = recipe.headFirst !== null && data.isLong;
+  return { ...recipe, ...trainingRecipe(given, { rows: data.rows, task, open, isLong }) };
+}
+
+function inRounds(
+  recipe: Recipe,
+  { rounds, aggregation, split }: FederationOptions,
+  { options, data }: Inputs,
+): Recipe {
+  const federated = { ...recipe, restarts: null, federation: { rounds, aggregation, steps: null } };
+  if (data === null || !openNumbers(options).includes('batch')) return federated;
+  const rows = (split ? [data] : data.hospitals).map((party) => party.rows);
+  return { ...federated, batch: fittingBatch(recipe.batch, (size) => rounds * recipe.epochs * meanSteps(rows, size)) };
+}
+
+function inSteps(recipe: Recipe, { rounds, aggregation }: FederationOptions, inputs: Inputs): Recipe {
+  const { options, model, data } = inputs;
+  const { task, open } = options;
+  const isPrivate = recipe.privacy !== undefined;
+  const head = recipe.headFirst === null || isPrivate ? null : model.headSteps;
+  // A collapse is detected by comparing the loss with what the label counts alone would give.
+  const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
+  if (data === null) {
+    const steps = { head, fitted: open, isLengthOpen: open.includes('epochs') };
+    return { ...recipe, restarts, federation: { rounds, aggregation, steps } };
+  }
+  const isLong = head !== null && data.isLong;
+  const { batch, passes, rateShare } = steppingPlan({
+    task,
+    rounds,
+    passes: Math.round(rounds * recipe.epochs),
+    batch: recipe.batch,
+    // Under differential privacy nothing may depend on the rows.
+    open: isPrivate ? [] : openNumbers(options),
+    isLong,
+    isMasked: isSecure(aggregation),
+  }).lengthFor(data.rows);
+  const isLengthOpen = restarts !== null && !isLong && open.includes('epochs');
+  return {
+    ...recipe,
+    batch,
+    epochs: passes / rounds,
+    learningRate: recipe.learningRate * rateShare,
+    headLearningRate: recipe.headLearningRate * rateShare,
+    restarts,
+    federation: { rounds, aggregation, steps: { head, fitted: [], isLengthOpen } },
+  };
+}
+
+/** The network traffic of a study whose rows are unknown is estimated for this many. */
+const supposedRows = 1000;
+
+function proposalFor(recipe: Recipe, { rounds, line }: FederationOptions, { model, data }: Inputs): Proposal {
+  const { task, batch, frozenLayers, federation } = recipe;
+  const plan = steppingPlan({ task, rounds, passes: passesOf(recipe), batch, open: federation?.steps?.fitted ?? [] });
+  return proposeTogether({
+    labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),
+    steps: (federation?.steps?.head?.steps ?? 0) + rounds * plan.lengthFor(data?.rows ?? supposedRows).steps,
+    adapterBytes: model.adapterBytes(frozenLayers),
+    megabitsPerSecond: line,
+  });
+}

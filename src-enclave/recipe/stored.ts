@@ -1,0 +1,136 @@
+// Converts a recipe to and from the files that store it: plan.json and options.json of a run, and study.json of a study.
+// Released versions wrote these formats and hospitals approve the hash of the terms, so a field is left out wherever it was before.
+
+import { readingOf } from '../protocol/options/reading.ts';
+import { planOptions } from '../protocol/options/recorded.ts';
+import type { RunPlan, TrainingNumber } from '../protocol/results/run-events.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import type { ModelDefinition } from '../model/model-definition.ts';
+import { leastRows } from '../training/federated/stepping-plan.ts';
+import { tensorRates } from '../training/optimizer/tensor-rates.ts';
+import { maxGradientNorm } from '../training/recipe.ts';
+import { expectDefined } from '../base/expect.ts';
+import { passesOf, statedSettings, type Recipe, type SharedOptions } from './recipe.ts';
+import { warmupOf } from './schedule.ts';
+
+/** Returns the `training` section of plan.json. */
+export function plannedTraining(recipe: Recipe): RunPlan['training'] {
+  const { epochs, batch, learningRate, headLearningRate, weightDecay = 0, restarts, headFirst, frozenLayers } = recipe;
+  return {
+    ...planOptions('training', recipe),
+    epochs,
+    batchSize: batch,
+    learningRate,
+    headLearningRate,
+    warmupFraction: warmupOf(recipe),
+    weightDecay,
+    maxGradientNorm,
+    ...(restarts !== null && { restarts }),
+    ...(recipe.federation?.steps?.isLengthOpen && { isLengthOpen: true }),
+    ...(headFirst && { headFirst }),
+    ...(frozenLayers > 0 && { cut: frozenLayers }),
+  };
+}
+
+/** Returns the recipe's part of the `federation` section of plan.json. */
+export function plannedFederation({ federation, split }: Recipe) {
+  const { rounds, aggregation, steps } = expectDefined(federation, 'federation');
+  return {
+    rounds,
+    aggregation,
+    ...(steps && { together: 'steps' as const }),
+    ...(steps?.head && { headSteps: steps.head }),
+    ...(split && { split }),
+  };
+}
+
+/** Returns the options as options.json stores them, with the values that the recipe filled in. */
+export function withResolved<Options extends SharedOptions>(options: Options, recipe: Recipe): Options {
+  const { adapter, epochs, batch, learningRate, headLearningRate, dpSgd, privacy, federation } = recipe;
+  return {
+    ...options,
+    adapter,
+    epochs,
+    batch,
+    learningRate,
+    headLearningRate,
+    ...(dpSgd && { dpSgd }),
+    ...(privacy && { restarts: recipe.restarts }),
+    ...(federation && { together: federation.steps ? 'steps' : 'rounds' }),
+  };
+}
+
+/** Returns the recipe that a run began with, whichever release began it. @param options The run's stored options. */
+export function recipeOfRun({ data, training, privacy, federation }: RunPlan, options: SharedOptions): Recipe {
+  const steps = { fitted: [], isLengthOpen: training.isLengthOpen === true, head: federation?.headSteps ?? null };
+  return {
+    ...statedSettings(options),
+    labels: data.labels,
+    ...readingOf(data),
+    ...(federation?.split && { split: federation.split }),
+    ...(privacy && { privacy: { epsilon: privacy.epsilon, delta: privacy.delta } }),
+    ...(privacy && federation && options.open.includes('batch') && { hasSmallerBatches: true }),
+    headFirst: training.headFirst ?? null,
+    frozenLayers: training.cut ?? 0,
+    restarts: training.restarts ?? null,
+    federation: federation && {
+      rounds: federation.rounds,
+      aggregation: federation.aggregation,
+      steps: federation.together === 'steps' ? steps : null,
+    },
+  };
+}
+
+type RecipeTerms = Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation' | 'steps'>;
+
+/** Returns the recipe's part of study.json. The server has no model, so the terms list the learning rate of each tensor. */
+export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): RecipeTerms {
+  const { frozenLayers, headFirst, restarts, federation, ...settings } = recipe;
+  const { rounds, aggregation, steps } = expectDefined(federation, 'federation');
+  const passes = passesOf(recipe);
+  const terms = {
+    rounds,
+    aggregation,
+    recipe: {
+      ...settings,
+      epochs: Math.ceil(passes / rounds),
+      ...(frozenLayers > 0 && { keptLayers: frozenLayers }),
+      ...(headFirst && recipe.split && !recipe.privacy && { headFirst: true as const }),
+    },
+  };
+  if (steps === null) return terms;
+  const rateOf = tensorRates(definition, recipe);
+  const rates = definition.layout.entries.map(({ name }) => [name, rateOf(name)] as const);
+  // The terms have no field for an open length. They express it by listing the passes as fitted.
+  const length: TrainingNumber[] = steps.isLengthOpen && !steps.fitted.includes('epochs') ? ['epochs'] : [];
+  return {
+    ...terms,
+    steps: {
+      leastRows,
+      passes,
+      fitted: [...length, ...steps.fitted],
+      ...(restarts !== null && { restarts }),
+      ...(steps.head && { head: steps.head }),
+      rates: Object.fromEntries(rates.filter(([, rate]) => rate !== recipe.learningRate)),
+    },
+  };
+}
+
+/** Returns the recipe of a study, whichever release created it. */
+export function recipeOfTerms({ recipe, rounds, aggregation, steps }: RecipeTerms): Recipe {
+  const { from: _from, describedLabels: _described, keptLayers = 0, headFirst, ...settings } = recipe;
+  return {
+    ...settings,
+    ...(steps && { epochs: steps.passes / rounds }),
+    frozenLayers: keptLayers,
+    headFirst: headFirst || steps?.head ? { words: false } : null,
+    restarts: steps?.restarts ?? null,
+    federation: {
+      rounds,
+      aggregation,
+      steps: steps
+        ? { fitted: steps.fitted, isLengthOpen: steps.fitted.includes('epochs'), head: steps.head ?? null }
+        : null,
+    },
+  };
+}

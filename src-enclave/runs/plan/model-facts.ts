@@ -1,0 +1,67 @@
+// Defines the model that options or a recipe describe, and collects the facts about it that `resolveRecipe` needs.
+
+import type { Executor } from '../../engine/executor.ts';
+import type { Checkpoint } from '../../model/checkpoint.ts';
+import type { HeadConfig, ModelDefinition } from '../../model/model-definition.ts';
+import { supports } from '../../protocol/tasks/index.ts';
+import type { ModelFacts, RecipeOptions } from '../../recipe/facts.ts';
+import { askedFrozenLayers, statedSettings, type Recipe } from '../../recipe/recipe.ts';
+import { hasLinearHead } from '../../training/head-first/frozen-model.ts';
+import { planHeadSteps } from '../../training/head-first/head-plan.ts';
+import { ModelSession } from '../../training/model-session.ts';
+import { defineModel, expectCut, initialParameters } from '../run-model.ts';
+
+type Shape = ReturnType<typeof statedSettings> | Recipe;
+type Layout = Pick<Recipe, 'frozenLayers' | 'split'> & { readonly labels: readonly string[] };
+
+/** @param published The classifier to continue from. @throws Failure option-invalid. */
+export function defineRecipeModel(
+  checkpoint: Checkpoint,
+  recipe: Shape & Layout,
+  published?: HeadConfig,
+): ModelDefinition {
+  const { task, labels, sparse, split, frozenLayers } = recipe;
+  expectCut(split?.cut ?? frozenLayers, checkpoint.config.layers);
+  const base = { task, classes: labels.length, sparse, split, keptLayers: frozenLayers, published };
+  return defineModel(checkpoint, recipe, base);
+}
+
+/** Defines the model as the options state it, before the recipe is resolved. @throws Failure option-invalid. */
+export function defineAskedModel(
+  checkpoint: Checkpoint,
+  options: Omit<RecipeOptions, 'reading'>,
+  published?: HeadConfig,
+): ModelDefinition {
+  const frozenLayers = askedFrozenLayers(options) ?? 0;
+  const layout = { labels: options.classes, frozenLayers, split: options.federation?.split ?? undefined };
+  return defineRecipeModel(checkpoint, { ...statedSettings(options), ...layout }, published);
+}
+
+/** @param asked The result of `defineAskedModel`. @param executor It is used for one short text, and only if a recipe may need that. */
+export async function modelFactsOf(
+  checkpoint: Checkpoint,
+  options: RecipeOptions,
+  asked: ModelDefinition,
+  executor: Executor,
+): Promise<ModelFacts> {
+  const { task, epsilon, federation, seed } = options;
+  const { config, head } = asked;
+  const mayTakeHeadSteps = epsilon !== null || (federation !== null && federation.together !== 'rounds');
+  const session = new ModelSession(asked, executor);
+  try {
+    const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
+    return {
+      layers: config.layers,
+      hiddenSize: config.hiddenSize,
+      hasLinearHead: hasLinearHead(asked),
+      hasPublishedHead: head.kind === 'classification' && head.isPublished === true,
+      headSteps: isMeasured ? await planHeadSteps(session, initialParameters(asked, seed, checkpoint)) : null,
+      adapterBytes: (frozenLayers) => {
+        const recipe = { ...statedSettings(options), labels: options.classes, frozenLayers };
+        return defineRecipeModel(checkpoint, recipe).layout.length * Float32Array.BYTES_PER_ELEMENT;
+      },
+    };
+  } finally {
+    await session.dispose();
+  }
+}

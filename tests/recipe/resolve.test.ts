@@ -1,0 +1,90 @@
+// The decisions of resolveRecipe for made-up facts, and the round trip of a recipe through the terms of a study.
+
+import { describe, expect, it } from 'vitest';
+import { sumOf } from '../../src-enclave/base/sums.ts';
+import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
+import type { DataFacts, FederationOptions, ModelFacts } from '../../src-enclave/recipe/facts.ts';
+import { resolveRecipe } from '../../src-enclave/recipe/resolve.ts';
+import { steppingOf } from '../../src-enclave/recipe/schedule.ts';
+import { recipeOfTerms, termsOfRecipe } from '../../src-enclave/recipe/stored.ts';
+import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
+
+const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
+const model: ModelFacts = {
+  layers: 6,
+  hiddenSize: 384,
+  hasLinearHead: true,
+  hasPublishedHead: false,
+  headSteps,
+  adapterBytes: () => 300_000,
+};
+
+function dataOf(rowsOfEach: readonly number[], isLong = false): DataFacts {
+  const rows = sumOf(rowsOfEach);
+  const hospitals = rowsOfEach.map((count) => ({ rows: count, people: count, labelCounts: [count, 0] }));
+  return { rows, people: rows, windows: isLong ? 3 * rows : rows, isLong, hospitals };
+}
+
+function resolve(data: DataFacts | null, federated: Partial<FederationOptions> | null, flags: GivenFlags = {}) {
+  const options = parseTrainOptions(flags, { cores: 1, storeRoot: 'models' });
+  const usual = { rounds: 3, aggregation: 'fedavg', together: null, line: 10, split: null } as const;
+  const federation = federated && { ...usual, ...federated };
+  const epochs = federation === null ? options.epochs : 1;
+  const reading = { maxTokens: 65_536, whole: true, window: 256 } as const;
+  return resolveRecipe({ ...options, epochs, classes: ['no', 'yes'], reading, federation }, model, data);
+}
+
+describe('the batch size in rounds', () => {
+  const batchFor = (rows: readonly number[], federation: Partial<FederationOptions> = {}, flags: GivenFlags = {}) =>
+    resolve(dataOf(rows), { together: 'rounds', ...federation }, flags).recipe.batch;
+
+  it('is smaller the fewer rows the hospitals have', () => {
+    expect([400, 200, 100, 3].map((rows) => batchFor([rows, rows]))).toEqual([16, 8, 4, 4]);
+  });
+
+  it('depends on the hospitals that hold most rows', () => {
+    expect(batchFor([10, 560, 10, 10])).toBe(16);
+  });
+
+  it('depends on all rows if the server trains on them', () => {
+    expect(batchFor([200, 200], { split: { cut: 3, format: 'fp16', noise: 0 } })).toBe(16);
+  });
+
+  it('stays as the user chose it, and as a run began with it', () => {
+    expect(batchFor([50, 50], {}, { batch: '32' })).toBe(32);
+    expect(batchFor([50, 50], {}, { resume: 'runs/one' })).toBe(16);
+  });
+});
+
+it('leaves the numbers open if the rows are unknown, and the server then fits them as a simulation does', () => {
+  const unknown = resolve(null, { together: 'steps' }).recipe;
+  const known = resolve(dataOf([100, 100]), { together: 'steps' }).recipe;
+  expect(unknown.federation?.steps?.fitted).toEqual(['batch', 'epochs', 'learningRate', 'headLearningRate']);
+  expect(known.federation?.steps?.fitted).toEqual([]);
+  const [later, now] = [unknown, known].map((recipe) => steppingOf(recipe, () => 1)?.lengthFor(200));
+  expect(later).toEqual({ ...now, rateShare: known.learningRate / unknown.learningRate });
+});
+
+it('chooses rounds on a slow connection, unless the user chose steps', () => {
+  const slow = resolve(dataOf([500, 500]), { line: 0.01 });
+  expect([slow.recipe.federation?.steps, slow.proposal?.reason]).toEqual([null, 'slow-line']);
+  const chosen = resolve(dataOf([500, 500]), { line: 0.01, together: 'steps' });
+  expect([chosen.recipe.federation?.steps?.head, chosen.proposal]).toEqual([headSteps, null]);
+});
+
+it('trains only the head under differential privacy, unless the user chose an adapter', () => {
+  const { recipe } = resolve(dataOf([500]), null, { epsilon: '3' });
+  expect(recipe).toMatchObject({ adapter: 'head', headLearningRate: 1 / 16, restarts: null, headFirst: null });
+  expect(resolve(dataOf([500]), null, { epsilon: '3', rank: '2' }).recipe.adapter).toBe('lora');
+});
+
+it.each(['steps', 'rounds'] as const)(
+  'stores a recipe for %s in terms that convert back to the same terms',
+  (together) => {
+    const { definition } = tinySession('bert', meanHead(), lora);
+    const terms = termsOfRecipe(resolve(dataOf([100, 100], true), { together }).recipe, definition);
+    expect(terms.recipe.keptLayers).toBe(4);
+    expect(termsOfRecipe(recipeOfTerms(terms), definition)).toEqual(terms);
+  },
+);
