@@ -53,6 +53,16 @@ it.each([
   expect(evaluated.test?.loss).toBeCloseTo(metrics?.loss ?? NaN, 1);
 });
 
+it('a simulation in rounds keeps its descriptions when it resumes without the flag', async () => {
+  const folder = temporaryFolder();
+  const command = 'simulate --hospitals 3 --partition iid --no-local --epsilon 3 --out run'.split(' ');
+  const words = [...command, ...writeNotes(folder), ...binary, ...described];
+  const stopped = await runHere(words, folder, (event) => event.kind === 'step' && event.step === 5);
+  expect(stopped.exitCode).toBe(130);
+  const { federated } = resultOf(await runHere(['simulate', '--resume', 'run'], folder));
+  expect([federated?.auroc, federated?.finding?.found]).toEqual([1, 2]);
+});
+
 it('recommends a description for the rare label that has none, in a multi-label task', async () => {
   const folder = temporaryFolder();
   const flags = '--task multi-label --label codes --epsilon 3 --out run'.split(' ');
