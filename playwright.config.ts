@@ -1,13 +1,14 @@
 // End-to-end tests on the built app. CLOISTER_E2E says in which shell: `browser` (the default; the system's Chromium
 // through the browser shell, and the report) or `electron` (the runtime that ELECTRON_OVERRIDE_DIST_PATH names).
 // No browser is downloaded. The app has one worker, because it trains on all cores; its pages alone, which need one core, are
-// judged beside it. CLOISTER_E2E_BESIDE_ELECTRON=1: of what Electron runs too, the browser runs what is tagged `@browser`.
+// judged beside it.
+// In Chromium, `.ci/release` runs the tests tagged `@release` and `.ci/run` runs all others. In Electron, `.ci/run` runs the
+// tests tagged `@electron-smoke` and `.ci/release` runs the full suite.
 
 import { defineConfig } from '@playwright/test';
 import { chromiumLaunch } from './tests/e2e/chromium.ts';
 
 const isElectron = process.env['CLOISTER_E2E'] === 'electron';
-const isBesideElectron = process.env['CLOISTER_E2E_BESIDE_ELECTRON'] === '1';
 
 const electron = [{ name: 'electron', testMatch: ['app/*.spec.ts', 'electron/*.spec.ts'] }];
 const browser = [
@@ -25,7 +26,6 @@ const browser = [
     name: 'app',
     testMatch: ['app/*.spec.ts', 'browser/large-run.spec.ts'],
     workers: 1,
-    ...(isBesideElectron ? { grep: /@browser/ } : {}),
   },
 ];
 
@@ -34,7 +34,7 @@ export default defineConfig({
   projects: isElectron ? electron : browser,
   outputDir: process.env['E2E_OUT'] ?? 'test-results',
   fullyParallel: false,
-  workers: isElectron || isBesideElectron ? 1 : 2,
+  workers: isElectron ? 1 : 2,
   timeout: 240_000,
   expect: { timeout: 30_000 },
   forbidOnly: process.env['CI'] !== undefined,

@@ -40,7 +40,34 @@ const wholeStudies = [
   'tests/simulation/{begin-again,dp-recipe,early-stopping,membership,personal-privacy}.test.ts',
 ];
 
+/**
+ * The study tests that `.ci/run` leaves to `.ci/release`. Every other study test runs in `.ci/run`, including new files.
+ * Keep at least one study of each training mode out of this list.
+ */
+const releaseStudies = [
+  'tests/cli/{chat,end-to-end-bad-input,end-to-end-generation,end-to-end-model-hub,retrain,spans,whole-letters}.test.ts',
+  'tests/client/{enclave-runs,labelling}.test.ts',
+  'tests/engine/shielded/exchanger.test.ts',
+  'tests/flower/flower-node.test.ts',
+  'tests/main/browser-shell/program.test.ts',
+  'tests/main/services/{office-runs,runs,shielded,study-accelerator}.test.ts',
+  'tests/processes/{api,approved-software,chaos,chat-study,join,join-registered,labelling,multi-label}.test.ts',
+  'tests/processes/{optimiser-options,pads,registered-data,spans-study,study-in-app,tutorial}.test.ts',
+  'tests/runs/{masked-run,round-budget}.test.ts',
+  'tests/server/image.test.ts',
+  'tests/simulation/{begin-again,dp-recipe,early-stopping,membership}.test.ts',
+];
+
 const soakOnly = ['tests/image/emulated-study.test.ts', 'tests/processes/pooled-tasks.test.ts'];
+
+/** CLOISTER_STUDIES selects the `core` or the `release` study tests. Without it, both sets run. */
+function selectedStudies(): { include: string[]; exclude: string[] } {
+  const selection = process.env['CLOISTER_STUDIES'];
+  if (selection === undefined) return { include: wholeStudies, exclude: soakOnly };
+  if (selection === 'core') return { include: wholeStudies, exclude: [...soakOnly, ...releaseStudies] };
+  if (selection === 'release') return { include: releaseStudies, exclude: soakOnly };
+  throw new Error(`CLOISTER_STUDIES must be "core" or "release", not "${selection}".`);
+}
 
 /** What starts processes takes longest: begun last, it would keep the other cores waiting. */
 const slowFolders = /\/tests\/(golden|processes|main\/services|client|simulation|cli)\//;
@@ -68,7 +95,7 @@ export default defineConfig({
           ...shared,
         },
       },
-      { test: { name: 'studies', include: wholeStudies, exclude: soakOnly, ...patient, ...shared } },
+      { test: { name: 'studies', ...selectedStudies(), ...patient, ...shared } },
       {
         test: {
           name: 'soak',

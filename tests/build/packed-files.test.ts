@@ -1,4 +1,4 @@
-// What the packed app finds beside its archive. `.ci/run` packs one and runs it; here the rule is held for every part that
+// What the packed app finds beside its archive. `.ci/release` packs one and runs it; here the rule is held for every part that
 // asks for a file of the product.
 
 import { existsSync, globSync, readFileSync } from 'node:fs';

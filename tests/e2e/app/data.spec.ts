@@ -114,58 +114,62 @@ async function signForStudy({ page }: RunningApp): Promise<void> {
   await expect(page.getByText('Dataset Discharge letters, version 1, is ready.')).toBeVisible();
 }
 
-test('an export with mistakes is put right, signed by two, learned from; a person is taken out, and the log tells it', async () => {
-  test.setTimeout(420_000);
-  await withApp(
-    async (app) => {
-      const { page } = app;
-      await importLetters(app);
-      await signForStudy(app);
-      await page.getByRole('button', { name: 'See the dataset' }).click();
-      await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
+test(
+  'an export with mistakes is put right, signed by two, learned from; a person is taken out, and the log tells it',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(420_000);
+    await withApp(
+      async (app) => {
+        const { page } = app;
+        await importLetters(app);
+        await signForStudy(app);
+        await page.getByRole('button', { name: 'See the dataset' }).click();
+        await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
 
-      await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-      await choose(page, /Dataset/, /^Discharge letters/);
-      await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
-      await page.getByText('Simulate a study').click();
-      await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
-      await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
-      await choose(page, /Base model/, tinyModel);
-      await page.getByText('More choices').click();
-      await page.getByText('Each hospital training alone').click();
-      await page.getByRole('button', { name: 'Start simulation' }).click();
-      await expect(page.getByText(/^Finished\. /).first()).toBeVisible({ timeout: 240_000 });
+        await page.evaluate(() => (window.location.hash = '#/new-simulation'));
+        await choose(page, /Dataset/, /^Discharge letters/);
+        await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
+        await page.getByText('Simulate a study').click();
+        await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
+        await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
+        await choose(page, /Base model/, tinyModel);
+        await page.getByText('More choices').click();
+        await page.getByText('Each hospital training alone').click();
+        await page.getByRole('button', { name: 'Start simulation' }).click();
+        await expect(page.getByText(/^Finished\. /).first()).toBeVisible({ timeout: 240_000 });
 
-      await page.evaluate(() => (window.location.hash = '#/withdraw'));
-      await page.getByRole('textbox', { name: 'Person key' }).fill(String(firstPerson + 7));
-      await page.getByRole('button', { name: 'See what it does' }).click();
-      await expect(page.getByText('Every run leaves out 2 rows of 1 person.')).toBeVisible();
-      await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
-      await page.getByRole('button', { name: 'Remove and write certificate' }).click();
-      await expect(page.getByText('Certificate WC-0001 is signed')).toBeVisible();
+        await page.evaluate(() => (window.location.hash = '#/withdraw'));
+        await page.getByRole('textbox', { name: 'Person key' }).fill(String(firstPerson + 7));
+        await page.getByRole('button', { name: 'See what it does' }).click();
+        await expect(page.getByText('Every run leaves out 2 rows of 1 person.')).toBeVisible();
+        await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
+        await page.getByRole('button', { name: 'Remove and write certificate' }).click();
+        await expect(page.getByText('Certificate WC-0001 is signed')).toBeVisible();
 
-      await page.evaluate(() => (window.location.hash = '#/activity'));
-      await expect(page.getByText(/entries, chain unbroken\./)).toBeVisible();
-      for (const words of ['Dataset signed', 'Run started', 'Run finished', 'People or data withdrawn'])
-        await expect(page.getByRole('row').filter({ hasText: words }).first()).toBeVisible();
-      for (const planted of ['Beta blockers', String(firstPerson + 7)])
-        expect(await filesWith(app.home, planted)).toEqual([]);
+        await page.evaluate(() => (window.location.hash = '#/activity'));
+        await expect(page.getByText(/entries, chain unbroken\./)).toBeVisible();
+        for (const words of ['Dataset signed', 'Run started', 'Run finished', 'People or data withdrawn'])
+          await expect(page.getByRole('row').filter({ hasText: words }).first()).toBeVisible();
+        for (const planted of ['Beta blockers', String(firstPerson + 7)])
+          expect(await filesWith(app.home, planted)).toEqual([]);
 
-      // A new start of the program locks the stored data.
-      await app.relaunch();
-      await app.page.evaluate(() => (window.location.hash = '#/data'));
-      await app.page.getByLabel('Passphrase').fill('seven quiet rivets');
-      await app.page.getByRole('button', { name: 'Unlock' }).click();
-      await expect(app.page.getByText('That is not the passphrase of the stored data.')).toBeVisible();
-      await app.page.getByLabel('Passphrase').fill(passphrase);
-      await app.page.keyboard.press('Enter');
-      await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 person');
-    },
-    { prepare: addTinyModel },
-  );
-});
+        // A new start of the program locks the stored data.
+        await app.relaunch();
+        await app.page.evaluate(() => (window.location.hash = '#/data'));
+        await app.page.getByLabel('Passphrase').fill('seven quiet rivets');
+        await app.page.getByRole('button', { name: 'Unlock' }).click();
+        await expect(app.page.getByText('That is not the passphrase of the stored data.')).toBeVisible();
+        await app.page.getByLabel('Passphrase').fill(passphrase);
+        await app.page.keyboard.press('Enter');
+        await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 person');
+      },
+      { prepare: addTinyModel },
+    );
+  },
+);
 
-test('a table that goes on from sheet to sheet is read as one', { tag: '@browser' }, async () => {
+test('a table that goes on from sheet to sheet is read as one', async () => {
   const header = ['ward', 'text'];
   const year = (count: number) => [header, ...Array.from({ length: count }, (_, row) => ['A', `Letter ${row}`])];
   const file = join(folder, 'by_year.xlsx');
@@ -229,7 +233,7 @@ test('a dataset whose approval has expired is refused, and says so before anythi
   );
 });
 
-test('a dataset can be imported with the keyboard alone', { tag: '@browser' }, async () => {
+test('a dataset can be imported with the keyboard alone', async () => {
   test.setTimeout(240_000);
   await withApp(async ({ page, pick }) => {
     const heading = (name: string | RegExp) => page.getByRole('heading', { level: 1, name });

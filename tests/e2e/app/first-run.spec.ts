@@ -40,7 +40,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
   });
 });
 
-test('by keyboard alone', async () => {
+test('by keyboard alone', { tag: '@release' }, async () => {
   await withApp(async (app) => {
     const { page } = app;
     await expect(page.getByRole('button', { name: 'Start simulation' })).toBeFocused();
@@ -65,7 +65,7 @@ test('by keyboard alone', async () => {
   });
 });
 
-test('says where the simulation is simulated, and what it says to nobody', { tag: '@browser' }, async () => {
+test('says where the simulation is simulated, and what it says to nobody', async () => {
   test.skip(isElectron, 'the browser can watch every request of the page');
   await withApp(async ({ page }) => {
     const outside: string[] = [];

@@ -190,11 +190,11 @@ async function openStudy(page: Page, list: string): Promise<void> {
 
 test(
   '300 letters without labels become a model of three hospitals, which a fourth validates',
-  { tag: '@browser' },
+  { tag: '@release' },
   async () => {
     test.skip(
       isElectron && process.env['CLOISTER_E2E_JOURNEY'] !== '1',
-      'CI has time for one shell; CLOISTER_E2E_JOURNEY=1 runs it here',
+      'This long test runs in Chromium. Set CLOISTER_E2E_JOURNEY=1 to run it in Electron too.',
     );
     test.setTimeout(900_000);
     await withQuittingApp(async (office) => {

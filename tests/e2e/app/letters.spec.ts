@@ -86,46 +86,50 @@ async function trainOnLetters(app: RunningApp): Promise<string> {
   return id;
 }
 
-test('Word letters that name their patients are tried in three clicks, imported, read, signed and learned from, until one patient is taken out', async () => {
-  test.setTimeout(600_000);
-  await withApp(
-    async (app) => {
-      const { page, api } = app;
-      page.setDefaultTimeout(stepMs);
-      await importTrial(app, await tryLetters(app));
-      await expect(page.getByRole('heading', { level: 1, name: 'Approval and consent' })).toBeVisible();
-      await sign(app);
-      const learned = await trainOnLetters(app);
+test(
+  'Word letters that name their patients are tried in three clicks, imported, read, signed and learned from, until one patient is taken out',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(600_000);
+    await withApp(
+      async (app) => {
+        const { page, api } = app;
+        page.setDefaultTimeout(stepMs);
+        await importTrial(app, await tryLetters(app));
+        await expect(page.getByRole('heading', { level: 1, name: 'Approval and consent' })).toBeVisible();
+        await sign(app);
+        const learned = await trainOnLetters(app);
 
-      await page.evaluate(() => (window.location.hash = '#/data'));
-      const dataset = page.getByRole('row').filter({ hasText: 'Ward letters' });
-      await expect(dataset.getByText(String(letters), { exact: true })).toBeVisible();
-      await dataset.click();
-      await press(app, 'Remove people or the dataset…');
-      await page.getByRole('textbox', { name: 'Person key' }).fill(letterFile(7));
-      await press(app, 'See what it does');
-      await expect(page.getByText('Every run leaves out 1 row of 1 person.')).toBeVisible();
-      await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
-      await press(app, 'Remove and write certificate');
-      await expect(page.getByText('Left out from now on: 1 row. Certificate WC-0001 is signed')).toBeVisible();
+        await page.evaluate(() => (window.location.hash = '#/data'));
+        const dataset = page.getByRole('row').filter({ hasText: 'Ward letters' });
+        await expect(dataset.getByText(String(letters), { exact: true })).toBeVisible();
+        await dataset.click();
+        await press(app, 'Remove people or the dataset…');
+        await page.getByRole('textbox', { name: 'Person key' }).fill(letterFile(7));
+        await press(app, 'See what it does');
+        await expect(page.getByText('Every run leaves out 1 row of 1 person.')).toBeVisible();
+        await expect(page.getByText('The adapter of 1 round has already learned from them.')).toBeVisible();
+        await press(app, 'Remove and write certificate');
+        await expect(page.getByText('Left out from now on: 1 row. Certificate WC-0001 is signed')).toBeVisible();
 
-      await page.evaluate(() => (window.location.hash = '#/data'));
-      await expect(dataset.getByText(String(letters - 1), { exact: true })).toBeVisible();
-      await expect(dataset).toContainText('1 person');
-      await dataset.click();
-      await expect(page.getByText('1 person, whose rows no run has used since')).toBeVisible();
-      const without = await trainOnLetters(app);
-      const [entry] = await api.datasets.list();
-      expect(entry?.uses.map(({ run, rowsUsed }) => [run, rowsUsed])).toEqual([
-        [learned, letters],
-        [without, letters - 1],
-      ]);
-    },
-    {
-      prepare: async (home) => {
-        await addTinyModel(home);
-        (await openStewardData(home)).close();
+        await page.evaluate(() => (window.location.hash = '#/data'));
+        await expect(dataset.getByText(String(letters - 1), { exact: true })).toBeVisible();
+        await expect(dataset).toContainText('1 person');
+        await dataset.click();
+        await expect(page.getByText('1 person, whose rows no run has used since')).toBeVisible();
+        const without = await trainOnLetters(app);
+        const [entry] = await api.datasets.list();
+        expect(entry?.uses.map(({ run, rowsUsed }) => [run, rowsUsed])).toEqual([
+          [learned, letters],
+          [without, letters - 1],
+        ]);
       },
-    },
-  );
-});
+      {
+        prepare: async (home) => {
+          await addTinyModel(home);
+          (await openStewardData(home)).close();
+        },
+      },
+    );
+  },
+);

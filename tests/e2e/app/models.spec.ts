@@ -28,7 +28,7 @@ async function addGguf(app: RunningApp, path: string): Promise<void> {
   await page.getByRole('button', { name: /^Add/ }).last().click();
 }
 
-test('SmolLM2 from its GGUF file', { tag: '@browser' }, async () => {
+test('SmolLM2 from its GGUF file', { tag: '@release' }, async () => {
   test.skip(smollm2 === undefined, 'needs SmolLM2 (CLOISTER_SMOLLM2)');
   await withApp(async (app) => {
     await addGguf(app, smollm2 ?? '');
@@ -40,7 +40,7 @@ test('SmolLM2 from its GGUF file', { tag: '@browser' }, async () => {
   });
 });
 
-test('a corrupt file is refused with words, and nothing is left of it', async () => {
+test('a corrupt file is refused with words, and nothing is left of it', { tag: '@release' }, async () => {
   test.skip(smollm2 === undefined, 'needs SmolLM2 (CLOISTER_SMOLLM2)');
   const broken = join(folder, 'broken.gguf');
   await copyFile(smollm2 ?? '', broken);
@@ -55,7 +55,7 @@ test('a corrupt file is refused with words, and nothing is left of it', async ()
   });
 });
 
-test('a pickled file is not opened', { tag: '@browser' }, async () => {
+test('a pickled file is not opened', async () => {
   const pickle = join(folder, 'pytorch_model.gguf');
   await writeFile(pickle, Buffer.from('80049526000000000000008c05706f736978948c0673797374656d9493', 'hex'));
   await withApp(async (app) => {
@@ -66,7 +66,7 @@ test('a pickled file is not opened', { tag: '@browser' }, async () => {
   });
 });
 
-test('a hub that cannot be reached is said to be, and nothing else breaks', async () => {
+test('a hub that cannot be reached is said to be, and nothing else breaks', { tag: '@release' }, async () => {
   await withApp(async (app) => {
     await app.api.settings.change({ hubMirror: `http://127.0.0.1:${await closedPort()}` });
     await app.api.models.addFromHub({ repo: 'example/encoder', revision: 'main', file: null, name: null });
@@ -78,7 +78,7 @@ test('a hub that cannot be reached is said to be, and nothing else breaks', asyn
   });
 });
 
-test('a made-up case is classified by base and adapter', async () => {
+test('a made-up case is classified by base and adapter', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const { page } = app;

@@ -16,7 +16,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => rm(folder, { recursive: true }));
 
-test('every row of a file gets its line, whatever happens meanwhile', { tag: '@browser' }, async () => {
+test('every row of a file gets its line, whatever happens meanwhile', { tag: '@release' }, async () => {
   const file = join(folder, 'new.csv');
   const rows = ids.map((id, row) => `${id},W${row % 4},Ultrasound on day ${row % 90} showed no thrombosis.`);
   await writeFile(file, ['Patient ID,Ward,Letter', ...rows].join('\n'));

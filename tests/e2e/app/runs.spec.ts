@@ -32,7 +32,7 @@ async function finishedRun(app: RunningApp): Promise<string> {
   return id;
 }
 
-test('stopped and resumed from the window, a run ends with the same bits', async () => {
+test('stopped and resumed from the window, a run ends with the same bits', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const digest = await undisturbedDigest(app);
@@ -52,7 +52,7 @@ test('stopped and resumed from the window, a run ends with the same bits', async
   );
 });
 
-test('paused after a round, it keeps its place over a restart of the app', async () => {
+test('paused after a round, it keeps its place over a restart of the app', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const digest = await undisturbedDigest(app);
@@ -71,7 +71,7 @@ test('paused after a round, it keeps its place over a restart of the app', async
   );
 });
 
-test('the enclave killed in the middle of a run continues to the same result', async () => {
+test('the enclave killed in the middle of a run continues to the same result', { tag: '@release' }, async () => {
   await withApp(
     async (app) => {
       const digest = await undisturbedDigest(app);
@@ -93,35 +93,39 @@ test('the enclave killed in the middle of a run continues to the same result', a
   );
 });
 
-test('a shielded run is chosen, has an accelerator of its own while it lasts, and ends', async () => {
-  await withApp(
-    async (app) => {
-      const { page } = app;
-      await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-      await page.getByText('More choices').click();
-      await page.getByText('Shielded', { exact: true }).click();
-      await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
-      // A list closes when the page moves under it, as it does while what shielding costs is being told: it is opened again then.
-      await expect(async () => {
-        await page.getByRole('button', { name: /Base model/ }).click({ timeout: 5000 });
-        await page.getByRole('option', { name: tinyModel }).click({ timeout: 5000 });
-      }).toPass();
-      await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
-      await page.getByText('Each hospital training alone').click();
-      await page.getByRole('button', { name: 'Start simulation' }).click();
-      await expect.poll(async () => (await app.api.runs.list())[0]?.method).toBe('shielded');
-      const id = (await app.api.runs.list())[0]?.id ?? '';
-      await page.evaluate(() => (window.location.hash = '#/trust/computer'));
-      await expect(page.getByText('It computes the frozen layers', { exact: false })).toBeVisible();
-      await untilState(app, id, 'finished');
-      await expect(page.getByText('It computes the frozen layers', { exact: false })).toHaveCount(0);
-      expect(await adapterDigest(app, id)).toMatch(/^[0-9a-f]{64}$/);
-    },
-    { prepare: addTinyModel },
-  );
-});
+test(
+  'a shielded run is chosen, has an accelerator of its own while it lasts, and ends',
+  { tag: '@release' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const { page } = app;
+        await page.evaluate(() => (window.location.hash = '#/new-simulation'));
+        await page.getByText('More choices').click();
+        await page.getByText('Shielded', { exact: true }).click();
+        await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
+        // A list closes when the page moves under it, as it does while what shielding costs is being told: it is opened again then.
+        await expect(async () => {
+          await page.getByRole('button', { name: /Base model/ }).click({ timeout: 5000 });
+          await page.getByRole('option', { name: tinyModel }).click({ timeout: 5000 });
+        }).toPass();
+        await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
+        await page.getByText('Each hospital training alone').click();
+        await page.getByRole('button', { name: 'Start simulation' }).click();
+        await expect.poll(async () => (await app.api.runs.list())[0]?.method).toBe('shielded');
+        const id = (await app.api.runs.list())[0]?.id ?? '';
+        await page.evaluate(() => (window.location.hash = '#/trust/computer'));
+        await expect(page.getByText('It computes the frozen layers', { exact: false })).toBeVisible();
+        await untilState(app, id, 'finished');
+        await expect(page.getByText('It computes the frozen layers', { exact: false })).toHaveCount(0);
+        expect(await adapterDigest(app, id)).toMatch(/^[0-9a-f]{64}$/);
+      },
+      { prepare: addTinyModel },
+    );
+  },
+);
 
-test('two runs are compared, and an adapter is exported and loaded again', { tag: '@browser' }, async () => {
+test('two runs are compared, and an adapter is exported and loaded again', { tag: '@release' }, async () => {
   const exports = await mkdtemp(join(tmpdir(), 'cloister-exports-'));
   try {
     await withApp(

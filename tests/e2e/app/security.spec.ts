@@ -3,7 +3,7 @@
 import { withOtherSite } from '../other-site.ts';
 import { expect, isElectron, test, withApp } from './app-fixture.ts';
 
-test('the page has no way to files, processes or the network', { tag: '@browser' }, async () => {
+test('the page has no way to files, processes or the network', { tag: '@electron-smoke' }, async () => {
   await withOtherSite(
     async (site) =>
       await withApp(async ({ page }) => {
@@ -99,7 +99,7 @@ test('the page has no way to files, processes or the network', { tag: '@browser'
   );
 });
 
-test('navigation, windows and permissions are refused', { tag: '@browser' }, async () => {
+test('navigation, windows and permissions are refused', { tag: '@electron-smoke' }, async () => {
   await withOtherSite(
     async (site) =>
       await withApp(async ({ page, electron }) => {
@@ -141,7 +141,7 @@ test('navigation, windows and permissions are refused', { tag: '@browser' }, asy
   );
 });
 
-test('calls of a wrong name, shape or size are refused, and say nothing of paths', { tag: '@browser' }, async () => {
+test('calls of a wrong name, shape or size are refused, and say nothing of paths', async () => {
   await withApp(async ({ page }) => {
     const replies = await page.evaluate(async () => {
       const call = async (name: string, input: unknown): Promise<string> => {

@@ -13,7 +13,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(async () => await rm(folder, { recursive: true }));
 
-test('spans are learned in a trial, and shown in a typed text', async () => {
+test('spans are learned in a trial, and shown in a typed text', { tag: '@release' }, async () => {
   test.setTimeout(600_000);
   await withApp(async (app) => {
     const { page, api } = app;

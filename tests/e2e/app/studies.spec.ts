@@ -145,42 +145,46 @@ const refusals: readonly (readonly [FalseKind, string, string, string])[] = [
   ['honest', 'elm', 'The server’s evidence is simulated, and your policy asks for genuine hardware.', 'CL-ATT-209'],
 ];
 
-test('a server with bad evidence is refused, in words that say which check failed and that nothing left', async () => {
-  test.setTimeout(240_000);
-  await withApp(async (app) => {
-    const { page } = app;
-    for (const [kind, hospital, headline, code] of refusals) {
-      const policy = JSON.stringify({
-        ...JSON.parse(simulatedPolicy),
-        policy: {
-          ...JSON.parse(simulatedPolicy).policy,
-          accept: kind === 'honest' ? { allowSimulated: false } : { allowSimulated: true, measurement: ['ab'] },
-        },
-      });
-      const server = await falseServer(kind, policy);
-      try {
-        await openInvitation(app, await invitation(hospital, server.url, policy));
-        await agree(app);
-        await expect(page.getByText(headline).first()).toBeVisible({ timeout: 60_000 });
-        await expect(page.getByText(code).first()).toBeVisible();
-        await expect(page.getByText(/got a handshake only\. No rows, no adapter/)).toBeVisible();
-        await expect(gate(page)).toContainText('Gate closed at');
-        await page.evaluate(() => (window.location.hash = '#/trust/server'));
-        await expect(page.getByText(headline).first()).toBeVisible();
-        const refused = (await app.api.studies.list()).find((view) => view.hospital === hospital);
-        expect(refused?.bytesOut).toBeLessThan(3000);
-        await app.api.studies.leave({ id: refused?.id ?? '' });
-      } finally {
-        await server.close();
+test(
+  'a server with bad evidence is refused, in words that say which check failed and that nothing left',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(240_000);
+    await withApp(async (app) => {
+      const { page } = app;
+      for (const [kind, hospital, headline, code] of refusals) {
+        const policy = JSON.stringify({
+          ...JSON.parse(simulatedPolicy),
+          policy: {
+            ...JSON.parse(simulatedPolicy).policy,
+            accept: kind === 'honest' ? { allowSimulated: false } : { allowSimulated: true, measurement: ['ab'] },
+          },
+        });
+        const server = await falseServer(kind, policy);
+        try {
+          await openInvitation(app, await invitation(hospital, server.url, policy));
+          await agree(app);
+          await expect(page.getByText(headline).first()).toBeVisible({ timeout: 60_000 });
+          await expect(page.getByText(code).first()).toBeVisible();
+          await expect(page.getByText(/got a handshake only\. No rows, no adapter/)).toBeVisible();
+          await expect(gate(page)).toContainText('Gate closed at');
+          await page.evaluate(() => (window.location.hash = '#/trust/server'));
+          await expect(page.getByText(headline).first()).toBeVisible();
+          const refused = (await app.api.studies.list()).find((view) => view.hospital === hospital);
+          expect(refused?.bytesOut).toBeLessThan(3000);
+          await app.api.studies.leave({ id: refused?.id ?? '' });
+        } finally {
+          await server.close();
+        }
       }
-    }
-    const { sinceLaunch } = await app.api.app.egress();
-    const adapters = sinceLaunch.find(({ kind }) => kind === 'adapters');
-    expect(adapters?.bytesOut).toBe(0);
-  });
-});
+      const { sinceLaunch } = await app.api.app.egress();
+      const adapters = sinceLaunch.find(({ kind }) => kind === 'adapters');
+      expect(adapters?.bytesOut).toBe(0);
+    });
+  },
+);
 
-test('a hospital can join, look at the server and leave with the keyboard alone', { tag: '@browser' }, async () => {
+test('a hospital can join, look at the server and leave with the keyboard alone', { tag: '@release' }, async () => {
   test.setTimeout(180_000);
   const server = await startServer({ ...study, state: join(folder, 'state-keys') });
   try {

@@ -100,6 +100,9 @@ test('a model that a server keeps is asked by keyboard', async ({ page }) => {
   expect(opened.complaints).toEqual([]);
 });
 
+/** `.ci/run` checks these screens. The others are tagged `@release`, because checking all of them takes several minutes. */
+const coreScreens = new Set(['welcome', 'new-simulation', 'run-finished', 'study-terms', 'import-fields', 'settings']);
+
 test.describe('every screen', () => {
   let page: Page;
   let stage: Stage;
@@ -113,7 +116,8 @@ test.describe('every screen', () => {
   });
 
   for (const scenario of scenarios) {
-    test(`axe, long words and large text: ${scenario.name}`, async () => {
+    const tag = coreScreens.has(scenario.name) ? [] : ['@release'];
+    test(`axe, long words and large text: ${scenario.name}`, { tag }, async () => {
       await page.setViewportSize({ width: 1280, height: 832 });
       await using opened = await openScenario(page, scenario, {}, stage);
       const { words, banners } = await atFirstSight(page);

@@ -10,7 +10,7 @@ import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
 import { startBrowserServer } from '../../../src-main/browser-shell/server.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';
 
-test('500 rounds and 50 hospitals keep the window responsive', { tag: '@browser' }, async ({ page }) => {
+test('500 rounds and 50 hospitals keep the window responsive', { tag: '@release' }, async ({ page }) => {
   const home = await mkdtemp(join(tmpdir(), 'cloister-large-'));
   const shell = browserShell({
     fork: nodeFork,

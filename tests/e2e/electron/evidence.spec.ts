@@ -10,7 +10,7 @@ import { build } from 'vite';
 import { electronProgram } from '../../support/electron-app.ts';
 import { evidenceFolder, hasCases } from '../../support/genuine-evidence.ts';
 
-test('every case of the evidence corpus has its verdict in Electron', async () => {
+test('every case of the evidence corpus has its verdict in Electron', { tag: '@electron-smoke' }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-evidence-'));
   try {
     await build({

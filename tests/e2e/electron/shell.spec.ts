@@ -19,7 +19,7 @@ const choice = simulationChoiceSchema.parse({
   seed: 3,
 });
 
-test('the window is hardened, and calls from elsewhere are refused', async () => {
+test('the window is hardened, and calls from elsewhere are refused', { tag: '@electron-smoke' }, async () => {
   await withApp(async ({ electron }) => {
     const preferences = await electron?.electron.evaluate(({ BrowserWindow }): unknown => {
       const contents = BrowserWindow.getAllWindows()[0]?.webContents;
@@ -81,22 +81,26 @@ test('the report is printed to PDF', async () => {
   }
 });
 
-test('closing the window during a run asks, and pausing continues at the next start', async () => {
-  await withApp(
-    async (app) => {
-      const { id } = await app.api.runs.start({ ...choice, rounds: 60 });
-      await untilState(app, id, 'running');
-      await app.electron?.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
-      const dialog = openDialog(app.page);
-      await expect(dialog).toContainText('Keep training in the background?');
-      await app.page.keyboard.press('Escape');
-      await expect(dialog).toBeHidden();
-      expect((await app.api.runs.get({ id })).summary.state).toBe('running');
-      await app.api.runs.stop({ id });
-    },
-    { prepare: addTinyModel },
-  );
-});
+test(
+  'closing the window during a run asks, and pausing continues at the next start',
+  { tag: '@electron-smoke' },
+  async () => {
+    await withApp(
+      async (app) => {
+        const { id } = await app.api.runs.start({ ...choice, rounds: 60 });
+        await untilState(app, id, 'running');
+        await app.electron?.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+        const dialog = openDialog(app.page);
+        await expect(dialog).toContainText('Keep training in the background?');
+        await app.page.keyboard.press('Escape');
+        await expect(dialog).toBeHidden();
+        expect((await app.api.runs.get({ id })).summary.state).toBe('running');
+        await app.api.runs.stop({ id });
+      },
+      { prepare: addTinyModel },
+    );
+  },
+);
 
 test('the window remembers its size', async () => {
   await withApp(async (app) => {

@@ -1,0 +1,181 @@
+# shellcheck shell=bash
+# Helpers shared by .ci/run and .ci/release. Source this file from the repository root.
+
+exec </dev/null
+export CI=true
+status=0
+tools=$PWD/../shared/tools
+results=$PWD/.cache/ci/$(basename "$0")
+reports=()
+durations=()
+skipped=()
+background_names=()
+background_jobs=()
+temporary_folders=()
+rm -rf "$results"
+mkdir -p "$results"
+trap 'rm -rf "${temporary_folders[@]}"' EXIT
+
+clock() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
+
+# skip NAME REASON: records a step that did not run.
+skip() { skipped+=("$1: $2"); }
+
+# record NAME EXIT_STATUS SECONDS LOG: records the outcome of a step for the summary.
+record() {
+  local line
+  # A step reports what it left out with a line that starts with "Skipped: ".
+  while IFS= read -r line; do skip "$1" "$line"; done < <(sed -n 's/^Skipped: //p' "$4")
+  if [ "$2" -eq 0 ]; then
+    durations+=("$(clock "$3") $1")
+  else
+    echo "FAILED: $1" >&2
+    durations+=("$(clock "$3") $1: FAILED")
+    status=1
+  fi
+}
+
+# step NAME COMMAND...: runs a step in a subshell. A failure sets the exit status, but later steps still run.
+step() {
+  local name=$1 start=$SECONDS
+  shift
+  printf '\n== %s (at %s)\n' "$name" "$(clock "$SECONDS")"
+  "$@" 2>&1 | tee "$results/step.log"
+  record "$name" "${PIPESTATUS[0]}" $((SECONDS - start)) "$results/step.log"
+}
+
+# background NAME COMMAND...: starts a step that runs in parallel with the following ones, until `wait_for_background`.
+background() {
+  local log=$results/background-${#background_jobs[@]}.log
+  printf '\n== %s (started in the background)\n' "$1"
+  background_names+=("$1")
+  shift
+  (
+    start=$SECONDS
+    ("$@") >"$log" 2>&1
+    outcome=$?
+    echo $((SECONDS - start)) >"$log.seconds"
+    exit "$outcome"
+  ) &
+  background_jobs+=($!)
+}
+
+# Waits for all background steps, prints their output and records their outcomes.
+wait_for_background() {
+  local index log outcome
+  for index in "${!background_jobs[@]}"; do
+    log=$results/background-$index.log
+    wait "${background_jobs[$index]}"
+    outcome=$?
+    printf '\n== %s (output of the background step)\n' "${background_names[$index]}"
+    cat "$log"
+    record "${background_names[$index]}" "$outcome" "$(cat "$log.seconds" || echo 0)" "$log"
+  done
+  background_names=()
+  background_jobs=()
+}
+
+# has_tool NAME SCRIPT: succeeds if ../shared/tools has the script. Otherwise it records the step as skipped.
+has_tool() {
+  [ -f "$tools/$2" ] && return
+  skip "$1" "../shared/tools/$2 is missing."
+  return 1
+}
+
+# is_root NAME: succeeds for root. Otherwise it records the step as skipped.
+is_root() {
+  [ "$(id -u)" -eq 0 ] && return
+  skip "$1" 'This step must run as root.'
+  return 1
+}
+
+# can_run_electron NAME: succeeds if the Electron test runtime can be used. Otherwise it records the step as skipped.
+can_run_electron() {
+  if [ "$(uname -sm)" != 'Linux x86_64' ]; then
+    skip "$1" 'The Electron test runtime needs Linux on x86-64.'
+    return 1
+  fi
+  has_tool "$1" electron-runtime.sh && is_root "$1"
+}
+
+install_chromium() {
+  local sudo=()
+  if [ -n "${CHROMIUM_PATH:-}" ] || command -v chromium; then return; fi
+  [ "$(id -u)" -eq 0 ] || sudo=(sudo -n)
+  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq chromium >/dev/null
+}
+
+electron_runtime=$PWD/.cache/electron-rt
+
+install_electron() {
+  bash "$tools/electron-runtime.sh" --apt && bash "$tools/electron-runtime.sh" "$electron_runtime"
+}
+
+# Downloads SmolLM2 and sets CLOISTER_SMOLLM2, which enables the tests that need a real language model.
+provide_smollm2() {
+  has_tool 'Tests with SmolLM2' smollm2.sh || return 0
+  step 'Download SmolLM2' bash "$tools/smollm2.sh" "$PWD/.cache/models"
+  local path
+  path=$(tail -n 1 "$results/step.log")
+  if [ -f "$path" ]; then export CLOISTER_SMOLLM2=$path; fi
+}
+
+# vitest_step NAME REPORT COMMAND...: runs a command that ends in vitest, and counts its tests in the total.
+vitest_step() {
+  reports+=("$results/$2.json")
+  step "$1" "${@:3}" --reporter=default --reporter=json --outputFile.json="$results/$2.json"
+}
+
+# chromium_step NAME [PLAYWRIGHT_OPTION...]: runs end-to-end tests in Chromium, and counts them in the total.
+chromium_step() {
+  reports+=("$results/chromium.json")
+  step "$1" env CHROMIUM_PATH="${CHROMIUM_PATH:-$(command -v chromium || echo /usr/bin/chromium)}" \
+    PLAYWRIGHT_JSON_OUTPUT_NAME="$results/chromium.json" npm run test:e2e -- --reporter=list,json "${@:2}"
+}
+
+# Runs Playwright in Electron as an unprivileged user without a network. It works in the temporary folder given first.
+test_in_electron() {
+  local folder=$1 outcome
+  shift
+  chmod 755 "$folder"
+  mkdir -m 777 "$folder/out"
+  export ELECTRON_OVERRIDE_DIST_PATH=$electron_runtime
+  # If that user cannot read the checkout, the tests run in a copy.
+  if ! setpriv --reuid=65534 --regid=65534 --clear-groups test -r "$PWD/package.json"; then
+    cp -a --reflink=auto . "$folder/checkout" && chmod 755 "$folder/checkout" || return
+    if [ -d ../shared/evidence ]; then
+      cp -a ../shared/evidence "$folder/" && export EVIDENCE_DIR=$folder/evidence
+    fi
+    cd "$folder/checkout" || return
+    export ELECTRON_OVERRIDE_DIST_PATH=$PWD/.cache/electron-rt
+  fi
+  E2E_OUT=$folder/out/run PLAYWRIGHT_JSON_OUTPUT_NAME=$folder/out/electron.json CLOISTER_E2E=electron \
+    bash "$tools/electron-runtime/iso.sh" xvfb-run -a npx --no-install playwright test --reporter=list,json "$@"
+  outcome=$?
+  cp "$folder/out/electron.json" "$results/electron.json"
+  # Playwright's output for failed tests is kept.
+  if [ "$outcome" -ne 0 ]; then cp -r "$folder/out/run" "$results/electron-output"; fi
+  return "$outcome"
+}
+
+# electron_step NAME [PLAYWRIGHT_OPTION...]: runs end-to-end tests in Electron, and counts them in the total.
+electron_step() {
+  local folder
+  folder=$(mktemp -d)
+  temporary_folders+=("$folder")
+  reports+=("$results/electron.json")
+  step "$1" test_in_electron "$folder" "${@:2}"
+}
+
+# Prints the summary and exits. The last line is the test total. A runner that wrote no report counts as a failure.
+finish() {
+  wait_for_background
+  [ -d ../shared ] || skip 'Tests that read reference data' '../shared is missing.'
+  printf '\n== Summary (after %s)\n\nSteps:\n' "$(clock "$SECONDS")"
+  printf '  %s\n' "${durations[@]:-None.}"
+  printf '\nSkipped steps:\n'
+  printf '  %s\n' "${skipped[@]:-None.}"
+  echo
+  node .ci/sum-results.mjs "${reports[@]}" || status=1
+  exit "$status"
+}
