@@ -55,7 +55,7 @@ const stepOf = (name: string, model: BenchCase['model'], shape: CaseShape, targe
 export const benchCases: readonly BenchCase[] = [
   stepOf('Built-in encoder, LoRA q,v 16x128', 'encoder', { ...encoder, batch: 16 }),
   stepOf('Built-in encoder, LoRA q,v 4x512', 'encoder', { ...encoder, length: 512 }),
-  { ...stepOf('Reading 100 letters', 'encoder', { ...encoder, batch: 100 }, 0.6), isReading: true },
+  { ...stepOf('Reading 100 letters', 'encoder', { ...encoder, batch: 100 }, 0.55), isReading: true },
   stepOf('LoRA q,v 4x128', 'language', lora),
   stepOf('LoRA q,v 2x256', 'language', { ...lora, batch: 2, length: 256 }),
   stepOf('LoRA q,v 1x1024', 'language', { ...letter, length: 1024 }),

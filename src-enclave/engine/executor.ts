@@ -90,3 +90,9 @@ export interface Executor {
   compile(program: Program): Promise<CompiledProgram>;
   dispose(): Promise<void>;
 }
+
+/**
+ * Executors may take a less expensive path, with different rounding, for programs with fewer rows than this. It serves text generation,
+ * where reading a matrix takes longer than multiplying it.
+ */
+export const minBatchRows = 32;

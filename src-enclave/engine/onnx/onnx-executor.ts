@@ -11,6 +11,7 @@ import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import { EngineThread } from '../engine-thread.ts';
 import {
   expectInputs,
+  minBatchRows,
   type CompiledProgram,
   type Executor,
   type Program,
@@ -52,8 +53,6 @@ export type OnnxExecutorOptions = {
 
 /** From so many values on, a matrix that the source has as integers stays so: a quarter of the memory or less, a little more time. */
 const smallestHeldMatrix = 750_000;
-/** With fewer rows, as where text is written token by token, reading a matrix takes longer than multiplying it. */
-const leastIntegerRows = 32;
 /** With at most so many frozen values, packed copies of them are cheap. */
 const mostPackedValues = 50_000_000;
 
@@ -62,7 +61,7 @@ const workerFile = ownModule(import.meta.url, './worker.ts', 'onnx-worker');
 /** Names of the frozen matrices that are multiplied with many rows. */
 function multipliedWeights({ nodes }: Graph): ReadonlySet<string> {
   const products = nodes.filter(({ operation: { kind } }) => kind === 'frozenLinear' || kind === 'linearCrossEntropy');
-  if (products.every(({ inputs }) => (inputs[0]?.shape[0] ?? 0) < leastIntegerRows)) return new Set();
+  if (products.every(({ inputs }) => (inputs[0]?.shape[0] ?? 0) < minBatchRows)) return new Set();
   const weights = products.map(({ inputs }) => inputs[1]?.node.operation);
   return new Set(weights.flatMap((weight) => (weight?.kind === 'weight' ? [weight.name] : [])));
 }

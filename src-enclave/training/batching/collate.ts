@@ -2,6 +2,7 @@
 // batches. Rows that only fill the bucket weigh nothing.
 
 import { roundUp } from '../../base/round-up.ts';
+import { minBatchRows } from '../../engine/executor.ts';
 import { classesOf, objectiveOf, type Bucket, type HeadConfig } from '../../model/model-definition.ts';
 import type { EncodedText } from './encode.ts';
 
@@ -29,9 +30,12 @@ const rowStep = 4;
 /** Positions that a text of so many tokens gets in a batch by itself. */
 export const gridLength = (tokens: number): number => roundUp(tokens, tokenStep);
 
-/** Eight sizes between a power of two and the next. */
+/**
+ * There are eight sizes between a power of two and the next. The smallest is `minBatchRows`, so that a short text is computed in the
+ * same arithmetic whether or not other texts share its batch.
+ */
 function packedSize(real: number): number {
-  return roundUp(real + 1, Math.max(16, 2 ** Math.floor(Math.log2(real + 1)) / 8));
+  return Math.max(minBatchRows, roundUp(real + 1, Math.max(16, 2 ** Math.floor(Math.log2(real + 1)) / 8)));
 }
 
 /**
