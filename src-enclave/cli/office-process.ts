@@ -18,6 +18,7 @@ import { logLevels } from '../server/server-log.ts';
 import { readStudyFiles } from '../server/study-files.ts';
 import { createStudy } from '../studies/create-study.ts';
 import { planStudy } from './study-choices.ts';
+import { differencesFrom } from '../studies/like-run.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
 
@@ -32,7 +33,7 @@ async function canListen(server: string): Promise<boolean> {
   });
 }
 
-async function make({ form, folder, storeRoot }: Work<'make'>): Promise<StudyDraft> {
+async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promise<StudyDraft> {
   const [problem] = problemsOfForm(form);
   if (problem !== undefined) return { problem };
   const server = form.server.trim();
@@ -40,8 +41,10 @@ async function make({ form, folder, storeRoot }: Work<'make'>): Promise<StudyDra
   if (form.serving === 'here' && !(await canListen(server)))
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
   const labels = labelsOfForm(form);
-  const { choices } = await planStudy(
-    flagsOfForm(form),
+  // A field that the form leaves empty must not be filled from the simulation.
+  const cleared = { maxTokens: undefined, epsilon: undefined, secureAggregation: undefined, meanings: undefined };
+  const { choices, like } = await planStudy(
+    { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...flagsOfForm(form) },
     { cores, storeRoot },
     labels.map(({ name }) => name),
   );
@@ -59,7 +62,7 @@ async function make({ form, folder, storeRoot }: Work<'make'>): Promise<StudyDra
         throw error;
       },
     );
-  return { terms };
+  return { terms, ...(like && { differences: differencesFrom(like, terms) }) };
 }
 
 async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {

@@ -1,5 +1,7 @@
 // What a study office chooses, from the flags of cloister study.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { slugOf } from '../protocol/datasets/record-ids.ts';
@@ -8,11 +10,11 @@ import { type StudyChoices, resolveStudyRecipe } from '../studies/create-study.t
 import type { GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
-import { parseTrainOptions, parse } from './parse-options.ts';
+import { parseTrainOptions, parse, parseSimulateOptions } from './parse-options.ts';
 import { defaultAggregation, fewestInSum, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
 import { studySchema, type TrainOptions } from '../protocol/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
-import { neededText } from './given-flags.ts';
+import { neededText, optionalText } from './given-flags.ts';
 import { meansRounds, ruleOf } from '../protocol/options/conflicts.ts';
 import { adapterOptions, trainingOptions } from '../protocol/options/table.ts';
 import { countTermsOf } from '../protocol/study/count-terms.ts';
@@ -20,6 +22,9 @@ import { withGivenFlags } from '../studies/given-adapter.ts';
 import type { FederationOptions } from '../recipe/facts.ts';
 import type { Proposal } from '../training/federated/choose-together.ts';
 import { meaningsOf } from '../runs/label-descriptions.ts';
+import { likeRun, withNumbersOf, type EarlierRun, type LikeRun } from '../studies/like-run.ts';
+import { readRunPlan } from '../runs/folder/run-folder.ts';
+import { chosenOptions } from '../runs/plan/chosen-options.ts';
 
 /** Seconds; steps wait shorter than rounds, but longer for the first. */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
@@ -66,7 +71,21 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
   };
 }
 
+/** Reads the run that `--like` names. @throws Failure run-missing, run-invalid. */
+async function earlierRun(folder: string, context: Machine): Promise<EarlierRun> {
+  if (!existsSync(join(folder, 'plan.json')))
+    throw new Failure(
+      'run-missing',
+      `There is no run in ${folder}. Give --like the folder that cloister simulate or train wrote.`,
+    );
+  const plan = await readRunPlan(folder);
+  const given = (plan.command === 'simulate' ? parseSimulateOptions : parseTrainOptions)({ resume: folder }, context);
+  return { plan, options: (await chosenOptions(given)).options };
+}
+
 type PlannedStudy = {
+  /** The run that the study is based on, or null. */
+  readonly like: LikeRun | null;
   readonly choices: StudyChoices;
   /** Explains the choice between steps and rounds on a connection of `line` Mbit/s. It is null if the office made that choice. */
   readonly proposal: (Proposal & { readonly line: number }) | null;
@@ -82,13 +101,18 @@ export async function planStudy(
   context: Machine,
   namedLabels?: readonly string[],
 ): Promise<PlannedStudy> {
-  const given = withSecure(await withEarlierFlags(await withGivenFlags(flags, context.storeRoot), context.storeRoot));
+  const { storeRoot } = context;
+  const folder = optionalText(flags, 'like');
+  const like = folder === null ? null : await likeRun(await earlierRun(folder, context), flags, storeRoot);
+  const given = withSecure(await withEarlierFlags(await withGivenFlags(like?.flags ?? flags, storeRoot), storeRoot));
   const chosen = parse(studySchema, given);
   const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
-  const training = trainingOf(given, chosen, context);
   const federation = federationOf(given, chosen);
+  const asked = trainingOf(given, chosen, context);
+  const training = like === null ? asked : withNumbersOf(like, asked, federation);
   const hospitals = chosen.hospitals.split(',').map((name) => name.trim());
-  const labels = namedLabels ?? chosen.labels ?? (given['task'] === undefined ? samples.pairs.labels : []);
+  const labels =
+    namedLabels ?? chosen.labels ?? like?.labels ?? (given['task'] === undefined ? samples.pairs.labels : []);
   const study = {
     id: slugOf(title) || 'study',
     title,
@@ -105,12 +129,16 @@ export async function planStudy(
     ...countTermsOf(chosen),
     model,
     licence: chosen.licence ?? (model === adapterOptions.model.default ? 'Apache-2.0' : neededText(given, 'licence')),
-    storeRoot: context.storeRoot,
+    storeRoot,
     ...(training.from !== null && { from: training.from }),
   };
   const { recipe, proposal } = await resolveStudyRecipe({ ...training, classes: labels, federation });
   const together = recipe.federation?.steps ? 'steps' : 'rounds';
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
-  return { choices: { ...study, recipe, deadlineSeconds, ...start }, proposal: proposal && { ...proposal, line } };
+  return {
+    choices: { ...study, recipe, deadlineSeconds, ...start },
+    proposal: proposal && { ...proposal, line },
+    like,
+  };
 }

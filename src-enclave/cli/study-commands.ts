@@ -30,6 +30,9 @@ import { secondsPerStep } from '../studies/time-step.ts';
 import { superLinkFlags } from './flower-flags.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
 import type { Proposal } from '../training/federated/choose-together.ts';
+import { differencesFrom } from '../studies/like-run.ts';
+import { likeSentence } from '../protocol/study/like-topics.ts';
+import { inWords } from '../protocol/words/sentence.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -53,25 +56,30 @@ function placeFlags(
 
 /** @throws Failure. */
 export async function makeStudy(path: string, { given, isJson, context, print }: Asked): Promise<void> {
-  const { choices, proposal } = await planStudy(given, context);
+  const { choices, proposal, like } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const terms = await createStudy(path, choices);
   const reason = proposal === null || isJson ? [] : ['', await proposalOf(terms, proposal, context)];
+  const differences = like && differencesFrom(like, terms);
   const folder = readOfficeFolder(path);
   const files = place === null ? null : await writeFilesToSend(folder, place);
   // The app finds the study where it has been told of it; else its folder is opened there.
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
   const { officeKey } = folder;
-  print({ folder: path, termsHash: termsHash(terms), officeKey, terms, ...files }, [
-    ...describeTerms(terms),
-    ...reason,
-    ...withoutMasks(terms),
-    '',
-    `Hash of the terms   ${termsHash(terms)}`,
-    `Key of the office   ${officeKey}`,
-    `Made ${path}. It stays at the office: ${studyFiles.officeKey} and ${studyFiles.secret} in it are secrets.`,
-    ...(files === null ? ['Next: cloister invite, for each hospital.'] : nextSteps(path, terms, files)),
-  ]);
+  print(
+    { folder: path, termsHash: termsHash(terms), officeKey, terms, ...files, ...(differences && { differences }) },
+    [
+      ...describeTerms(terms),
+      ...reason,
+      ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
+      ...withoutMasks(terms),
+      '',
+      `Hash of the terms   ${termsHash(terms)}`,
+      `Key of the office   ${officeKey}`,
+      `Made ${path}. It stays at the office: ${studyFiles.officeKey} and ${studyFiles.secret} in it are secrets.`,
+      ...(files === null ? ['Next: cloister invite, for each hospital.'] : nextSteps(path, terms, files)),
+    ],
+  );
 }
 
 /** What the server sees, where masks could hide it. */

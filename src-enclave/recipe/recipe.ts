@@ -65,5 +65,5 @@ export const passesOf = ({ epochs, federation }: Recipe): number => Math.round((
 
 /** Returns the number of frozen layers that the user asked for, or null. For a split model, `--cut` is where the server begins. */
 export function askedFrozenLayers(options: SharedOptions & { readonly method?: Method }): number | null {
-  return options.method === 'split' ? null : options.cut;
+  return options.method === 'split' ? null : (options.frozenLayers ?? options.cut);
 }

@@ -33,18 +33,18 @@ import { encodeRows } from './encode-rows.ts';
 import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
-import { expectCut, initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
+import { initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
 import { textsToAnswer } from './evaluation/written-answers.ts';
 import { beginFrom } from './plan/earlier-adapter.ts';
 import { expectMemory } from './plan/what-fits.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../protocol/options/recorded.ts';
-import { askedFrozenLayers, type Recipe } from '../recipe/recipe.ts';
+import type { Recipe } from '../recipe/recipe.ts';
 import { dataFactsOf, type FederationOptions } from '../recipe/facts.ts';
 import { canHoldVectors, resolveRecipe } from '../recipe/resolve.ts';
 import { plannedFederation, plannedTraining, recipeOfRun } from '../recipe/stored.ts';
-import { defineAskedModel, defineRecipeModel, modelFactsOf } from './plan/model-facts.ts';
+import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from './plan/model-facts.ts';
 import { earlierPlan } from './plan/chosen-options.ts';
 import { planPrivacy } from './plan/plan-dp-sgd.ts';
 import type { ModelConfig } from '../model/config.ts';
@@ -202,7 +202,7 @@ async function prepareWith(
   // Refused before any data is read.
   const federation = 'hospitals' in options ? federationOf(options, config) : null;
   if (federation?.split) expectSupport(options.task, 'split');
-  expectCut(federation?.split?.cut ?? askedFrozenLayers(options) ?? 0, config.layers);
+  expectAskedLayers({ ...options, federation }, config.layers);
   const { dataset: chosen, registered } = await openChosenData(
     options,
     command,

@@ -29,6 +29,7 @@ import { beginAgain, watchTraining } from './watch-training.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 import { withResolved } from '../recipe/stored.ts';
+import { askedFrozenLayers } from '../recipe/recipe.ts';
 
 const name = 'train';
 
@@ -81,15 +82,16 @@ async function* trainToEnd(
   }
 }
 
-/** With `--cut`, what the layers in front make of the rows lies sealed on the disk meanwhile, where memory does not hold it. */
+/** With `--frozen-layers` or `--cut`, what the layers in front make of the rows lies sealed on the disk meanwhile, where memory does not hold it. */
 function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
   return async function* (texts, start, labelOffsets) {
     const { definition, executor, session, plan } = context.prepared;
     const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
     try {
       let rows: Rows = { texts, session };
-      if (options.cut !== null && session.states === null && supports(plan.data.task, 'split')) {
-        const split = { cut: options.cut, format: 'fp32', noise: 0 } as const;
+      const cut = askedFrozenLayers(options) ?? 0;
+      if (cut > 0 && session.states === null && supports(plan.data.task, 'split')) {
+        const split = { cut, format: 'fp32', noise: 0 } as const;
         const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
         rows = { texts: computed.texts, session: new ModelSession(definition, executor, computed.states) };
       }

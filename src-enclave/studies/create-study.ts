@@ -30,7 +30,7 @@ import type { Recipe } from '../recipe/recipe.ts';
 import type { RecipeOptions } from '../recipe/facts.ts';
 import { resolveRecipe, type Resolved } from '../recipe/resolve.ts';
 import { termsOfRecipe } from '../recipe/stored.ts';
-import { defineAskedModel, defineRecipeModel, modelFactsOf } from '../runs/plan/model-facts.ts';
+import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from '../runs/plan/model-facts.ts';
 import { startFromDescriptions } from '../runs/label-descriptions.ts';
 
 export type StudyChoices = Omit<
@@ -59,6 +59,7 @@ export async function resolveStudyRecipe(asked: Omit<RecipeOptions, 'reading'>):
   const checkpoint = await openNamedModel(asked.storeRoot, asked.model);
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
   try {
+    expectAskedLayers(asked, checkpoint.config.layers);
     // Older versions reject this field, so it is only set for models where it makes a difference.
     const stated = { ...withPooling(checkpoint, asked), readsMean: asked.readsMean && hasMeanToRead(checkpoint) };
     const definition = defineAskedModel(checkpoint, stated);

@@ -28,8 +28,8 @@ export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model'
       ? await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads })
       : ({ engine: 'onnx', arithmetic: 'int16' } as const);
     executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
-    const { task, labels, maxTokens, seed } = recipe;
-    const definition = defineModel(checkpoint, recipe, { task, classes: labels.length });
+    const { task, labels, maxTokens, seed, keptLayers } = recipe;
+    const definition = defineModel(checkpoint, recipe, { task, classes: labels.length, keptLayers });
     const length = Math.min(usualTokens, maxTokens);
     const ids = Array.from({ length }, (_, index) => index % 100);
     const text = { ids, typeIds: ids.map(() => 0), target: kindOf(task).anyTarget(length) };

@@ -88,6 +88,7 @@ export type { ExportChoice } from '../../src-enclave/protocol/results/export-for
 export { trainsWords, type StudyRecipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
+export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
 export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
 export { adapterSentence, optionClauses } from '../../src-enclave/protocol/options/recorded.ts';

@@ -75,6 +75,6 @@ let plain: ReturnType<typeof recordsOf> | null = null;
 it.each(recorded)('the option %s changes plan, report and terms', async (name, option) => {
   const usual = beside[name];
   const before = new Map(Object.entries(await (usual ? recordsOf(usual) : (plain ??= recordsOf({})))));
-  const after = await recordsOf({ ...usual, [name]: otherValue(option) });
+  const after = await recordsOf({ ...usual, [name]: name === 'frozenLayers' ? '1' : otherValue(option) });
   expect(Object.entries(after).filter(([record, value]) => isDeepStrictEqual(value, before.get(record)))).toEqual([]);
 });

@@ -34,6 +34,7 @@ describe('defaults', () => {
       sample: 'pairs',
       answers: 50,
       from: null,
+      frozenLayers: null,
       system: null,
       warmup: null,
       weightDecay: 0,

@@ -148,6 +148,7 @@ export const findingScenarios: readonly Scenario[] = [
     place: `#/runs/${id}`,
     state: () => withRun(writingEvents(), 'finished'),
   },
+  { name: 'study-like-run', place: `#/new-study/run/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   { name: 'run-several-labels', place: `#/runs/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   ...['Mistakes', 'Figures', 'Training', 'Record'].map((press) => ({

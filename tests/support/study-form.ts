@@ -6,6 +6,7 @@ export const studyForm = (change: Partial<StudyForm> = {}): StudyForm => ({
   title: 'Wards',
   office: 'Office',
   purpose: 'To sort letters.',
+  like: null,
   task: 'classification',
   labels: [
     { name: 'chest', meaning: 'Heart or lungs; not ribs' },

@@ -87,6 +87,7 @@ export const commandOptions = {
   study: {
     'The study:': studyOptions,
     'What is learned:': {
+      like: text('<run>', 'take task, labels, model and recipe from this run folder; other flags override them'),
       task: { ...dataOptions.task, default: 'pair' },
       labels: { ...dataOptions.labels, otherwise: 'those of the sample data' },
       meanings: text(

@@ -25,8 +25,32 @@ function methodOf(choices: Choices): readonly [method: Simulate['method'], flag:
 /** The option at fault, and what is said of it; false or null where all is well. */
 type Conflict = readonly [option: string, says: string | false | null];
 
+function frozenLayersProblem(choices: Choices, frozenLayers: number): string | null {
+  const [method, flag] = methodOf(choices);
+  if (method === 'split')
+    return `cannot be combined with ${flag}: a split model already freezes the layers at the hospitals`;
+  if (choices.cut !== null) return 'cannot be combined with --cut: here both set the number of frozen layers';
+  if (frozenLayers === 0) return null;
+  if (method === 'shielded') return `cannot be combined with ${flag}: shielded training adapts all layers`;
+  if (choices.adapter !== 'lora') return 'needs --adapter lora';
+  return choices.targets.includes('embeddings')
+    ? 'cannot be combined with --targets embeddings: the embeddings lie below the frozen layers'
+    : null;
+}
+
 function conflictsOf(choices: Choices): readonly Conflict[] {
-  const { adapter, cut, delta, together, engine, aggregate, noise = 0, faults = [], patience = 0 } = choices;
+  const {
+    adapter,
+    cut,
+    frozenLayers,
+    delta,
+    together,
+    engine,
+    aggregate,
+    noise = 0,
+    faults = [],
+    patience = 0,
+  } = choices;
   const [method, flag] = methodOf(choices);
   const [isSplit, isPlain, hasNoise] = [method === 'split', method === 'federated', choices.epsilon !== null];
   const sharesNoise = hasNoise && together === 'steps';
@@ -38,6 +62,7 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ['cut', method === 'shielded' && cut !== null && `does not go with ${flag}`],
     ['cut', isSplit && cut === 0 && `must be at least 1 with ${flag}`],
     ['cut', choices.method === 'federated' && (cut ?? 0) > 0 && adapter !== 'lora' && 'needs --adapter lora'],
+    ['frozenLayers', frozenLayers !== null && frozenLayersProblem(choices, frozenLayers)],
     ['noise', !isSplit && noise !== 0 && needsSplit],
     ['states', isStudy && !isSplit && choices.states !== 'fp16' && needsSplit],
     ['keepModel', !isSplit && choices.keepModel === true && needsSplit],
@@ -72,6 +97,12 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
       choices.attestedHospitals === true &&
         (isSplit || choices.simulated === true || (choices.flower ?? null) !== null) &&
         'does not go with --simulated, --cut and --flower',
+    ],
+    [
+      'like',
+      (choices.like ?? null) !== null &&
+        (choices.validate ?? null) !== null &&
+        'cannot be combined with --validate: that study trains nothing',
     ],
     ['delta', !hasNoise && delta !== null && 'goes with --epsilon'],
     [

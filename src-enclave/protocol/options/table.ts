@@ -107,6 +107,10 @@ export const trainingOptions = {
     default: 0,
     recorded: 'if-chosen',
   }),
+  frozenLayers: whole(0, 1000, 'lower layers that get no LoRA; their output is computed once for each text', {
+    otherwise: 'two thirds if the texts are known to be long, else 0',
+    recorded: 'apart',
+  }),
   maxTokens: whole(8, 65_536, 'longer texts are cut, and the result says how much', {
     otherwise: 'none: texts are read whole',
   }),

@@ -6,7 +6,13 @@ import { studyDraftSchema, studyFormSchema } from './study-form.ts';
 
 export const officeWorkSchema = z.discriminatedUnion('kind', [
   /** Without a folder nothing is written. */
-  z.object({ kind: z.literal('make'), form: studyFormSchema, folder: z.string().nullable(), storeRoot: z.string() }),
+  z.object({
+    kind: z.literal('make'),
+    form: studyFormSchema,
+    folder: z.string().nullable(),
+    storeRoot: z.string(),
+    runsRoot: z.string(),
+  }),
   /** Until it is told to stop. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),
   z.object({ kind: z.literal('stop') }),

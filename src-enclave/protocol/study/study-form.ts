@@ -8,6 +8,8 @@ import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { specOf, writes } from '../tasks/index.ts';
 import { fewestInSum } from '../wire/aggregation-rule.ts';
 import { isServerAddress, termsSchema } from './study.ts';
+import { runIdSchema } from '../results/run-record.ts';
+import { likeTopicSchema } from './like-topics.ts';
 
 const line = z.string().max(400);
 
@@ -15,6 +17,8 @@ export const studyFormSchema = z.strictObject({
   title: line,
   office: line,
   purpose: z.string().max(4000),
+  /** The simulation that supplies every setting that the form has no field for. */
+  like: runIdSchema.nullable(),
   task: taskSchema,
   /** Rows that are empty do not count. */
   labels: z.array(z.strictObject({ name: line, meaning: line })).max(1000),
@@ -65,14 +69,18 @@ const problemCodes = [
 
 /** `what`: the label or name at fault. */
 const formProblemSchema = z.object({
-  field: studyFormSchema.keyof(),
+  field: studyFormSchema.keyof().exclude(['like']),
   code: z.enum(problemCodes),
   what: z.string().default(''),
 });
 export type FormProblem = z.infer<typeof formProblemSchema>;
 
 /** What would be made of a form; or what only this computer can find wrong with it. */
-export const studyDraftSchema = z.union([z.object({ terms: termsSchema }), z.object({ problem: formProblemSchema })]);
+export const studyDraftSchema = z.union([
+  /** `differences` is present if the study is based on a simulation. */
+  z.object({ terms: termsSchema, differences: z.array(likeTopicSchema).optional() }),
+  z.object({ problem: formProblemSchema }),
+]);
 export type StudyDraft = z.infer<typeof studyDraftSchema>;
 
 const typedNames = (typed: string): readonly string[] =>

@@ -143,7 +143,7 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     ? sentence('terms.dpSchedule', dpSgd)
     : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
   const course = steps
-    ? sentence('terms.inSteps', { each: drawn || sentence('terms.stepRows', { batch, passes: rounds * epochs }) })
+    ? sentence('terms.inSteps', { each: drawn || sentence('terms.stepRows', { batch, passes: steps.passes }) })
     : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
   return [
     ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
@@ -158,7 +158,7 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     ],
     ['adapter', optionClauses('adapter', recipe)],
     // How many rows are in a step is said with the passes.
-    ['training', optionClauses('training', { ...recipe, batch: null })],
+    ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: recipe.keptLayers })],
   ];
 }
 

@@ -258,6 +258,7 @@ export async function readRunOptions(
     restarts: null,
     readsMean: false,
     pooling: null,
+    frozenLayers: null,
     readsWhole: false,
     headFirst: false,
     keepsPeople: false,

@@ -61,7 +61,7 @@ export function beginFrom(
     throw mismatch(`it was trained on weights other than those of ${checkpoint.name}. Leave out --model`);
   if (earlier.changed.size > 0 || earlier.definition.sparseRows !== null)
     throw mismatch('it changes weights of its base model. Export it merged, and train on that model');
-  const other = 'Leave out --adapter, --rank, --alpha, --targets and --cut: they are taken from it';
+  const other = 'Leave out --adapter, --rank, --alpha, --targets, --frozen-layers and --cut: they are taken from it';
   if (!isDeepStrictEqual(scaleOf(earlier.definition.adapterConfig), scaleOf(definition.adapterConfig)))
     throw mismatch(`it is of another kind or scale. ${other}`);
   const { head } = earlier.definition;

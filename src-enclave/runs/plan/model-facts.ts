@@ -10,6 +10,7 @@ import { hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../../training/head-first/head-plan.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { defineModel, expectCut, initialParameters } from '../run-model.ts';
+import { Failure } from '../../base/failure.ts';
 
 type Shape = ReturnType<typeof statedSettings> | Recipe;
 type Layout = Pick<Recipe, 'frozenLayers' | 'split'> & { readonly labels: readonly string[] };
@@ -24,6 +25,16 @@ export function defineRecipeModel(
   expectCut(split?.cut ?? frozenLayers, checkpoint.config.layers);
   const base = { task, classes: labels.length, sparse, split, keptLayers: frozenLayers, published };
   return defineModel(checkpoint, recipe, base);
+}
+
+/** @throws Failure option-invalid if the options leave no layer to train. */
+export function expectAskedLayers(options: Omit<RecipeOptions, 'classes' | 'reading'>, layers: number): void {
+  if ((options.frozenLayers ?? 0) >= layers)
+    throw new Failure(
+      'option-invalid',
+      `--frozen-layers must be at most ${layers - 1} for this model, so that at least one layer is trained.`,
+    );
+  expectCut(options.federation?.split?.cut ?? askedFrozenLayers(options) ?? 0, layers);
 }
 
 /** Defines the model as the options state it, before the recipe is resolved. @throws Failure option-invalid. */

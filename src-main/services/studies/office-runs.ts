@@ -76,7 +76,8 @@ export class OfficeRuns {
   /** @throws Failure: what `cloister study` would say. */
   async draft(form: StudyForm, folder: string | null = null): Promise<StudyDraft> {
     const { shell, dataRoot, onOutput } = this.#options;
-    const work = { kind: 'make', form, folder, storeRoot: dataFolders(dataRoot).models } as const;
+    const { models: storeRoot, runs: runsRoot } = dataFolders(dataRoot);
+    const work = { kind: 'make', form, folder, storeRoot, runsRoot } as const;
     const making = startOfficeWork(work, shell.fork, onOutput);
     const done = await making.done.finally(() => void making.stop());
     if (done.kind !== 'made') throw new TypeError('the office process made nothing');

@@ -1,4 +1,4 @@
-// What the form of a new study begins with: what a trial or a dataset says, and what was typed for earlier studies. Pure.
+// What the form of a new study begins with: what a run or a dataset says, and what was typed for earlier studies. Pure.
 
 import {
   isReadWhole,
@@ -11,6 +11,8 @@ import {
 } from '../../../src-main/contract/index.ts';
 
 export type Known = {
+  /** The run that the form starts from, with its plan. */
+  readonly run: string | null;
   readonly plan: RunRecord['plan'];
   readonly card: DatasetCard | null;
   readonly records: readonly GovernanceRecord[];
@@ -31,13 +33,15 @@ export function addressHere(offices: Known['offices']): string {
 
 export const licenceOf = (model: string): string | null => (model === usualModel ? null : '');
 
-export function firstForm({ plan, card, records, offices, models }: Known): StudyForm {
+export function firstForm({ run, plan, card, records, offices, models }: Known): StudyForm {
   const consents = records.filter((record) => record.kind === 'consent');
   const consent = consents.findLast(({ dataset }) => dataset === card?.dataset);
   const study = records.filter((record) => record.kind === 'study').find(({ id }) => id === consent?.study);
   const model = models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? usualModel;
   const labels = plan?.data.labels ?? card?.labels ?? [];
+  const federation = plan?.federation ?? null;
   return {
+    like: federation === null ? null : run,
     title: study?.title ?? '',
     office: study?.sponsor ?? offices.at(-1)?.study?.office ?? '',
     purpose: study?.purpose ?? '',
@@ -52,9 +56,10 @@ export function firstForm({ plan, card, records, offices, models }: Known): Stud
     feasibility: true,
     results: 'pooled',
     compareAlone: false,
-    together: 'steps',
-    hasMasks: true,
-    epsilon: null,
+    together: federation === null ? 'steps' : (federation.together ?? 'rounds'),
+    // A split model has no updates that could be aggregated.
+    hasMasks: federation?.split === undefined,
+    epsilon: federation === null ? null : (plan?.privacy?.epsilon ?? null),
     serving: 'here',
     server: addressHere(offices),
     policy: null,

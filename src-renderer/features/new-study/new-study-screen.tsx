@@ -7,6 +7,9 @@ import {
   type FormProblem,
   type StudyForm,
   type StudyTerms,
+  inWords,
+  likeSentence,
+  type LikeTopic,
 } from '../../../src-main/contract/index.ts';
 import { BroughtIntoView } from '../../components/brought-into-view.tsx';
 import { Button } from '../../components/button.tsx';
@@ -37,13 +40,14 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   const plan = record?.plan ?? null;
   const [name] = (from !== null && 'dataset' in from ? from.dataset : (plan?.data.name ?? '')).split('@');
   const card = registered.find((entry) => entry.card.dataset === name)?.card ?? null;
-  return <NewStudy first={firstForm({ plan, card, records, offices, models })} />;
+  return <NewStudy first={firstForm({ run, plan, card, records, offices, models })} />;
 }
 
 function NewStudy({ first }: { readonly first: StudyForm }): ReactElement {
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const [changed, setChanged] = useState<Partial<StudyForm>>({});
   const [terms, setTerms] = useState<StudyTerms | null>(null);
+  const [differences, setDifferences] = useState<readonly LikeTopic[] | null>(null);
   /** Null until the terms were asked for; then what the process has found besides. */
   const [found, setFound] = useState<readonly FormProblem[] | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
@@ -61,8 +65,9 @@ function NewStudy({ first }: { readonly first: StudyForm }): ReactElement {
     setFound([]);
     if (problemsOfForm(form).length > 0) return;
     const draft = await api.office.draft(form);
-    if ('terms' in draft) setTerms(draft.terms);
-    else setFound([draft.problem]);
+    if ('problem' in draft) return setFound([draft.problem]);
+    setTerms(draft.terms);
+    setDifferences(draft.differences ?? null);
   };
   const make = async (): Promise<void> => go({ kind: 'office', id: (await api.office.make(form)).id });
   const breadcrumb = [{ label: t('studies.title'), href: formatPlace({ kind: 'studies' }) }];
@@ -81,6 +86,7 @@ function NewStudy({ first }: { readonly first: StudyForm }): ReactElement {
         <BroughtIntoView>
           <PageHeader title={terms.title} help={t('newStudy.termsHelp')} breadcrumb={breadcrumb} />
         </BroughtIntoView>
+        {differences === null ? null : <Note tone="info">{inWords(likeSentence(differences), language)}</Note>}
         <PlainTerms study={study} />
         <AllTerms study={study} />
         {failed}
@@ -105,6 +111,11 @@ function NewStudy({ first }: { readonly first: StudyForm }): ReactElement {
   return (
     <Form className="page" onSubmit={() => void act(showTerms)}>
       <PageHeader title={t('app.places.new-study')} help={t('newStudy.help')} breadcrumb={breadcrumb} />
+      {form.like === null ? null : (
+        <Note tone="info" title={t('newStudy.like.title')}>
+          {t('newStudy.like.text')}
+        </Note>
+      )}
       <AboutCard {...fields} />
       <LearnedCard {...fields} />
       <HospitalsCard {...fields} />

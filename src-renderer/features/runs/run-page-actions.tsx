@@ -62,7 +62,8 @@ export function RunPageActions({ run }: { readonly run: RunSummary }): ReactElem
         items={[
           { id: 'rename', label: t('runs.detail.rename') },
           { id: 'try', label: t('common.tryIt'), isDisabled: runsToTry([run]).length === 0 },
-          { id: 'study', label: t('newStudy.fromRun'), isDisabled: !isFinished },
+          // A finished simulation offers this on its page.
+          ...(run.kind === 'train' ? [{ id: 'study', label: t('newStudy.fromRun'), isDisabled: !isFinished }] : []),
           { id: 'delete', label: t('runs.detail.delete'), isDisabled: !canDelete(state) },
         ]}
         onAction={(action) => {

@@ -6,6 +6,12 @@ import type { Texts } from '../texts.ts';
 export const newStudy: Texts<typeof english> = {
   open: 'Studie anlegen …',
   fromRun: 'Daraus eine Studie anlegen …',
+  like: {
+    offer: 'Echte Krankenhäuser können mit denselben Einstellungen trainieren.',
+    create: 'Studie aus dieser Simulation anlegen',
+    title: 'Diese Studie beruht auf Ihrer Simulation.',
+    text: 'Sie verwendet dieselben Trainingseinstellungen, auch solche, die dieses Formular nicht zeigt. Abweichungen werden bei den Bedingungen genannt.',
+  },
   help: 'Dieser Computer übernimmt die Studienleitung. Angelegt wird erst, wenn Sie die Bedingungen gesehen haben.',
   fields: {
     title: 'Titel',

@@ -5,6 +5,12 @@ import { defineTexts } from '../texts.ts';
 export const newStudy = defineTexts({
   open: 'Make a study…',
   fromRun: 'Make a study from it…',
+  like: {
+    offer: 'Real hospitals can train with the same settings.',
+    create: 'Create a study from this simulation',
+    title: 'This study is based on your simulation.',
+    text: 'It uses the same training settings, including those that this form does not show. Any differences are listed with the terms.',
+  },
   help: 'This computer becomes its office. Nothing is made before you have seen the terms.',
   fields: {
     title: 'Title',

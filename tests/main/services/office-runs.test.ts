@@ -16,6 +16,7 @@ import { makeStudyOnDisk, simulatedPolicy } from '../../support/federation/study
 import { openApp } from '../../support/open-app.ts';
 import { studyForm } from '../../support/study-form.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { planRun } from '../../support/planned-run.ts';
 
 it('shows how the study stands, steers it, invites, and keeps its result when the server is gone', async () => {
   const study = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch', 'cedar'], rounds: 1 });
@@ -104,4 +105,24 @@ it('makes a study of a form, and is its server whenever the app is open', async 
   await expect.poll(shown).toMatchObject({ state: 'connected', serving: { state: 'listening' } });
   await api.studies.closeGate();
   expect(await shown()).toMatchObject({ state: 'stopped', serving: null });
+});
+
+it('passes the recipe of a simulation on to a study, except for what the form changes', async () => {
+  const home = temporaryFolder();
+  const flags = { hospitals: '3', maxTokens: '16', rank: '2', frozenLayers: '5', out: join(home, 'runs', 'earlier') };
+  const { training } = await planRun('simulate', flags, join(home, 'models'));
+  const { api } = await openApp(home);
+  const labels = ['false', 'true'].map((name) => ({ name, meaning: '' }));
+  const form = studyForm({
+    like: 'earlier',
+    task: 'pair',
+    labels,
+    adapter: 'lora',
+    hasMasks: false,
+    serving: 'simulated',
+  });
+  expect(await api.office.draft(form)).toMatchObject({
+    terms: { recipe: { rank: 2, keptLayers: 5, learningRate: training.learningRate, whole: true } },
+    differences: ['reading'],
+  });
 });

@@ -18,6 +18,7 @@ import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
 import { prompts } from './prompts.ts';
 import { recovery } from './recovery.ts';
+import { like } from './like.ts';
 
 type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
 
@@ -46,6 +47,7 @@ export const de: Texts<Catalogue> = {
   software,
   sourceKinds,
   table,
+  like,
   terms,
   values,
   verdict,

@@ -14,6 +14,7 @@ export const options = {
   headLearningRate: 'Lernrate des Kopfes',
   warmup: 'Warm-up',
   weightDecay: 'Weight Decay',
+  frozenLayers: 'Eingefrorene Schichten',
   seed: 'Startwert',
 };
 

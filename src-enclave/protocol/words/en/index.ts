@@ -17,6 +17,7 @@ import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
 import { prompts } from './prompts.ts';
 import { recovery } from './recovery.ts';
+import { like } from './like.ts';
 
 export const en = {
   adapters,
@@ -43,6 +44,7 @@ export const en = {
   software,
   sourceKinds,
   table,
+  like,
   terms,
   values,
   verdict,

@@ -16,6 +16,7 @@ export const options = {
   headLearningRate: 'Learning rate of the head',
   warmup: 'Warm-up',
   weightDecay: 'Weight decay',
+  frozenLayers: 'Frozen layers',
   seed: 'Seed',
 };
 

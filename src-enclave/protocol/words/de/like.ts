@@ -1,0 +1,29 @@
+// Wie sich eine Studie zu dem Lauf verhält, auf dem sie beruht.
+
+export const like = {
+  same: 'Die Studie hat dieselbe Aufgabe, dieselben Labels, dasselbe Modell und dieselben Trainingseinstellungen wie der Lauf.',
+  differs: 'Die Studie übernimmt die Einstellungen des Laufs und weicht in diesen Punkten ab: {{topics}}.',
+  topics: {
+    task: 'Aufgabe',
+    labels: 'Labels',
+    model: 'Basismodell',
+    reading: 'Lesen der Texte',
+    adapter: 'Adapter',
+    start: 'Anfangswerte',
+    frozenLayers: 'eingefrorene Schichten',
+    mode: 'Trainingsart',
+    rounds: 'Zahl der Runden',
+    aggregation: 'Aggregation',
+    privacy: 'Differential Privacy',
+    batch: 'Batchgröße',
+    passes: 'Zahl der Durchgänge',
+    learningRates: 'Lernraten',
+    headFirst: 'Vorab-Training des Kopfes',
+    restarts: 'Neustarts nach einem Kollaps',
+    wordCounts: 'Worthäufigkeiten (nicht verwendet)',
+    patience: 'Early Stopping (nicht verwendet)',
+    weights: 'Quantisierung und Abschirmung (wählt jedes Krankenhaus selbst)',
+    redaction: 'Schwärzung von Identifikatoren (wählt jedes Krankenhaus selbst)',
+    other: 'weitere Trainingseinstellungen wie Startwert oder Warm-up',
+  },
+};

@@ -1,0 +1,215 @@
+// Bases a new study on an earlier run (`study --like`). The run's settings become defaults for the study's flags, and its fitted
+// numbers are kept where they still apply. The finished terms are then compared with the run, so that nothing is dropped silently.
+
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../base/failure.ts';
+import { defaultPooling } from '../model/heads/published-classifier.ts';
+import { usualDelta } from '../protocol/dp/dp-plan.ts';
+import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import { adapterOptions, federationOptions } from '../protocol/options/table.ts';
+import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../protocol/results/run-events.ts';
+import { likeTopicSchema, type LikeTopic } from '../protocol/study/like-topics.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { specOf } from '../protocol/tasks/index.ts';
+import { aggregationNames, defaultAggregation, isSecure, type Aggregation } from '../protocol/wire/aggregation-rule.ts';
+import { fewestRowsInSum } from '../protocol/wire/masked-steps.ts';
+import type { FederationOptions } from '../recipe/facts.ts';
+import { passesOf, type Recipe, type SharedOptions } from '../recipe/recipe.ts';
+import { recipeOfRun, recipeOfTerms } from '../recipe/stored.ts';
+import { openNamedModel } from '../runs/run-model.ts';
+
+/** A flag whose value is `undefined` cancels the run's value. The app's form uses this for a field that was cleared. */
+type Flags = Readonly<Record<string, unknown>>;
+
+export type EarlierRun = { readonly plan: RunPlan; readonly options: SimulateOptions | TrainOptions };
+
+export type LikeRun = EarlierRun & {
+  readonly recipe: Recipe;
+  /** The run's settings as flags of `cloister study`, overridden by the explicit ones. */
+  readonly flags: Flags;
+  /** Null if a flag names other labels or another task. */
+  readonly labels: readonly string[] | null;
+  /** How the run pooled the model's output. It is null if the study has another model. */
+  readonly pooling: Pick<SharedOptions, 'pooling' | 'readsMean'> | null;
+  /** False if a flag changes what is trained, so that the run's numbers no longer apply. */
+  readonly trainsTheSame: boolean;
+};
+
+const asText = (value: unknown): unknown =>
+  Array.isArray(value) ? value.join(',') : typeof value === 'number' ? String(value) : value;
+
+/** Returns the run's options that are not at their defaults. A flag at its default would count as a choice of the office. */
+function modelFlags({ plan, options }: EarlierRun): Flags {
+  const { task, rank, spf, adapter, maxTokens, system, seed, warmup, weightDecay } = options;
+  const defaults: Flags = {
+    ...Object.fromEntries(Object.entries(adapterOptions).map(([name, one]) => [name, 'default' in one && one.default])),
+    alpha: 2 * rank,
+    targets: spf === null ? (specOf(task).defaults.targets ?? adapterOptions.targets.default) : ['o'],
+  };
+  const changed = Object.entries(options).filter(
+    ([name, value]) => name in defaults && !isDeepStrictEqual(value, defaults[name]),
+  );
+  return {
+    ...Object.fromEntries(changed),
+    // Under differential privacy the default adapter is another one.
+    ...(plan.privacy && { adapter }),
+    task,
+    maxTokens: maxTokens ?? (plan.data.whole ? null : plan.data.maxTokens),
+    system,
+    seed,
+    warmup,
+    weightDecay,
+  };
+}
+
+function aggregationFlags(aggregation: Aggregation): Flags {
+  if (aggregation === 'fedavg') return { aggregate: 'unclipped' };
+  const { secure, ...rule } = aggregation;
+  return {
+    secureAggregation: secure,
+    ...(!isDeepStrictEqual(rule, defaultAggregation) && { aggregate: aggregationNames(rule) }),
+  };
+}
+
+function federationFlags({ federation, split, privacy }: Recipe, explicit: Flags): Flags {
+  const rounds = federation?.rounds === federationOptions.rounds.default ? null : federation?.rounds;
+  if (split) return { rounds, cut: split.cut, states: split.format, noise: split.noise };
+  if (explicit['cut'] !== undefined) return { rounds };
+  // Synchronous training is the federated equivalent of centralised training.
+  if (federation === null) return privacy ? {} : { together: 'steps' };
+  const together = federation.steps ? 'steps' : 'rounds';
+  return { rounds, together, ...(explicit['aggregate'] === undefined && aggregationFlags(federation.aggregation)) };
+}
+
+/** @throws Failure option-invalid if the run cannot be the basis of a study; model-missing, model-corrupt. */
+export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: string): Promise<LikeRun> {
+  const { plan, options } = run;
+  const recipe = recipeOfRun(plan, options);
+  if (plan.adapter.classifier === 'published')
+    throw new Failure(
+      'option-invalid',
+      'This run continued from the classifier that came with its model, and a study always trains a new one. Give --like a simulation, or a run with --new-head.',
+    );
+  const model = typeof explicit['model'] === 'string' ? explicit['model'] : options.model;
+  const checkpoint = await openNamedModel(storeRoot, model);
+  try {
+    const isSameModel = checkpoint.sha256() === plan.model.sha256;
+    if (!isSameModel && explicit['model'] === undefined)
+      throw new Failure(
+        'option-invalid',
+        `The model ${model} on this computer is not the one that the run was trained on. Restore that model, or choose one with --model.`,
+      );
+    const chosen: Flags = {
+      ...modelFlags(run),
+      ...federationFlags(recipe, explicit),
+      epsilon: recipe.privacy?.epsilon,
+      ...explicit,
+    };
+    const isPrivate = chosen['epsilon'] !== undefined;
+    const isSameTask = chosen['task'] === recipe.task;
+    const hasSameLabels = isSameTask && explicit['labels'] === undefined;
+    const trainsTheSame =
+      isSameModel &&
+      isSameTask &&
+      (chosen['adapter'] ?? adapterOptions.adapter.default) === recipe.adapter &&
+      isPrivate === (recipe.privacy !== undefined) &&
+      (chosen['cut'] === undefined) === (recipe.split === undefined);
+    const inherited = {
+      ...(trainsTheSame && recipe.adapter === 'lora' && !recipe.split && { frozenLayers: recipe.frozenLayers }),
+      ...(isPrivate && recipe.privacy?.delta !== usualDelta && { delta: recipe.privacy?.delta }),
+      ...(hasSameLabels && { meanings: options.meanings }),
+    };
+    const flags = Object.entries({ ...inherited, ...chosen }).filter(([, value]) => (value ?? false) !== false);
+    const { readsMean } = options;
+    // Older versions reject terms that name a pooling, so the default one is left out.
+    const pooling = options.pooling === defaultPooling(checkpoint, readsMean) ? null : options.pooling;
+    return {
+      ...run,
+      recipe,
+      flags: Object.fromEntries(flags.map(([name, value]) => [name, asText(value)])),
+      labels: hasSameLabels ? recipe.labels : null,
+      pooling: isSameModel ? { pooling, readsMean } : null,
+      trainsTheSame,
+    };
+  } finally {
+    checkpoint.close();
+  }
+}
+
+const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.steps !== null;
+
+/** Returns the study's options with the run's batch size, passes and learning rates, except those that a flag sets. */
+export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: FederationOptions): TrainOptions {
+  const { recipe, options, flags } = like;
+  const training = { ...asked, ...like.pooling, words: options.words };
+  const isInSteps = federation.together === 'steps';
+  if (!like.trainsTheSame || isInSteps !== isSynchronous(recipe)) return training;
+  // A head has only one learning rate, which either flag sets.
+  const hasHeadRate = recipe.adapter === 'head' && ('learningRate' in flags || 'headLearningRate' in flags);
+  const isInherited = (name: TrainingNumber): boolean => !(name in flags) && !(hasHeadRate && name.endsWith('Rate'));
+  const minBatch = isInSteps && isSecure(federation.aggregation) ? fewestRowsInSum : 1;
+  const numbers = {
+    ...recipe,
+    batch: Math.max(recipe.batch, minBatch),
+    epochs: isInSteps ? passesOf(recipe) / federation.rounds : recipe.epochs,
+  };
+  const inherited = trainingNumberSchema.options.filter(isInherited);
+  // The DP-SGD schedule does not depend on the rows. It is derived again, so that it agrees with the study's rounds and flags.
+  const open: readonly TrainingNumber[] = recipe.privacy
+    ? options.open
+    : recipe.federation?.steps?.isLengthOpen
+      ? ['epochs']
+      : [];
+  return {
+    ...training,
+    ...Object.fromEntries(inherited.map((name) => [name, numbers[name]])),
+    open: open.filter(isInherited),
+    restarts: options.restarts,
+    headFirst: recipe.headFirst !== null,
+  };
+}
+
+/** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
+function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
+  const { task, labels, maxTokens, whole, window, system, frozenLayers, split, privacy, dpSgd, ...rest } = recipe;
+  const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse, ...more } =
+    rest;
+  const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
+  // The pooling is copied whenever the model is the same, and the passes include the epochs.
+  const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, ...other } = last;
+  const fitted = privacy ? [] : (federation?.steps?.fitted ?? []);
+  return {
+    task,
+    labels,
+    reading: [maxTokens, whole, window, system],
+    adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
+    frozenLayers,
+    mode: [federation === null, isSynchronous(recipe), split],
+    privacy: [privacy, dpSgd],
+    batch: [batch, hasSmallerBatches, fitted.includes('batch')],
+    passes: [passesOf(recipe), !privacy && federation?.steps?.isLengthOpen === true],
+    learningRates: [learningRate, headLearningRate, fitted.includes('learningRate')],
+    headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || split !== undefined),
+    restarts: restarts ?? 0,
+    ...(federation && { rounds: federation.rounds, aggregation: federation.aggregation }),
+    other,
+  };
+}
+
+/** Returns every respect in which the terms differ from the run, whether a flag caused it or a study cannot do the same. */
+export function differencesFrom({ plan, options, recipe }: LikeRun, terms: StudyTerms): LikeTopic[] {
+  const study = recipeOfTerms(terms);
+  const [before, after] = [byTopic(recipe), byTopic(study)];
+  const { from, describedLabels } = terms.recipe;
+  const isLost: Partial<Record<LikeTopic, boolean>> = {
+    model: terms.model.sha256 !== plan.model.sha256,
+    start: !isDeepStrictEqual([plan.adapter.from, plan.adapter.describedLabels], [from, describedLabels]),
+    wordCounts: recipe.federation === null && recipe.headFirst?.words === true && study.headFirst?.words !== true,
+    patience: 'patience' in options && options.patience > 0,
+    weights: options.weights !== 'stored',
+    redaction: plan.data.masking !== undefined,
+  };
+  return likeTopicSchema.options.filter(
+    (topic) => isLost[topic] ?? (topic in before && !isDeepStrictEqual(before[topic], after[topic])),
+  );
+}

@@ -1,0 +1,19 @@
+// Creates the folder of a run and stops before any training.
+
+import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
+import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import { train } from '../../src-enclave/runs/train.ts';
+import { simulate } from '../../src-enclave/simulation/simulate.ts';
+
+export async function planRun(command: RunPlan['command'], flags: GivenFlags, storeRoot: string): Promise<RunPlan> {
+  const given = { engine: 'onnx', arithmetic: 'float32', ...flags };
+  const machine = { cores: 1, storeRoot };
+  const { signal } = new AbortController();
+  const events =
+    command === 'train'
+      ? train(parseTrainOptions(given, machine), signal)
+      : simulate(parseSimulateOptions(given, machine), signal);
+  for await (const event of events) if (event.kind === 'started') return event.plan;
+  throw new Error('The run did not start.');
+}
