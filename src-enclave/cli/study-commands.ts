@@ -26,7 +26,7 @@ import { planStudy } from './study-choices.ts';
 import { describeTogether } from '../report/describe-together.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
 import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
-import { secondsPerStep } from '../studies/time-step.ts';
+import { secondsPerStep } from '../studies/step-estimate.ts';
 import { superLinkFlags } from './flower-flags.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
 import type { Proposal } from '../training/federated/choose-together.ts';

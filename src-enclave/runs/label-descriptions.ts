@@ -2,16 +2,14 @@
 // `train`, `simulate` and `study` all set the initial adapter here, so hospitals and servers need to know nothing about descriptions.
 
 import { Failure } from '../base/failure.ts';
-import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { weightSource } from '../model/weights/weight-source.ts';
 import { acceptsDescriptions } from '../protocol/dp/noise-costs.ts';
 import { affirmativeLabel } from '../protocol/results/decision.ts';
 import { hasLabelSets, type Task } from '../protocol/tasks/index.ts';
 import { describeHead } from '../training/dp/described-head.ts';
 import { isLinearProbe } from '../training/head-first/frozen-model.ts';
-import { ModelSession } from '../training/model-session.ts';
+import { withPlainSession } from '../local/open-model.ts';
 
 /** Parses `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
 export function meaningsOf(text: string, labels: readonly string[]): Record<string, string> {
@@ -53,13 +51,9 @@ export async function startFromDescriptions(
     if (description !== undefined && (affirmative ?? index) === index) descriptions.set(index, description);
   }
   if (descriptions.size === 0) return null;
-  // One thread in float32 gives the same values when a run resumes, whichever engine trains it.
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
-  try {
-    await describeHead(new ModelSession(definition, executor), checkpoint.tokenizer(), descriptions, initial);
-  } finally {
-    await executor.dispose();
-  }
+  await withPlainSession(checkpoint, definition, (session) =>
+    describeHead(session, checkpoint.tokenizer(), descriptions, initial),
+  );
   return labels.filter((_, index) => descriptions.has(index));
 }
 

@@ -15,7 +15,6 @@ import { studyFiles, termsSchema, type StudyTerms } from '../protocol/study/stud
 import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/wire/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { mostStepBytes } from '../training/batching/step-memory.ts';
-import { ModelSession } from '../training/model-session.ts';
 import { initialParameters, openNamedModel, startPrefix } from '../runs/run-model.ts';
 import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
@@ -32,6 +31,7 @@ import { resolveRecipe, type Resolved } from '../recipe/resolve.ts';
 import { termsOfRecipe } from '../recipe/stored.ts';
 import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from '../runs/plan/model-facts.ts';
 import { startFromDescriptions } from '../runs/label-descriptions.ts';
+import { withPlainSession } from '../local/open-model.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
@@ -89,13 +89,10 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
     const given = await givenAdapter(others.counts, agreed.recipe, choices);
     expectSendable(definition);
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
-    const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
-    try {
-      if (from === undefined)
-        await startPrefix(new ModelSession(definition, executor), checkpoint.tokenizer(), initial);
-    } finally {
-      await executor.dispose();
-    }
+    if (from === undefined)
+      await withPlainSession(checkpoint, definition, (session) =>
+        startPrefix(session, checkpoint.tokenizer(), initial),
+      );
     const adapter = given?.files ?? splitParameters(definition.layout, initial);
     const terms: StudyTerms = {
       schema: 1,

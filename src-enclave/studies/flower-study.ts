@@ -4,13 +4,11 @@
 import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { termsHash } from '../channel/invitation.ts';
-import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
-import { weightSource } from '../model/weights/weight-source.ts';
 import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
 import { saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
-import { ModelSession } from '../training/model-session.ts';
+import { withPlainSession } from '../local/open-model.ts';
 
 type Model = { readonly definition: ModelDefinition; readonly checkpoint: Checkpoint };
 
@@ -24,18 +22,9 @@ export async function writeFlowerStudy(
   const folder = join(study, 'flower');
   const { recipe, model, isSimulated, rounds, hospitals, minimumHospitals, title } = terms;
   const facts = { ...recipe, modelSha256: model.sha256 };
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
-  try {
-    const session = new ModelSession(definition, executor);
-    await saveTrainedAdapter(
-      folder,
-      { definition, session, baseModel: model.name },
-      { ...facts, isSimulated },
-      initial,
-    );
-  } finally {
-    await executor.dispose();
-  }
+  await withPlainSession(checkpoint, definition, (session) =>
+    saveTrainedAdapter(folder, { definition, session, baseModel: model.name }, { ...facts, isSimulated }, initial),
+  );
   const told = { schema: 1, terms: termsHash(terms), title, rounds, hospitals: hospitals.length, minimumHospitals };
   const write = (name: string, content: object): Promise<void> =>
     writeFileAtomically(join(folder, name), `${JSON.stringify(content, null, 2)}\n`);

@@ -14,6 +14,7 @@ import { resolveRunOptions, trainSchema } from '../../protocol/options/run-optio
 import { ModelSession } from '../../training/model-session.ts';
 import { defineModel, embeddedModels, initialParameters } from '../run-model.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
+import { timeStep } from '../../local/time-step.ts';
 
 /** The processor's other work goes on meanwhile, so a little faster is not faster. */
 const largestShare = 0.7;
@@ -38,13 +39,7 @@ async function timedStep(open: (weights: WeightSource) => Executor): Promise<Ste
     });
     const step = async () => await session.step(texts, rows, rows, initial, { seed: 1, step: 0 });
     const gradients = (await step()).gradients.slice();
-    let seconds = Infinity;
-    for (let lap = 0; lap < 2; lap++) {
-      const since = performance.now();
-      await step();
-      seconds = Math.min(seconds, (performance.now() - since) / 1000);
-    }
-    return { seconds, gradients };
+    return { seconds: Math.min(...(await timeStep(step, { warmUps: 0, timed: 2 }))), gradients };
   } finally {
     await executor.dispose();
     checkpoint.close();

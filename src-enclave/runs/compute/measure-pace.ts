@@ -8,8 +8,10 @@ import { classTarget } from '../../model/objectives/objective.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { adapterOptions } from '../../protocol/options/table.ts';
 import { layerWeights } from '../../training/batching/step-memory.ts';
-import { ModelSession } from '../../training/model-session.ts';
 import { initialParameters, openNamedModel } from '../run-model.ts';
+import { withSession } from '../../local/open-model.ts';
+import { madeUpTexts, timeStep } from '../../local/time-step.ts';
+import { sumOf } from '../../base/sums.ts';
 
 /** With the arithmetic that was chosen for the run. */
 export type Computer = ComputingChoice & { readonly threads: number };
@@ -30,26 +32,16 @@ export async function measurePace(computer: Computer): Promise<number> {
   const { storeRoot, threads } = computer;
   const checkpoint = await openNamedModel(storeRoot, adapterOptions.model.default);
   try {
+    const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
+    const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, head);
+    const parameters = initialParameters(definition, 0, checkpoint);
+    const texts = madeUpTexts(probe.texts, probe.tokens, classTarget(0));
     const executor = createExecutor(await resolveComputing(computer), weightSource(checkpoint.weights), threads);
-    try {
-      const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
-      const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, head);
-      const session = new ModelSession(definition, executor);
-      const parameters = initialParameters(definition, 0, checkpoint);
-      const ids = Array.from({ length: probe.tokens }, (_, id) => id);
-      const text = { ids, typeIds: ids.map(() => 0), target: classTarget(0) };
-      const texts = Array.from({ length: probe.texts }, () => text);
-      let since = 0;
-      // The first time builds its program, and kernels are compiled again during the second.
-      for (let time = -2; time < probe.times; time++) {
-        if (time === 0) since = performance.now();
-        await session.predict(texts, probe.texts, parameters);
-      }
-      const tokens = probe.times * probe.texts * probe.tokens;
-      return (performance.now() - since) / 1000 / tokens / tokenProducts(checkpoint.config, probe.tokens);
-    } finally {
-      await executor.dispose();
-    }
+    const seconds = await withSession(definition, executor, (session) =>
+      timeStep(() => session.predict(texts, probe.texts, parameters), { warmUps: 2, timed: probe.times }),
+    );
+    const tokens = probe.times * probe.texts * probe.tokens;
+    return sumOf(seconds) / tokens / tokenProducts(checkpoint.config, probe.tokens);
   } finally {
     checkpoint.close();
   }

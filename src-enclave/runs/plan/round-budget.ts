@@ -10,6 +10,8 @@ import type { EncodedText } from '../../training/batching/encode.ts';
 import { Trainer } from '../../training/trainer.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { RunWarning } from './run-warnings.ts';
+import { timeStep } from '../../local/time-step.ts';
+import { sumOf } from '../../base/sums.ts';
 
 /** Below this a curve is no curve. */
 const fewestRounds = 2;
@@ -92,12 +94,7 @@ async function timed(
   work: (texts: EncodedText[]) => Promise<unknown>,
 ): Promise<number> {
   let seconds = 0;
-  for (const texts of batches) {
-    await work(texts);
-    const since = performance.now();
-    await work(texts);
-    seconds += (performance.now() - since) / 1000;
-  }
+  for (const texts of batches) seconds += sumOf(await timeStep(() => work(texts), { warmUps: 1, timed: 1 }));
   return seconds / Math.max(1, batches.length);
 }
 
