@@ -248,13 +248,12 @@ async function prepareWith(
     checkpoint,
     shielding === null ? options : { ...options, arithmetic: 'float32' },
   );
-  const executor = await openExecutor(computing);
   const saved = await earlierPlan(options);
   const data = dataFactsOf(train.texts, sites);
   const open = { ...stated, reading };
   const { recipe, proposal } = saved
     ? { recipe: recipeOfRun(saved, options), proposal: null }
-    : resolveRecipe(open, await modelFactsOf(checkpoint, open, asked, executor), data);
+    : resolveRecipe(open, await modelFactsOf(checkpoint, open, asked, computing.engine), data);
   if (folds !== null) expectFolds(recipe, canHoldVectors(config, data.windows));
   const definition = defineRecipeModel(checkpoint, { ...recipe, labels: [...dataset.labels] }, published ?? undefined);
   const splitsByHash = options.splitsByHash === true;
@@ -328,6 +327,7 @@ async function prepareWith(
   const fingerprint = await inputsSha256(texts, parts, controls.signal);
   // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk, as a split model's server does.
   const isOnDisk = command === 'train' && recipe.headFirst === null && supports(dataset.task, 'split');
+  const executor = await openExecutor(computing);
   const session = openSession(definition, executor, isOnDisk ? 0 : recipe.frozenLayers, Object.values(texts));
   if (from === null) await startPrefix(session, tokenizer, initial);
   return {

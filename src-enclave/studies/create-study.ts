@@ -6,11 +6,9 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure } from '../base/failure.ts';
 import { elementCount, type NamedTensors } from '../base/named-tensors.ts';
-import { OnnxExecutor } from '../engine/onnx/onnx-executor.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
-import { weightSource } from '../model/weights/weight-source.ts';
 import { studyFiles, termsSchema, type StudyTerms } from '../protocol/study/study.ts';
 import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../protocol/wire/tensor-frame.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
@@ -57,16 +55,14 @@ export async function resolveStudyRecipe(asked: Omit<RecipeOptions, 'reading'>):
   if (!writes(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
     throw new Failure('option-invalid', '--labels is needed: the answers of the study, in order, separated by commas.');
   const checkpoint = await openNamedModel(asked.storeRoot, asked.model);
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1 });
   try {
     expectAskedLayers(asked, checkpoint.config.layers);
     // Older versions reject this field, so it is only set for models where it makes a difference.
     const stated = { ...withPooling(checkpoint, asked), readsMean: asked.readsMean && hasMeanToRead(checkpoint) };
     const definition = defineAskedModel(checkpoint, stated);
     const options = { ...stated, reading: chooseReading({ ...stated, stepBytes: mostStepBytes }, definition) };
-    return resolveRecipe(options, await modelFactsOf(checkpoint, options, definition, executor), null);
+    return resolveRecipe(options, await modelFactsOf(checkpoint, options, definition), null);
   } finally {
-    await executor.dispose();
     checkpoint.close();
   }
 }

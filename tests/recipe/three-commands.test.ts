@@ -81,6 +81,17 @@ it.each(['long.csv', 'short.csv'])('the three commands have the same recipe for 
   expect(study.recipe.federation?.steps?.head).toEqual(simulated.federation?.steps?.head);
 });
 
+it('plans the head’s steps of the built-in model as a study does, also in 8-bit arithmetic', async () => {
+  const flags = { maxTokens: '16', together: 'steps' };
+  const plan = await planRun(
+    'simulate',
+    { ...flags, arithmetic: 'int8', out: join(root, 'int8') },
+    machine().storeRoot,
+  );
+  const { recipe } = (await planStudy({ ...office, ...flags }, machine())).choices;
+  expect(plan.federation?.headSteps).toEqual(expectDefined(recipe.federation?.steps?.head, 'head steps'));
+});
+
 describe('study --like', () => {
   it.each<GivenFlags>([
     {},

@@ -1,6 +1,5 @@
 // Defines the model that options or a recipe describe, and collects the facts about it that `resolveRecipe` needs.
 
-import type { Executor } from '../../engine/executor.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { HeadConfig, ModelDefinition } from '../../model/model-definition.ts';
 import { supports } from '../../protocol/tasks/index.ts';
@@ -8,9 +7,12 @@ import type { ModelFacts, RecipeOptions } from '../../recipe/facts.ts';
 import { askedFrozenLayers, statedSettings, type Recipe } from '../../recipe/recipe.ts';
 import { hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { planHeadSteps } from '../../training/head-first/head-plan.ts';
-import { ModelSession } from '../../training/model-session.ts';
-import { defineModel, expectCut, initialParameters } from '../run-model.ts';
+import { defineModel, expectCut, initialParameters, openNamedModel } from '../run-model.ts';
 import { Failure } from '../../base/failure.ts';
+import { createExecutor, type Computing } from '../../engine/choose-engine.ts';
+import { weightSource } from '../../model/weights/weight-source.ts';
+import { withSession } from '../../local/open-model.ts';
+import type { HeadSteps } from '../../protocol/results/run-events.ts';
 
 type Shape = ReturnType<typeof statedSettings> | Recipe;
 type Layout = Pick<Recipe, 'frozenLayers' | 'split'> & { readonly labels: readonly string[] };
@@ -48,31 +50,47 @@ export function defineAskedModel(
   return defineRecipeModel(checkpoint, { ...statedSettings(options), ...layout }, published);
 }
 
-/** @param asked The result of `defineAskedModel`. @param executor It is used for one short text, and only if a recipe may need that. */
+/**
+ * The rate is rounded to a power of two, and the built-in model lies close to a boundary. It is therefore always measured in float32 on
+ * the stored weights, so that the arithmetic of a run cannot change the recipe.
+ */
+async function measureHeadSteps(
+  { storeRoot, model, seed }: RecipeOptions,
+  asked: ModelDefinition,
+  engine: Computing['engine'],
+): Promise<HeadSteps> {
+  const stored = await openNamedModel(storeRoot, model);
+  try {
+    const initial = initialParameters(asked, seed, stored);
+    const computing = { engine: engine === 'tfjs' ? engine : 'onnx', arithmetic: 'float32' } as const;
+    const executor = createExecutor(computing, weightSource(stored.weights), 1);
+    return await withSession(asked, executor, (session) => planHeadSteps(session, initial));
+  } finally {
+    stored.close();
+  }
+}
+
+/** @param asked The result of `defineAskedModel`. @param engine The engine that works on this computer. */
 export async function modelFactsOf(
   checkpoint: Checkpoint,
   options: RecipeOptions,
   asked: ModelDefinition,
-  executor: Executor,
+  engine: Computing['engine'] = 'onnx',
 ): Promise<ModelFacts> {
-  const { task, epsilon, federation, seed } = options;
+  const { task, epsilon, federation } = options;
   const { config, head } = asked;
-  const mayTakeHeadSteps = epsilon !== null || (federation !== null && federation.together !== 'rounds');
-  const session = new ModelSession(asked, executor);
-  try {
-    const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
-    return {
-      layers: config.layers,
-      hiddenSize: config.hiddenSize,
-      hasLinearHead: hasLinearHead(asked),
-      hasPublishedHead: head.kind === 'classification' && head.isPublished === true,
-      headSteps: isMeasured ? await planHeadSteps(session, initialParameters(asked, seed, checkpoint)) : null,
-      adapterBytes: (frozenLayers) => {
-        const recipe = { ...statedSettings(options), labels: options.classes, frozenLayers };
-        return defineRecipeModel(checkpoint, recipe).layout.length * Float32Array.BYTES_PER_ELEMENT;
-      },
-    };
-  } finally {
-    await session.dispose();
-  }
+  const mayTakeHeadSteps =
+    epsilon !== null || (federation !== null && federation.together !== 'rounds' && options.headFirst);
+  const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
+  return {
+    layers: config.layers,
+    hiddenSize: config.hiddenSize,
+    hasLinearHead: hasLinearHead(asked),
+    hasPublishedHead: head.kind === 'classification' && head.isPublished === true,
+    headSteps: isMeasured ? await measureHeadSteps(options, asked, engine) : null,
+    adapterBytes: (frozenLayers) => {
+      const recipe = { ...statedSettings(options), labels: options.classes, frozenLayers };
+      return defineRecipeModel(checkpoint, recipe).layout.length * Float32Array.BYTES_PER_ELEMENT;
+    },
+  };
 }
