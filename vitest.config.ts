@@ -119,6 +119,7 @@ export default defineConfig({
           ],
           env: { CLOISTER_SOAK: '1' },
           testTimeout: 7_200_000,
+          hookTimeout: 240_000,
           pool: 'forks',
         },
       },

@@ -50,11 +50,21 @@ def cut(texts: list[str], tokenize: Callable[[str], Ids], window: int, specials:
 
 def word_logits(tensors, *texts):
     found = [re.findall(r"[\u3400-\u9fff]|[^\W_\u3400-\u9fff]+", text.lower()) for text in texts]
-    words = [zlib.crc32(word.encode(), number) for number, own in enumerate(found) for word in own]
-    counts = collections.Counter(term % 2**24 for term in words + [31 * a + b + 1 for a, b in zip(words, words[1:])])
-    values = {i: (1 + math.log(counts[term])) * tensors["idf"][i] for i, term in enumerate(tensors["terms"]) if term in counts}
-    length = math.hypot(*values.values())
-    return [bias + sum(v / length * tensors["weight"][i][label] for i, v in values.items()) for label, bias in enumerate(tensors["bias"])]
+    words = [(word, number) for number, own in enumerate(found) for word in own]
+    hashes = {"": [zlib.crc32(word.encode(), number) for word, number in words]}
+    if "char_terms" in tensors:
+        grams = [(f" {word} "[i : i + n], number) for word, number in words for n in (4, 5) for i in range(max(1, len(word) + 3 - n))]
+        hashes["char_"] = [zlib.crc32(gram.encode(), number) for gram, number in grams]
+    else:  # Earlier releases counted pairs of words.
+        hashes[""] += [31 * a + b + 1 for a, b in zip(hashes[""], hashes[""][1:])]
+    logits = tensors["bias"]
+    for kind, own in hashes.items():
+        terms, idf, weight = (tensors[kind + name] for name in ("terms", "idf", "weight"))
+        counts = collections.Counter(term % 2**24 for term in own)
+        values = {i: (1 + math.log(counts[term])) * idf[i] for i, term in enumerate(terms) if term in counts}
+        length = math.hypot(*values.values())
+        logits = [logit + sum(v / length * weight[i][label] for i, v in values.items()) for label, logit in enumerate(logits)]
+    return logits
 
 def decide(logits, decision):
     finding = decision.get("finding")

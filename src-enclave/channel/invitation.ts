@@ -87,10 +87,9 @@ export function makeInvitation(
     issuedAt,
     nonce,
     enrolmentSecret,
-    ...(isSecure(terms.aggregation) &&
-      (terms.steps
-        ? { membership: membershipOf(office, hospital) }
-        : { peersSecret: peersSecretOf(office, terms.id) })),
+    ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
+    ...(terms.steps &&
+      (isSecure(terms.aggregation) || terms.steps.linear) && { membership: membershipOf(office, hospital) }),
   };
   const value = sign(null, Buffer.from(canonicalJson(invitation)), office).toString('base64');
   const key = Buffer.from(devicePublicBytes(createPublicKey(office))).toString('base64');

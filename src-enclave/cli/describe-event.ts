@@ -111,7 +111,7 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
 function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): string {
   const passes = plural(epochs, 'epoch', 'epochs');
   if (headFirst === undefined) return passes;
-  const head = `read once, fit the head${headFirst.words ? ' and word counts' : ''}, then ${passes} from there where that may gain`;
+  const head = `linear stage (${headFirst.words ? 'head, words and character n-grams' : 'head'}), then up to ${passes} of fine-tuning`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
 }
 

@@ -2,37 +2,45 @@
 // goes out with what they are sent.
 
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir } from 'node:fs/promises';
+import { copyFile, mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { z } from 'zod';
+import { writeFileAtomically } from '../base/atomic-file.ts';
 import { systemClock as clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
 import { takeFolder } from '../base/folder-lock.ts';
-import type { NamedTensors } from '../base/named-tensors.ts';
 import { readTerms } from '../channel/invitation.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { packFrames, unpackFrames } from '../flower/carried-frames.ts';
+import { writeDecision } from '../model/adapters/decision-file.ts';
+import { writeWordHead } from '../model/adapters/word-file.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
 import { studyFiles } from '../protocol/study/study.ts';
 import { StudyDatabase, studyDatabaseFile } from '../server/study-database.ts';
 import { readNamedFile } from '../server/study-files.ts';
 import { FlowerSteps } from '../studies/flower-steps.ts';
+import type { CompleteModel } from '../training/linear/fit-linear.ts';
+import { unpackModel } from '../training/linear/published-model.ts';
 import type { Asked } from './asked.ts';
 
-const adapterFile = 'adapter_model.safetensors';
+const [adapterFile, configFile, sidecarFile] = ['adapter_model.safetensors', 'adapter_config.json', 'cloister.json'];
 
 const newsSchema = z.strictObject({
   online: z.array(z.string()),
   answers: z.array(z.strictObject({ node: z.string(), frames: z.string() })),
 });
 
-/** As PEFT loads it, with the files that describe the first one. */
-async function saveRound(study: string, folder: string, adapter: NamedTensors): Promise<void> {
+/** Saves a round as PEFT loads it, with the files that describe the first adapter, and with its word head and decision. */
+async function saveRound(study: string, folder: string, { adapter, words, decision }: CompleteModel): Promise<void> {
   await mkdir(folder, { recursive: true });
-  for (const name of ['adapter_config.json', 'cloister.json'])
-    if (existsSync(join(study, name))) await copyFile(join(study, name), join(folder, name));
+  if (existsSync(join(study, configFile))) await copyFile(join(study, configFile), join(folder, configFile));
   await writeSafetensorsFile(join(folder, adapterFile), adapter, { format: 'pt' });
+  await writeWordHead(folder, words);
+  await writeDecision(folder, decision);
+  const sidecar = z.looseObject({}).parse(JSON.parse(await readFile(join(study, sidecarFile), 'utf8')));
+  const described = { ...sidecar, ...(words && { words: true }) };
+  await writeFileAtomically(join(folder, sidecarFile), `${JSON.stringify(described, null, 2)}\n`);
 }
 
 /** Until its input ends. @throws Failure. */
@@ -61,7 +69,11 @@ export async function flowerSteps(study: string, out: string, { context }: Asked
         .map(({ node, frames }) => ({ node, frames: Buffer.from(packFrames(frames)).toString('base64') }));
       const { coordinator, state } = steps.rounds;
       if (state.round - 1 > savedRound)
-        await saveRound(study, join(out, `round-${state.round - 1}`), coordinator.adapter);
+        await saveRound(
+          study,
+          join(out, `round-${state.round - 1}`),
+          unpackModel(coordinator.adapter, terms.recipe.labels.length),
+        );
       savedRound = state.round - 1;
       context.stdout.write(`${JSON.stringify({ messages, status: coordinator.status(), isOver: steps.isOver })}\n`);
     }

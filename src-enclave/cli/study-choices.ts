@@ -51,7 +51,9 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
 
 /** Reads the training flags as `cloister train` does, with one pass in each round unless differential privacy needs more. */
 function trainingOf(given: GivenFlags, { task, epsilon, delta }: Chosen, context: Machine): TrainOptions {
-  const own = Object.entries(given).filter(([name]) => name in adapterOptions || name in trainingOptions);
+  const own = Object.entries(given).filter(
+    ([name]) => name in adapterOptions || name in trainingOptions || name === 'words',
+  );
   const asked = parseTrainOptions(
     { ...(epsilon === null && { epochs: '1' }), ...Object.fromEntries(own) },
     { ...context, datasetTask: task },
@@ -65,6 +67,7 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
   return {
     rounds,
     line,
+    hasPadBooks: chosen.channel === 'pad',
     together: chosen.together ?? (meansRounds(chosen, Object.keys(given)) ? 'rounds' : null),
     aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
     split: cut === null ? null : { cut, format, noise, ...(chosen.keepModel && { keepsModel: true }) },

@@ -1,6 +1,7 @@
 // The card beside an export, a README.md as model hubs read it: what it is, how to load it, and what it may give away. Counts and
 // metrics only.
 
+import { whatWordsReveal } from '../model/adapters/word-file.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { WantedPrivacy } from '../protocol/dp/dp-plan.ts';
@@ -49,9 +50,7 @@ export function givesAway({ definition }: Trained, { privacy }: Origin): readonl
       ? `It was trained with noise (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}), which bounds what it tells of any one ${privacy.isByPerson === true ? 'person' : 'row, or person where the data says whose a row is'}.`
       : `${privacy === null ? 'Trained without noise, it' : 'Unless it was trained with noise, it'} ${learned}. Pass it on as you would those texts.`,
     'Whoever has these files can ask without limit, and get the adapter back by subtracting the public base model.',
-    ...(definition.words === null
-      ? []
-      : ['`word_head.safetensors` tells which words occur in the training rows of two people or more.']),
+    ...(definition.words === null ? [] : [whatWordsReveal(definition.words)]),
     ...(adapter.kind === 'lora' && definition.parameters.some(({ name }) => name.endsWith('lora_embedding_A'))
       ? ['Its table of embeddings was trained: it tells which tokens occur in the training rows.']
       : []),

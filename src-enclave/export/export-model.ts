@@ -17,6 +17,7 @@ import {
 } from '../protocol/results/export-formats.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import { openAnswerer } from '../runs/open-adapter.ts';
+import { earlierWordsWarning } from '../model/adapters/word-file.ts';
 import { exportCard, givesAway, originOfRun, type Origin } from './export-card.ts';
 import { cannotHold, fileOf, type Exported, type ExportJob, type Trained } from './export-parts.ts';
 import { loraGguf, mergedGguf } from './gguf.ts';
@@ -95,7 +96,11 @@ export async function exportModel(options: ExportOptions, controls: WriteControl
       format,
       precision,
       files,
-      warnings: [...cautions, ...(adapter === null ? [] : givesAway(trained, adapter).slice(0, 1))],
+      warnings: [
+        ...cautions,
+        ...(adapter === null ? [] : givesAway(trained, adapter).slice(0, 1)),
+        ...earlierWordsWarning(trained.definition.words),
+      ],
     };
   } finally {
     trained.checkpoint.close();

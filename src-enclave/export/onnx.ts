@@ -2,6 +2,7 @@
 // answers with it as Cloister does. The graph is the engine's; the weights lie in a file beside it.
 
 import { readFileSync } from 'node:fs';
+import { wordFileName, wordTensors } from '../model/adapters/word-file.ts';
 import { assetPath } from '../base/assets.ts';
 import { expectDefined } from '../base/expect.ts';
 import { emitOnnx } from '../engine/onnx/emit.ts';
@@ -128,11 +129,10 @@ function withProbabilities(model: OnnxModel, trained: Trained): OnnxModel {
 
 function wordFiles({ definition: { words } }: Trained): readonly ExportFile[] {
   if (words === null) return [];
-  const tensors = (['terms', 'idf', 'weight', 'bias'] as const).map((name) => {
-    const shape = name === 'weight' ? [words.terms.length, words.bias.length] : [words[name].length];
-    return { name, shape, read: () => words[name], precision: 'f32' } as const;
-  });
-  return [safetensorsFile('word_head.safetensors', tensors)];
+  const tensors = [...wordTensors(words)].map(
+    ([name, { shape, values }]) => ({ name, shape, read: () => values, precision: 'f32' }) as const,
+  );
+  return [safetensorsFile(wordFileName, tensors)];
 }
 
 /** @throws Failure option-invalid for what the format cannot hold. */

@@ -92,6 +92,11 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     return this.#adapter;
   }
 
+  protected replaceAdapter(adapter: NamedTensors): void {
+    this.#adapter = adapter;
+    this.state = { ...this.state, adapterHash: adapterHash(adapter) };
+  }
+
   /** As in a snapshot, but shared. */
   abstract get memory(): NamedTensors | undefined;
 

@@ -4,6 +4,9 @@ import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import type { HeadSteps } from '../protocol/results/run-events.ts';
+import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
+import type { AfterLinearStage } from '../training/federated/stepping-plan.ts';
+import type { LinearTask } from '../training/linear/fit-linear.ts';
 import type { ContributionStore } from './contribution-store.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 
@@ -28,9 +31,11 @@ export type CoordinatorOptions = {
   readonly contributions?: ContributionStore | undefined;
 };
 
+export type LinearPlan = LinearTerms & { readonly task: LinearTask };
+
 export type SteppingPlan = {
   /** Rows of a step, steps of a round and share of the learning rates, for so many rows of all hospitals. */
-  readonly lengthFor: (rows: number) => Pick<Stepping, 'batch' | 'steps' | 'rateShare'>;
+  readonly lengthFor: (rows: number, afterLinear?: AfterLinearStage) => Pick<Stepping, 'batch' | 'steps' | 'rateShare'>;
   /** Nobody chose how long to train: it follows what is learned. */
   readonly isLengthOpen?: boolean | undefined;
   /** The fewest behind a gradient of one hospital, where it has as many. */
@@ -43,6 +48,8 @@ export type SteppingPlan = {
   readonly restarts?: number | undefined;
   /** None unless given. */
   readonly head?: HeadSteps | undefined;
+  /** The linear stage takes the place of the steps of the head, which remain for the case that it is abandoned. */
+  readonly linear?: LinearPlan | undefined;
   /** Under masks: sums are of clipped gradients and noise, and their number is the same whatever the rows. */
   readonly hasNoise?: boolean | undefined;
   /** How long the first step waits for hospitals that have not joined; left out: as any other. */

@@ -86,6 +86,28 @@ const poolSchema = z.object({
 });
 export type Pool = z.infer<typeof poolSchema>;
 
+const count = z.int().nonnegative();
+
+export const linearStateSchema = z.object({
+  /** `choosing`: the steps of the open round are over. `abandoned`: a hospital was lost while fitting, so the head is trained in steps. */
+  stage: z.enum(['fitting', 'fitted', 'choosing', 'abandoned']),
+  /** The hospitals of the latest sums, in the order of their names. */
+  members: z.array(z.string()),
+  /** They describe the model that the coordinator's adapter holds. Null before it is fitted. */
+  facts: z
+    .object({
+      positive: count.nullable(),
+      counts: z.object({ rows: count, windows: count, validationRows: count, labels: z.array(count).readonly() }),
+      scales: z.array(z.number()).readonly(),
+      loss: z.number().min(0).max(1e30),
+      isTuned: z.boolean(),
+      hasLearned: z.boolean(),
+      isUnsolved: z.boolean(),
+    })
+    .nullable(),
+});
+export type LinearState = z.infer<typeof linearStateSchema>;
+
 const steppingSchema = z.object({
   /** Of a round, as the plan has it; 0 until all hospitals have said how many rows they have. */
   planned: z.int().nonnegative(),
@@ -115,6 +137,8 @@ const steppingSchema = z.object({
   shares: z.array(shareSchema),
   /** Under masks, in place of `shares`. */
   pool: poolSchema.optional(),
+  /** Absent if the study has no linear stage, and before it begins. */
+  linear: linearStateSchema.optional(),
 });
 export type Stepping = z.infer<typeof steppingSchema>;
 

@@ -4,7 +4,7 @@ import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf } from './steering.ts';
-import { membersOf } from './step-course.ts';
+import { membersOf, tuningRounds } from './step-course.ts';
 
 const namedAtMost = 5;
 
@@ -104,8 +104,8 @@ export function describeSums(
 /** Of steps that all take together. `hasAnswered`: the open step. */
 export function describeSteps(state: CoordinatorState, hasAnswered: (id: string) => boolean, nowMs: number): string {
   return describe(state, nowMs, ({ place, since, patience }) => {
-    const { round, stepping, participants, steering, isStarted } = state;
-    const { steps = 0, step = 1, asked = [], begunAfter = 0 } = stepping ?? {};
+    const { stepping, participants, steering, isStarted } = state;
+    const { steps = 0, step = 1, asked = [], begunAfter = 0, restarts = 0, linear } = stepping ?? {};
     const members = stepping === undefined ? [] : membersOf(stepping);
     const unanswered = asked.filter((id) => !hasAnswered(id));
     if (steering.isPaused)
@@ -117,16 +117,36 @@ export function describeSteps(state: CoordinatorState, hasAnswered: (id: string)
       if (!isStarted) return `Nobody has joined yet: training together begins when ${whom}; waiting since ${since}.`;
       return `Training together begins when ${whom} joined; waiting since ${since}; ${patience}.`;
     }
+    const isRestarted = restarts > 0 && stepping !== undefined && tuningRounds(stepping, state).round === 1;
     const away = new Set(members.flatMap(({ participant, isAway }) => (isAway ? [participant] : [])));
     const absent = participants.filter((id) => away.has(id));
     return [
       `${place}: training together, step ${step} of ${steps}`,
-      ...(round === 1 && begunAfter > 0 ? [`begun again more gently after ${begunAfter}, which taught nothing`] : []),
+      ...(isRestarted
+        ? [`restarted with lower learning rates after step ${begunAfter}, because nothing was learned`]
+        : []),
+      ...(linear?.stage === 'abandoned' ? ['the linear stage was abandoned, so the model counts no words'] : []),
       ...(unanswered.length > 0 ? [`waiting for ${listOf(unanswered)} since ${since}`, patience] : []),
       ...(absent.length > 0 ? [`${listOf(absent)} ${absent.length === 1 ? 'is' : 'are'} away, and can come back`] : []),
     ]
       .join('; ')
       .concat('.');
+  });
+}
+
+/** Describes the sums of the linear stage, or those that choose the model of a round. */
+export function describeLinearSums(
+  state: CoordinatorState,
+  completed: number,
+  missing: readonly string[],
+  nowMs: number,
+): string {
+  return describe(state, nowMs, ({ place, since, patience }) => {
+    if (state.steering.isPaused) return `${place}: paused by the study office; it goes on when the office says so.`;
+    const isFitting = state.stepping?.linear?.stage === 'fitting';
+    const what = isFitting ? 'fitting the linear models' : 'comparing the models on the validation sets';
+    const waiting = missing.length === 0 ? '' : `; waiting for ${listOf(missing)} since ${since}; ${patience}`;
+    return `${place}: ${what}, sum ${completed + 1}${waiting}.`;
   });
 }
 

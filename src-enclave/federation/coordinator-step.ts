@@ -58,6 +58,8 @@ export type CoordinatorEvent =
     }
   /** Where hospitals train step by step: nothing was learned in so many steps, and all begin again more gently. */
   | { readonly kind: 'begun-again'; readonly round: number; readonly steps: number }
+  /** Hospitals were lost during the linear stage. The study goes on without word models. */
+  | { readonly kind: 'linear-stage-abandoned'; readonly round: number; readonly missing: readonly string[] }
   | {
       readonly kind: 'round-completed';
       readonly round: number;

@@ -7,7 +7,7 @@ import { federatedAverage } from '../aggregation/fedavg.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { labelWeightRange } from '../protocol/wire/federation-messages.ts';
 import type { HeadSteps } from '../protocol/results/run-events.ts';
-import { balancedWeights } from '../training/linear/logistic-regression.ts';
+import { balancedWeights } from '../training/linear/label-prior.ts';
 import { linearSchedule, scheduleFactor } from '../training/optimizer/schedule.ts';
 import { warmupFraction } from '../training/recipe.ts';
 import type { CombinedStep, Gradient } from './combine-step.ts';

@@ -9,7 +9,6 @@ import { addTo } from '../secagg/masks.ts';
 import { meanOfNoisyWords, meanOfWords } from '../secagg/step-words.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import type { Pool } from './coordinator-snapshot.ts';
-import { describeSteps } from './coordinator-status.ts';
 import { layoutOfSum, sumId } from './masked-part.ts';
 import { readSent } from './read-sent.ts';
 import { heardFrom, openedAt } from './steering.ts';
@@ -29,17 +28,19 @@ export class MaskedCoordinator extends SteppingCoordinator {
   /** Null until all of the open step have joined. */
   #sum: OpenSum | null = null;
 
-  status(): string {
-    return describeSteps(this.state, (id) => this.hasAnswered(id), this.clock.now());
-  }
-
   /** Who has joined is not waited for while the question cannot be asked. */
   protected hasAnswered(participant: string): boolean {
     return (this.#sum?.answered ?? this.#keys).has(participant);
   }
 
   protected handle(participant: string, frame: Uint8Array): void {
-    const sent = readSent(participant, frame, ['join', 'masked-gradient', 'leave'], this.state, this.outbox);
+    const sent = readSent(
+      participant,
+      frame,
+      ['join', 'masked-gradient', 'linear-answer', 'leave'],
+      this.state,
+      this.outbox,
+    );
     if (sent === null) return;
     const { message, tensors } = sent;
     switch (message.kind) {
@@ -52,13 +53,16 @@ export class MaskedCoordinator extends SteppingCoordinator {
         return this.#join(message);
       case 'masked-gradient':
         return this.#take(message, wordsOf(tensors?.get(sumTensor)));
+      case 'linear-answer':
+        return this.takeSum(message, tensors);
       default:
         return assertNever(message);
     }
   }
 
-  #join({ participant, member }: MessageOf<'join'>): void {
-    if (member === undefined) return this.refuse(participant, 'malformed');
+  #join(message: MessageOf<'join'>): void {
+    const { participant, member } = message;
+    if (member === undefined || !this.joinSums(message)) return this.refuse(participant, 'malformed');
     this.joined.add(participant);
     this.#keys.set(participant, member);
     const others = this.#pool.members.filter((known) => known.participant !== participant);
@@ -84,9 +88,12 @@ export class MaskedCoordinator extends SteppingCoordinator {
     sum.answered.add(participant);
   }
 
-  /** Under noise the terms say how long it takes, and nothing is counted. */
+  /** The rows are counted first, unless the linear stage has counted them or, under DP-SGD, the terms fix the number of steps. */
   protected begin(): void {
-    if (this.plan.hasNoise === true) this.planLength();
+    const { counts } = this.linear?.facts ?? {};
+    const labels = this.plan.restarts === undefined ? [] : [...(counts?.labels ?? [])];
+    if (counts) this.#changePool({ rows: counts.rows, labels });
+    if (counts || this.plan.hasNoise === true) this.planLength();
     this.openStep(1);
   }
 
@@ -120,11 +127,15 @@ export class MaskedCoordinator extends SteppingCoordinator {
     this.nextStep();
   }
 
+  protected countSums(members: readonly string[]): void {
+    for (const participant of members)
+      this.outbox.tell({ kind: 'part-counted', round: this.state.round, ...this.outbox.exchangeOf(participant) });
+  }
+
   protected closeRound(): RoundOutcome {
-    const { round, stepping } = this.state;
+    const { stepping } = this.state;
     const { counted, rows, sums, lossSum } = this.#pool;
-    for (const participant of counted)
-      this.outbox.tell({ kind: 'part-counted', round, ...this.outbox.exchangeOf(participant) });
+    this.countSums(counted);
     this.#changePool({ counted: [], sums: 0, lossSum: 0 });
     return { hospitals: counted.length || stepping.asked.length, examples: rows, loss: lossSum / Math.max(1, sums) };
   }

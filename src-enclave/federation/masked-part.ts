@@ -76,7 +76,11 @@ export function maskingOf(
   };
 }
 
-type Own = { readonly rows: number; readonly labels?: readonly number[] | undefined };
+type Own = {
+  readonly rows: number;
+  readonly labels?: readonly number[] | undefined;
+  readonly hasLinearStage?: boolean;
+};
 type Computed = { readonly gradient: NamedTensors; readonly loss: number };
 
 /** What is left to do for a question: `frameOf` takes what was computed of `draw`, and nothing where that is null. */
@@ -92,11 +96,21 @@ export const sumId = ({ part, sum }: Pick<Question, 'part' | 'sum'>): string =>
 export const layoutOfSum = (shapes: ExpectedShapes): ParameterLayout =>
   layOutParameters([...shapes].toSorted(([left], [right]) => (left < right ? -1 : 1)));
 
-const unsafe = (what: string): Failure =>
+export const unsafe = (what: string): Failure =>
   new Failure(
     'contribution-refused',
     `The server ${what}: it could find out what this hospital sent. Nothing more was sent. Tell the study office.`,
   );
+
+/** Returns the rows of each member. @throws Failure contribution-refused unless they are enough different hospitals of this study. */
+export function checkedRows(masks: StepMasks, members: StepSum['members'], minMembers: number): readonly number[] {
+  if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
+    throw unsafe('named hospitals twice or out of order');
+  if (members.length < minMembers) throw unsafe('asked for a sum of fewer hospitals than the terms say');
+  const rows = masks.rowsOf(members);
+  if (rows === null) throw unsafe('named a key that is not its hospital’s');
+  return rows;
+}
 
 export class MaskedPart {
   readonly #options: MaskingOptions;
@@ -125,15 +139,26 @@ export class MaskedPart {
   /** Null: it was meant for an earlier connection. @throws Failure contribution-refused for a question that could give its part away. */
   taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors): Task | null {
     if (sum === undefined) throw unsafe('asked for a gradient without masks');
+    if (step.labelOffsets && (step.labelWeights || !this.#own.hasLinearStage))
+      throw unsafe('sent label offsets that this study does not have');
     const question = { ...step, sum };
-    const { part, batch, labelWeights = null, isHeadOnly = false } = question;
+    const { part, batch, labelWeights = null, labelOffsets, isHeadOnly = false } = question;
     const { members, isCount = false } = sum;
     const place = members.findIndex(({ id, key }) => id === this.#sender.participant && key === this.member.key);
     if (place < 0) return null;
-    const rows = this.#checkedRows(sum);
+    const rows = checkedRows(this.#masks, members, Math.max(fewestInSum, this.#options.fewest));
     // All that an answer depends on; it is the same after a restart, with other keys.
     const ids = members.map(({ id }) => id);
-    const name = sha256OfJson([part, batch, labelWeights, isHeadOnly, isCount, ids, rows, adapterHash(values)]);
+    const name = sha256OfJson([
+      part,
+      batch,
+      labelOffsets ?? labelWeights,
+      isHeadOnly,
+      isCount,
+      ids,
+      rows,
+      adapterHash(values),
+    ]);
     const context = `${name} ${sumId(question)}`;
     const { draw, wordsOf } = this.#work(question, { name, place, rows });
     const frameOf: Task['frameOf'] = async (computed) => {
@@ -157,26 +182,18 @@ export class MaskedPart {
     this.#masks.hide(words, members, context);
   }
 
-  #checkedRows({ members }: StepSum): readonly number[] {
-    if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
-      throw unsafe('named hospitals twice or out of order');
-    if (members.length < Math.max(fewestInSum, this.#options.fewest))
-      throw unsafe('asked for a sum of fewer hospitals than the terms say');
-    const rows = this.#masks.rowsOf(members);
-    if (rows === null) throw unsafe('named a key that is not its hospital’s');
-    return rows;
-  }
-
   #work(question: Question, { name, place, rows }: Asked): Work {
     const { noise, hospitals, membership } = this.#options;
-    const { part, batch, labelWeights, isHeadOnly, sum } = question;
+    const { part, batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#underNoise(question, name, noise);
     // There is only one set of all. In any other, rows are drawn in secret, anew for each question.
     const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
-    const secret = isOfAll ? null : createHmac('sha256', membership.own).update(name).digest('hex');
+    // The linear stage may have counted the rows of another set exactly.
+    const isExact = isOfAll && !(sum.isCount && this.#own.hasLinearStage);
+    const secret = isExact ? null : createHmac('sha256', membership.own).update(name).digest('hex');
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
     if (batch < fewestRowsInSum) throw unsafe(`asked for a sum over fewer than ${fewestRowsInSum} rows`);
-    const order = secret ?? sha256OfJson([batch, labelWeights ?? null, rows, isHeadOnly ? name : null]);
+    const order = secret ?? sha256OfJson([batch, labelOffsets ?? labelWeights ?? null, rows, isHeadOnly ? name : null]);
     const { weight, ...taken } = takenRows({ part, batch, isHeadOnly }, { place, rows, own: this.#own.rows });
     return {
       draw: taken.count === 0 ? null : { kind: 'rows', order, ...taken },

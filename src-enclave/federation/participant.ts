@@ -14,10 +14,13 @@ import {
 } from '../protocol/wire/federation-messages.ts';
 import { FrameError } from '../protocol/wire/tensor-frame.ts';
 import { adapterHash } from './adapter-hash.ts';
+import { LinearPart } from './linear/linear-part.ts';
+import { describeNotice, invalid, linearStageAbandoned, planMismatch, warningOf } from './participant-notices.ts';
 import { StepPart, type StepAnswer, type Stepping } from './step-part.ts';
 import { SumPart, type SummingOptions } from './sum-part.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from './tensor-checks.ts';
 import type { Transport } from '../channel/transport.ts';
+import { adapterIn } from '../training/linear/published-model.ts';
 import { beginsAgain, learnedNothing } from '../training/collapse-detection.ts';
 
 /** `examples`: how many training examples are behind the adapter, its weight. `loss`: their mean training loss. */
@@ -100,6 +103,7 @@ export class Participant<TrainingEvent> {
   #adapter: NamedTensors | null = null;
   readonly #sumPart: SumPart | null;
   readonly #stepPart: StepPart | null;
+  readonly #linearPart: LinearPart<TrainingEvent> | null;
   readonly #sender: Sender;
 
   constructor(options: ParticipantOptions<TrainingEvent>) {
@@ -108,6 +112,8 @@ export class Participant<TrainingEvent> {
     this.#sumPart = options.summing === undefined ? null : new SumPart(options.summing, this.#sender);
     const { train, expectedShapes } = options;
     this.#stepPart = typeof train === 'function' ? null : new StepPart(train, this.#sender, expectedShapes);
+    const linear = typeof train === 'function' ? undefined : train.linear;
+    this.#linearPart = linear ? new LinearPart(linear, this.#sender) : null;
   }
 
   /**
@@ -117,7 +123,8 @@ export class Participant<TrainingEvent> {
    */
   async *run(signal?: AbortSignal): AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void> {
     const { id, transport } = this.#options;
-    await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...this.#stepPart?.joining }, null));
+    const joining = { ...this.#stepPart?.joining, ...(this.#linearPart && { linear: this.#linearPart.member }) };
+    await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...joining }, null));
     let waitingFor = 'the coordinator to announce a round';
     let begunRound = 0;
     let begunAfter = 0;
@@ -136,11 +143,18 @@ export class Participant<TrainingEvent> {
           waitingFor = `the result of round ${message.round}`;
           break;
         }
+        case 'linear-question':
         case 'step': {
           const { round, rounds, quorum } = message;
           // The deadline is that of one step.
           if (round > begunRound) yield { kind: 'announced', round, rounds, quorum, deadline: null };
           begunRound = round;
+          if (message.kind === 'linear-question') {
+            yield* this.#addToSum(message, tensors, signal);
+            waitingFor = 'the next sum';
+            break;
+          }
+          if (this.#linearPart && message.isHeadOnly && message.step === 1) yield linearStageAbandoned;
           if ((message.begunAfter ?? 0) > begunAfter) {
             begunAfter = message.begunAfter ?? 0;
             yield { kind: 'warning', code: 'begun-again', message: `${learnedNothing(begunAfter)} ${beginsAgain}` };
@@ -172,7 +186,7 @@ export class Participant<TrainingEvent> {
           break;
         }
         case 'refuse':
-          yield this.#warningOf(message);
+          yield warningOf(message, id);
           break;
         case 'finished':
           if (this.#options.hasFarewell !== true || isOver) return this.#result();
@@ -196,6 +210,7 @@ export class Participant<TrainingEvent> {
         case 'sum-answer':
         case 'gradient':
         case 'masked-gradient':
+        case 'linear-answer':
         case 'leave':
         case 'left':
           throw invalid(`a coordinator does not send ${message.kind} messages`);
@@ -251,7 +266,7 @@ export class Participant<TrainingEvent> {
     const { transport, train } = this.#options;
     if (typeof train === 'function' || this.#stepPart === null)
       throw invalid('a gradient was asked for where hospitals train round by round');
-    if (message.planHash !== this.#sender.planHash) throw this.#planMismatch();
+    if (message.planHash !== this.#sender.planHash) throw planMismatch(this.#options.id);
     const task = this.#stepPart.taskOf(message, this.#fitting(tensors));
     if (task === null) return;
     const { round, step, steps } = message;
@@ -264,6 +279,22 @@ export class Participant<TrainingEvent> {
     const frame = await task.frameOf(result);
     if (step === steps) yield* this.#counted(round);
     await transport.send(frame, 'adapters');
+  }
+
+  async *#addToSum(
+    message: Of<'linear-question'>,
+    tensors: NamedTensors | null,
+    signal: AbortSignal | undefined,
+  ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {
+    if (this.#linearPart === null) throw invalid('a sum was asked for that the plan does not have');
+    if (message.planHash !== this.#sender.planHash) throw planMismatch(this.#options.id);
+    const outcome: { result: Uint8Array | null } = { result: null };
+    for await (const event of capturing(this.#linearPart.answer(message, tensors, signal), outcome))
+      yield { kind: 'training', round: message.round, event };
+    if (outcome.result === null) return;
+    const counted = this.#stepPart?.countSums(message);
+    if (counted) yield { kind: 'contributed', ...counted };
+    await this.#options.transport.send(outcome.result, 'adapters');
   }
 
   *#counted(round: number): Generator<ParticipantEvent<TrainingEvent>, void, void> {
@@ -292,7 +323,7 @@ export class Participant<TrainingEvent> {
   }
 
   #announced(message: Of<'announce'>, tensors: NamedTensors | null): NamedTensors {
-    if (message.planHash !== this.#sender.planHash) throw this.#planMismatch();
+    if (message.planHash !== this.#sender.planHash) throw planMismatch(this.#options.id);
     return this.#verified(message.adapterHash, tensors ?? this.#adapter);
   }
 
@@ -304,65 +335,17 @@ export class Participant<TrainingEvent> {
 
   #fitting(tensors: NamedTensors | null): NamedTensors {
     if (tensors === null) throw invalid('a round was announced without its adapter');
-    if (!hasShapes(tensors, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
+    const adapter = this.#linearPart ? adapterIn(tensors) : tensors;
+    if (!hasShapes(adapter, this.#options.expectedShapes) || !hasOnlyFiniteValues(tensors))
       throw new Failure(
         'adapter-mismatch',
         'The coordinator sent an adapter with other tensors than the approved plan has. Check that both use the same plan.',
       );
     return tensors;
   }
-
-  #warningOf({ code, reason, round }: Of<'refuse'>): ParticipantEvent<TrainingEvent> {
-    switch (code) {
-      case 'late':
-      case 'duplicate':
-        return {
-          kind: 'warning',
-          code,
-          message: `The contribution to round ${round} was not counted. ${reason}`,
-          round,
-        };
-      case 'wrong-plan':
-        throw this.#planMismatch();
-      case 'left':
-        throw new Failure('not-approved', `${reason} Ask the study office to free the place, and join again.`);
-      case 'unknown-participant':
-      case 'wrong-round':
-      case 'malformed':
-      case 'not-finite':
-        throw new Failure(
-          'contribution-refused',
-          `The coordinator refused a message of ${this.#options.id}. ${reason} Ask whoever runs the coordinator.`,
-        );
-      default:
-        return assertNever(code);
-    }
-  }
-
-  #planMismatch(): Failure {
-    return new Failure(
-      'plan-mismatch',
-      `The coordinator runs another plan than the one approved at ${this.#options.id}. Nothing was trained. Review and approve its plan first.`,
-    );
-  }
 }
 
 type Of<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;
-
-function describeNotice({ what, until }: Of<'notice'>): string {
-  switch (what) {
-    case 'paused':
-      return 'The study office has paused the study. What is under way here is finished; then this hospital waits.';
-    case 'resumed':
-      return 'The study office lets the study go on.';
-    case 'deadline':
-      return `The study office has changed how long the open round waits: until ${until ?? 'all are there'}.`;
-    case 'ended':
-      return 'The study office has ended the study. Its result is the adapter of the last complete round.';
-    default:
-      return assertNever(what);
-  }
-}
 
 /** The same events; what training returns is put aside, since a `for await` loop would drop it. */
 async function* capturing<TrainingEvent, Result>(
@@ -370,12 +353,4 @@ async function* capturing<TrainingEvent, Result>(
   outcome: { result: Result | null },
 ): AsyncGenerator<TrainingEvent, void, void> {
   outcome.result = yield* training;
-}
-
-function invalid(what: string, options?: ErrorOptions): Failure {
-  return new Failure(
-    'message-invalid',
-    `A message of the coordinator is not valid: ${what}. Check that both sides run the same version.`,
-    options,
-  );
 }

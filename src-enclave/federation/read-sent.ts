@@ -13,7 +13,9 @@ import type { Outbox } from './outbox.ts';
 
 type FromParticipant = Extract<
   FederationMessage,
-  { kind: 'join' | 'contribute' | 'trained' | 'sum-answer' | 'gradient' | 'masked-gradient' | 'leave' }
+  {
+    kind: 'join' | 'contribute' | 'trained' | 'sum-answer' | 'gradient' | 'masked-gradient' | 'linear-answer' | 'leave';
+  }
 >;
 type Of<Kind extends FromParticipant['kind']> = Extract<FromParticipant, { kind: Kind }>;
 type Sent<Kind extends FromParticipant['kind']> = {

@@ -6,7 +6,6 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { mostHeadRows } from '../protocol/study/study.ts';
 import { combineStep, outliersOf, type Gradient } from './combine-step.ts';
 import type { MessageOf } from './common-coordinator.ts';
-import { describeSteps } from './coordinator-status.ts';
 import { combineHeadStep, isHeadStep } from './head-steps.ts';
 import { describeOutliers } from './outliers.ts';
 import { readSent } from './read-sent.ts';
@@ -20,9 +19,8 @@ export class StepCoordinator extends SteppingCoordinator {
   readonly #shapes = shapesOf(this.values);
   readonly #gradients = new Map<string, Gradient>();
 
-  status(): string {
-    const sentence = describeSteps(this.state, (id) => this.hasAnswered(id), this.clock.now());
-    return `${sentence}${describeOutliers(this.state)}`;
+  override status(): string {
+    return `${super.status()}${describeOutliers(this.state)}`;
   }
 
   protected hasAnswered(participant: string): boolean {
@@ -30,7 +28,7 @@ export class StepCoordinator extends SteppingCoordinator {
   }
 
   protected handle(participant: string, frame: Uint8Array): void {
-    const sent = readSent(participant, frame, ['join', 'gradient', 'leave'], this.state, this.outbox);
+    const sent = readSent(participant, frame, ['join', 'gradient', 'linear-answer', 'leave'], this.state, this.outbox);
     if (sent === null) return;
     const { message, tensors } = sent;
     switch (message.kind) {
@@ -40,13 +38,16 @@ export class StepCoordinator extends SteppingCoordinator {
         return this.#join(message);
       case 'gradient':
         return this.#take(message, expectDefined(tensors, 'tensors'));
+      case 'linear-answer':
+        return this.takeSum(message, tensors);
       default:
         return assertNever(message);
     }
   }
 
-  #join({ participant, rows, labels }: MessageOf<'join'>): void {
-    if (rows === undefined) return this.refuse(participant, 'malformed');
+  #join(message: MessageOf<'join'>): void {
+    const { participant, rows, labels } = message;
+    if (rows === undefined || !this.joinSums(message)) return this.refuse(participant, 'malformed');
     this.joined.add(participant);
     this.#setAway([participant], false);
     if (!this.welcome(participant)) return;
@@ -111,18 +112,25 @@ export class StepCoordinator extends SteppingCoordinator {
     this.nextStep();
   }
 
+  /** The server has only the loss of all hospitals together. */
+  protected countSums(members: readonly string[], loss: number): void {
+    for (const { participant, rows } of this.state.stepping.shares)
+      if (members.includes(participant)) this.#tellCounted(participant, rows, loss);
+  }
+
+  #tellCounted(participant: string, examples: number, loss: number): void {
+    const own = { round: this.state.round, examples, loss };
+    if (this.joined.has(participant)) this.outbox.send([participant], { kind: 'counted', ...own }, null);
+    const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);
+    this.outbox.tell({ kind: 'contribution-accepted', participant, ...own, bytesUp, bytesDown });
+  }
+
   protected closeRound(): RoundOutcome {
     const { round, stepping } = this.state;
     const counted = stepping.shares.filter(({ examples }) => examples > 0);
     const examples = counted.reduce((sum, share) => sum + share.examples, 0);
     const loss = counted.reduce((sum, share) => sum + share.lossSum, 0) / examples;
-    for (const share of counted) {
-      const { participant } = share;
-      const own = { round, examples: share.examples, loss: share.lossSum / share.examples };
-      if (this.joined.has(participant)) this.outbox.send([participant], { kind: 'counted', ...own }, null);
-      const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);
-      this.outbox.tell({ kind: 'contribution-accepted', participant, ...own, bytesUp, bytesDown });
-    }
+    for (const share of counted) this.#tellCounted(share.participant, share.examples, share.lossSum / share.examples);
     for (const found of outliersOf(stepping.shares, round, this.aggregation?.clip)) this.noteOutlier(found);
     this.change({ shares: stepping.shares.map((share) => ({ ...share, examples: 0, lossSum: 0 })) });
     return { hospitals: counted.length, examples, loss };

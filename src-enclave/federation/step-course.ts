@@ -44,6 +44,12 @@ export const notBegun: Stepping = {
 
 type Rounds = { readonly round: number; readonly rounds: number };
 
+/** The linear stage has the first round to itself if there are several. Returns the open round and all rounds without that one. */
+export function tuningRounds({ linear }: Stepping, { round, rounds }: Rounds): Rounds {
+  const taken = linear?.facts && rounds > 1 ? 1 : 0;
+  return { round: round - taken, rounds: rounds - taken };
+}
+
 /** What the learning rates are multiplied by in the open step. */
 export function rateOfStep(
   { planned, steps, step, begunAfter, rateShare, restarts }: Stepping,

@@ -5,13 +5,24 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
 import type { Draw } from '../training/federated/step-gradients.ts';
 import type { MessageOf } from './common-coordinator.ts';
+import type { LinearOptions } from './linear/linear-part.ts';
 import { MaskedPart, type MaskingOptions } from './masked-part.ts';
 import type { ExpectedShapes } from './tensor-checks.ts';
 
 /** What a hospital is asked for in one step: its batch number `part` over all passes, at these values (not to be written to). */
 type StepQuestion = Pick<
   MessageOf<'step'>,
-  'round' | 'step' | 'steps' | 'before' | 'ahead' | 'part' | 'batch' | 'rate' | 'labelWeights' | 'isHeadOnly'
+  | 'round'
+  | 'step'
+  | 'steps'
+  | 'before'
+  | 'ahead'
+  | 'part'
+  | 'batch'
+  | 'rate'
+  | 'labelWeights'
+  | 'labelOffsets'
+  | 'isHeadOnly'
 > & {
   readonly values: NamedTensors;
   /** Under masks: which rows, in place of `batch`. */
@@ -27,6 +38,8 @@ export type Stepping<TrainingEvent> = {
   readonly labels?: readonly number[];
   /** Where the server learns sums only. */
   readonly masking?: MaskingOptions | undefined;
+  /** Given if the terms have a linear stage. */
+  readonly linear?: LinearOptions<TrainingEvent> | undefined;
   readonly answer: (question: StepQuestion, signal?: AbortSignal) => AsyncGenerator<TrainingEvent, StepAnswer, void>;
 };
 
@@ -39,17 +52,18 @@ type StepTask = {
 type Counted = { readonly round: number; readonly examples: number; readonly loss: number };
 
 export class StepPart {
-  readonly #stepping: Omit<Stepping<never>, 'answer'>;
+  readonly #stepping: Omit<Stepping<unknown>, 'answer'>;
   readonly #sender: Sender;
   readonly #masked: MaskedPart | null;
   /** Under masks, where the server cannot count for it: by step of the open round. */
   readonly #answered = new Map<number, Counted>();
   #countedRound = 0;
 
-  constructor(stepping: Omit<Stepping<never>, 'answer'>, sender: Sender, shapes: ExpectedShapes) {
+  constructor(stepping: Omit<Stepping<unknown>, 'answer'>, sender: Sender, shapes: ExpectedShapes) {
     this.#stepping = stepping;
     this.#sender = sender;
-    this.#masked = stepping.masking ? new MaskedPart(stepping.masking, sender, stepping, shapes) : null;
+    const own = { ...stepping, hasLinearStage: stepping.linear !== undefined };
+    this.#masked = stepping.masking ? new MaskedPart(stepping.masking, sender, own, shapes) : null;
   }
 
   get joining(): Pick<MessageOf<'join'>, 'rows' | 'labels' | 'member'> {
@@ -77,6 +91,13 @@ export class StepPart {
         return await task.frameOf(answer);
       },
     };
+  }
+
+  /** With secure aggregation, returns what the hospital contributes to a round that has only the sums of the linear stage. */
+  countSums({ round, rounds, query }: MessageOf<'linear-question'>): Counted | null {
+    const { rows, linear } = this.#stepping;
+    const hasOwnRound = rounds > 1 || linear?.terms.isFinal === true;
+    return this.#masked && hasOwnRound && query.kind === 'counts' ? { round, examples: rows, loss: 0 } : null;
   }
 
   /** Under masks, once for a round: what this connection gave to it. */

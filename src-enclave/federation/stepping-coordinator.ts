@@ -5,18 +5,22 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { adapterHash } from './adapter-hash.ts';
-import { CommonCoordinator, type MessageOf } from './common-coordinator.ts';
+import { maxLabelOffset } from '../protocol/wire/federation-messages.ts';
+import { hasManyWindows } from '../training/batching/windows.ts';
+import { mixOfCounts, priorOffsets } from '../training/linear/label-prior.ts';
+import { adapterIn } from '../training/linear/published-model.ts';
+import type { MessageOf } from './common-coordinator.ts';
+import { LinearCoordinator } from './linear/linear-coordinator.ts';
 import type { StepCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import {
   damagedSnapshot,
   remainingOf,
   type CompletedRound,
   type CoordinatorSnapshot,
-  type CoordinatorState,
   type SavedCoordinator,
   type Stepping,
 } from './coordinator-snapshot.ts';
-import { isoTime } from './coordinator-status.ts';
+import { describeLinearSums, describeSteps, isoTime } from './coordinator-status.ts';
 import { isHeadStep, labelWeightsOf, rateOfHeadStep, withPenalty } from './head-steps.ts';
 import { initialState } from './initial-state.ts';
 import { awaitedIn, deadlineOf, isOverdue, openedAt } from './steering.ts';
@@ -30,22 +34,22 @@ import {
   rowsOf,
   stepsAround,
   stepsOfNext,
+  tuningRounds,
   withStep,
 } from './step-course.ts';
 import { StepOptimiser } from './step-optimiser.ts';
 import { copyOf } from './tensor-checks.ts';
 
-type State = CoordinatorState & { readonly stepping: Stepping };
 export type RoundOutcome = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
 
-export abstract class SteppingCoordinator extends CommonCoordinator<State> {
+export abstract class SteppingCoordinator extends LinearCoordinator {
   protected readonly plan: SteppingPlan;
   readonly #optimiser: StepOptimiser;
 
   constructor(options: StepCoordinatorOptions) {
     super(options, { ...initialState(options), stepping: notBegun });
     this.plan = options.stepping;
-    this.#optimiser = new StepOptimiser(options.initialAdapter, options.stepping.rateOf);
+    this.#optimiser = new StepOptimiser(adapterIn(options.initialAdapter), options.stepping.rateOf);
   }
 
   /** Goes on from a snapshot; participants join again. @throws Failure run-invalid for a damaged one. */
@@ -60,6 +64,7 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
     const coordinator = new this({ ...state, ...options, initialAdapter: adapter });
     // Everybody has the whole time to come back.
     coordinator.goOnFrom({ ...state, stepping, waitingSinceMs: options.clock.now() });
+    if (coordinator.isSumming) coordinator.restartSumClock();
     coordinator.#optimiser.remember(memory, stepping.taken);
     return coordinator;
   }
@@ -78,6 +83,17 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
     return this.#optimiser.values;
   }
 
+  status(): string {
+    const nowMs = this.clock.now();
+    if (this.isSumming) return describeLinearSums(this.state, this.completedSums, this.missingSums(), nowMs);
+    return describeSteps(this.state, (id) => this.hasAnswered(id), nowMs);
+  }
+
+  protected get linearPlan() {
+    const { linear, startMs = null } = this.plan;
+    return linear && { ...linear, waitMs: startMs };
+  }
+
   /** Enough hospitals have joined for the first step. */
   protected abstract begin(): void;
   /** Ends the open step where nothing is waited for. */
@@ -85,14 +101,36 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   protected abstract openStep(step: number): void;
   /** Tells what hospitals had to do with the round, and counts anew. */
   protected abstract closeRound(): RoundOutcome;
+  /** Tells that these hospitals took part in a round that had sums and no steps. */
+  protected abstract countSums(members: readonly string[], loss: number): void;
   /** Whether it has answered the open step. */
   protected abstract hasAnswered(participant: string): boolean;
 
   protected goOn(): void {
     const { round, rounds, isStarted, quorum, steering } = this.state;
     if (!isStarted || steering.isPaused || round > rounds || remainingOf(this.state).length < quorum) return;
+    if (this.isSumming) return this.advanceSums();
     if (!this.#isGathering) return this.endStep();
-    if (this.present().size >= quorum && (this.missing().length === 0 || this.isOverdue)) this.begin();
+    if (this.present().size < quorum || (this.missing().length > 0 && !this.isOverdue)) return;
+    if (this.plan.linear && !this.linear) this.beginSums('fitting', [...this.present()]);
+    else this.begin();
+  }
+
+  protected afterLinearStage(start: NamedTensors | null): void {
+    const { members, facts } = expectDefined(this.linear, 'linear stage');
+    if (start === null || facts === null) return this.begin();
+    this.#optimiser.reset(start);
+    if (this.state.rounds > 1 || this.plan.linear?.isFinal) {
+      this.countSums(members, facts.loss);
+      const outcome = { hospitals: members.length, examples: facts.counts.rows, loss: facts.loss, receipts: [] };
+      if (!this.endRound(this.adapter, outcome, {})) return;
+      this.openRound();
+    }
+    this.begin();
+  }
+
+  protected afterChoice(): void {
+    this.#endSteps(this.adapter);
   }
 
   get #isGathering(): boolean {
@@ -105,6 +143,7 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   }
 
   protected missing(): readonly string[] {
+    if (this.isSumming) return this.missingSums();
     const present = this.present();
     if (this.#isGathering) return awaitedIn(this.state).filter((id) => !present.has(id));
     return this.state.stepping.asked.filter((id) => present.has(id) && !this.hasAnswered(id));
@@ -123,8 +162,9 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   /** Once it is known how many rows there are. */
   protected planLength(): void {
     const { stepping } = this.state;
-    const length = this.plan.lengthFor(rowsOf(stepping));
-    const { head } = this.plan;
+    const afterLinear = this.#afterLinear;
+    const length = this.plan.lengthFor(rowsOf(stepping), afterLinear);
+    const head = afterLinear ? undefined : this.plan.head;
     const headSteps = head && (head.isUnweighed || labelsOf(stepping).length > 0) ? head.steps : 0;
     this.change({
       ...length,
@@ -133,6 +173,12 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
       headSteps,
       begunAfter: headSteps,
     });
+  }
+
+  get #afterLinear() {
+    const { counts, isUnsolved = false } = this.linear?.facts ?? {};
+    const { rounds } = tuningRounds(this.state.stepping, this.state);
+    return counts && { rounds, isLong: hasManyWindows(counts), isUnsolved };
   }
 
   /** One optimiser step on the mean gradient of the open step. */
@@ -166,7 +212,7 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   #beginAgainIfVain(): void {
     const { round, stepping } = this.state;
     const { restarts: most = 0 } = this.plan;
-    if (round > 1 || stepping.restarts >= most || !learnsNothing(stepping)) return;
+    if (tuningRounds(stepping, this.state).round > 1 || stepping.restarts >= most || !learnsNothing(stepping)) return;
     this.#optimiser.reset(this.adapter);
     this.change(begunAgain(stepping));
     this.outbox.tell({ kind: 'begun-again', round, steps: stepping.step });
@@ -175,11 +221,17 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
   protected nextStep(): void {
     const { step, steps } = this.state.stepping;
     if (step < steps) return this.openStep(step + 1);
+    if (!this.linear?.facts) return this.#endSteps(this.#optimiser.copy());
+    this.change({ asked: [] });
+    this.beginSums('choosing', [...this.present()]);
+  }
+
+  #endSteps(result: NamedTensors): void {
     const outcome = { ...this.closeRound(), receipts: [] };
     const { round, rounds, stepping } = this.state;
-    const next = { round: round + 1, rounds, isOpen: this.plan.isLengthOpen === true };
-    const begun = { step: 1, steps: stepsOfNext(stepping, next), before: stepping.before + steps, asked: [] };
-    if (!this.endRound(this.#optimiser.copy(), outcome, { stepping: { ...stepping, ...begun } })) return;
+    const next = { round: round + 1, rounds, isOpen: this.plan.isLengthOpen === true && !this.#afterLinear?.isLong };
+    const begun = { step: 1, steps: stepsOfNext(stepping, next), before: stepping.before + stepping.steps, asked: [] };
+    if (!this.endRound(result, outcome, { stepping: { ...stepping, ...begun } })) return;
     this.openRound();
     this.openStep(1);
   }
@@ -211,14 +263,24 @@ export abstract class SteppingCoordinator extends CommonCoordinator<State> {
       ...(restarts > 0 && { begunAfter }),
       ...(headSteps > 0 && { labelWeights: labelWeightsOf(labelsOf(stepping)) }),
       ...(isHeadStep(stepping, round) && { isHeadOnly: true as const }),
+      ...this.#labelOffsets(),
+    };
+  }
+
+  #labelOffsets(): { readonly labelOffsets?: number[] } {
+    const [{ counts } = {}, task] = [this.linear?.facts ?? undefined, this.plan.linear?.task];
+    if (!counts || !task) return {};
+    const offsets = priorOffsets(mixOfCounts(counts.labels, counts.rows, task.isMultiLabel).prior, 'plain');
+    return {
+      labelOffsets: Array.from(offsets, (one) => Math.max(-maxLabelOffset, Math.min(maxLabelOffset, one))),
     };
   }
 
   /** What the learning rates are multiplied by in the open step. */
   #rate(): number {
-    const { round, rounds, stepping } = this.state;
+    const { round, stepping } = this.state;
     if (isHeadStep(stepping, round)) return rateOfHeadStep(stepping);
-    return rateOfStep(stepping, { round, rounds, warmupFraction: this.plan.warmupFraction });
+    return rateOfStep(stepping, { ...tuningRounds(stepping, this.state), warmupFraction: this.plan.warmupFraction });
   }
 
   protected change(change: Partial<Stepping>): void {

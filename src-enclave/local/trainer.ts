@@ -20,6 +20,7 @@ import type { FrozenModel } from '../training/head-first/frozen-model.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import type { TimedStep } from '../training/resumable-training.ts';
 import { Trainer, type TrainerOptions } from '../training/trainer.ts';
+import { linearSums, type LinearHost } from './linear-sums.ts';
 import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
@@ -47,7 +48,9 @@ type StepHost<Event> = {
   readonly membership: Membership | undefined;
   /** Records the last DP-SGD step that was answered. Null if the site cannot outlive its server. */
   readonly journal: SharedNoise['journal'];
-  /** Called before every step, with null if there is no differential privacy. It throws if the step is not permitted. */
+  /** Given if the terms have a linear stage. */
+  readonly linear: LinearHost<Event> | undefined;
+  /** Called before every step and sum, with null if there is no differential privacy. It throws if the step is not permitted. */
   readonly charge: (spent: Learning | null) => Promise<void>;
   /** Called before the gradient is sent. `examples` is the number of rows or answer tokens behind it. */
   readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
@@ -63,6 +66,7 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
     rows: texts.length,
     masking: maskingOf(site, { membership: host.membership, noise: noise && { ...noise, journal: host.journal } }),
     ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
+    linear: host.linear && linearSums(site, host.linear, { ...host, expectPermitted: () => host.charge(null) }),
     answer: async function* (question, signal) {
       const { round, step, steps, before, ahead, part, rate } = question;
       const startMs = performance.now();

@@ -16,6 +16,8 @@ export type FederationOptions = {
   /** The speed of the slowest hospital's connection in Mbit/s. */
   readonly line: number;
   readonly split: Split | null;
+  /** True if messages are encrypted with pad books, which the sums of the linear stage would use up. */
+  readonly hasPadBooks?: boolean;
 };
 
 export type RecipeOptions = SharedOptions & {

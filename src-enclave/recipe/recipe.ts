@@ -7,6 +7,7 @@ import { recipeOptions } from '../protocol/options/recorded.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { HeadSteps, RunPlan, TrainingNumber, Method } from '../protocol/results/run-events.ts';
 import type { StudyRecipe } from '../protocol/study/study.ts';
+import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import type { Aggregation } from '../protocol/wire/aggregation-rule.ts';
 
 /** The settings of synchronous training (FedSGD). */
@@ -17,6 +18,8 @@ export type StepsRecipe = {
   readonly isLengthOpen: boolean;
   /** The steps that fit the head before the adapter is trained, or null if both are trained from the first step. */
   readonly head: HeadSteps | null;
+  /** The linear stage, which takes the place of those steps unless it is abandoned. */
+  readonly linear: LinearTerms | null;
 };
 
 export type FederationRecipe = {

@@ -6,13 +6,16 @@ import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/choose-together.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
+import { maxSumBytes } from '../training/linear/fit-vocabulary.ts';
 import { trainingRecipe } from '../training/recipe.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
 import { askedFrozenLayers, passesOf, statedSettings, type Recipe } from './recipe.ts';
+import { isTuningChosen } from './schedule.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -39,7 +42,7 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
     ...(federation?.split && { split: federation.split }),
     ...(hasOwnBatches && { hasSmallerBatches: true }),
     headFirst,
-    frozenLayers: askedFrozenLayers(options) ?? (headFirst === null ? 0 : defaultFrozenLayers(inputs)),
+    frozenLayers: askedFrozenLayers(options) ?? 0,
     restarts: options.restarts,
     federation: null,
     ...privateSettings(inputs),
@@ -57,9 +60,12 @@ const openNumbers = ({ open, resume }: RecipeOptions): readonly TrainingNumber[]
 /** With more rows than this allows, training the head together with the adapter works just as well. */
 const maxVectorBytes = 4e8;
 
-/** True if the frozen model's vectors for all windows are small enough to keep in memory. */
-export const canHoldVectors = ({ hiddenSize }: Pick<ModelFacts, 'hiddenSize'>, windows: number): boolean =>
-  Float32Array.BYTES_PER_ELEMENT * hiddenSize * windows <= maxVectorBytes;
+/** Returns the number of windows whose vectors the frozen model may keep in memory. */
+export const maxHeldWindows = ({ hiddenSize }: Pick<ModelFacts, 'hiddenSize'>): number =>
+  maxVectorBytes / (Float32Array.BYTES_PER_ELEMENT * hiddenSize);
+
+export const canHoldVectors = (model: Pick<ModelFacts, 'hiddenSize'>, windows: number): boolean =>
+  windows <= maxHeldWindows(model);
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   // The fit has no noise. In a federation with differential privacy, only the local-only comparison uses it.
@@ -67,15 +73,8 @@ function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   if (!options.headFirst || !supports(options.task, 'head-first') || !model.hasLinearHead) return null;
   if (data !== null && !canHoldVectors(model, data.windows)) return null;
   // If texts are cut, word counts would see the part that the model does not.
-  return { words: options.words && options.reading.whole === true };
-}
-
-/** For long texts, LoRA is trained in the top third of the layers only. */
-function defaultFrozenLayers({ options, model: { layers }, data }: Inputs): number {
-  const { epsilon, shielding, federation, adapter, spf, targets } = options;
-  const isPlain = epsilon === null && shielding === null && !federation?.split;
-  const isInLayers = adapter === 'lora' && spf === null && !targets.includes('embeddings');
-  return isPlain && isInLayers && data?.isLong === true ? layers - Math.max(1, Math.round(layers / 3)) : 0;
+  const words = options.words && options.reading.whole === true;
+  return { words, ...(data?.isLong && options.open.includes('epochs') && { canExtend: true }) };
 }
 
 /** A user who gives one of these options has chosen an adapter. */
@@ -140,15 +139,26 @@ function inRounds(
   return { ...federated, batch: fittingBatch(recipe.batch, (size) => rounds * recipe.epochs * meanSteps(rows, size)) };
 }
 
-function inSteps(recipe: Recipe, { rounds, aggregation }: FederationOptions, inputs: Inputs): Recipe {
+/** If only the head is trained, the linear stage has fitted it already, and steps follow only if the user asks for them. */
+function linearStageOf(recipe: Recipe, { rounds }: FederationOptions, { options, model }: Inputs): LinearTerms {
+  const words = recipe.headFirst?.words === true;
+  const isHeadOnly = recipe.adapter === 'head' && recipe.sparse === undefined;
+  const isFinal = isHeadOnly && !isTuningChosen(options) && (rounds === 1 || !options.given.includes('rounds'));
+  const shape = { outputs: recipe.labels.length, width: model.hiddenSize, words };
+  return { words, ...(isFinal && { isFinal }), maxBytes: maxSumBytes(shape) };
+}
+
+function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {
   const { options, model, data } = inputs;
   const { task, open } = options;
   const isPrivate = recipe.privacy !== undefined;
   const head = recipe.headFirst === null || isPrivate ? null : model.headSteps;
+  const linear = head === null || federation.hasPadBooks ? null : linearStageOf(recipe, federation, inputs);
+  const [rounds, { aggregation }] = [linear?.isFinal ? 1 : federation.rounds, federation];
   // A collapse is detected by comparing the loss with what the label counts alone would give.
   const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
   if (data === null) {
-    const steps = { head, fitted: open, isLengthOpen: open.includes('epochs') };
+    const steps = { head, linear, fitted: open, isLengthOpen: open.includes('epochs') };
     return { ...recipe, restarts, federation: { rounds, aggregation, steps } };
   }
   const isLong = head !== null && data.isLong;
@@ -162,7 +172,7 @@ function inSteps(recipe: Recipe, { rounds, aggregation }: FederationOptions, inp
     isLong,
     isMasked: isSecure(aggregation),
   }).lengthFor(data.rows);
-  const isLengthOpen = restarts !== null && !isLong && open.includes('epochs');
+  const isLengthOpen = open.includes('epochs') && (isLong ? linear !== null && !linear.isFinal : restarts !== null);
   return {
     ...recipe,
     batch,
@@ -170,15 +180,16 @@ function inSteps(recipe: Recipe, { rounds, aggregation }: FederationOptions, inp
     learningRate: recipe.learningRate * rateShare,
     headLearningRate: recipe.headLearningRate * rateShare,
     restarts,
-    federation: { rounds, aggregation, steps: { head, fitted: [], isLengthOpen } },
+    federation: { rounds, aggregation, steps: { head, linear, fitted: [], isLengthOpen } },
   };
 }
 
 /** The network traffic of a study whose rows are unknown is estimated for this many. */
 const supposedRows = 1000;
 
-function proposalFor(recipe: Recipe, { rounds, line }: FederationOptions, { model, data }: Inputs): Proposal {
+function proposalFor(recipe: Recipe, { line }: FederationOptions, { model, data }: Inputs): Proposal {
   const { task, batch, frozenLayers, federation } = recipe;
+  const rounds = federation?.rounds ?? 1;
   const plan = steppingPlan({ task, rounds, passes: passesOf(recipe), batch, open: federation?.steps?.fitted ?? [] });
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),

@@ -34,7 +34,8 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
       rounds,
       passes: passesOf(recipe),
       batch,
-      open: steps.fitted,
+      open:
+        steps.linear && steps.isLengthOpen && recipe.headFirst?.canExtend ? ['epochs', ...steps.fitted] : steps.fitted,
       isMasked: isSecure(aggregation),
       noisySteps: dpSgd?.steps,
       warmup: warmupOf(recipe),

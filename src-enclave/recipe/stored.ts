@@ -40,6 +40,7 @@ export function plannedFederation({ federation, split }: Recipe) {
     aggregation,
     ...(steps && { together: 'steps' as const }),
     ...(steps?.head && { headSteps: steps.head }),
+    ...(steps?.linear && { linear: steps.linear }),
     ...(split && { split }),
   };
 }
@@ -56,13 +57,18 @@ export function withResolved<Options extends SharedOptions>(options: Options, re
     headLearningRate,
     ...(dpSgd && { dpSgd }),
     ...(privacy && { restarts: recipe.restarts }),
-    ...(federation && { together: federation.steps ? 'steps' : 'rounds' }),
+    ...(federation && { rounds: federation.rounds, together: federation.steps ? 'steps' : 'rounds' }),
   };
 }
 
 /** Returns the recipe that a run began with, whichever release began it. @param options The run's stored options. */
 export function recipeOfRun({ data, training, privacy, federation }: RunPlan, options: SharedOptions): Recipe {
-  const steps = { fitted: [], isLengthOpen: training.isLengthOpen === true, head: federation?.headSteps ?? null };
+  const steps = {
+    fitted: [],
+    isLengthOpen: training.isLengthOpen === true,
+    head: federation?.headSteps ?? null,
+    linear: federation?.linear ?? null,
+  };
   return {
     ...statedSettings(options),
     labels: data.labels,
@@ -111,6 +117,7 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
       fitted: [...length, ...steps.fitted],
       ...(restarts !== null && { restarts }),
       ...(steps.head && { head: steps.head }),
+      ...(steps.linear && { linear: steps.linear }),
       rates: Object.fromEntries(rates.filter(([, rate]) => rate !== recipe.learningRate)),
     },
   };
@@ -123,13 +130,18 @@ export function recipeOfTerms({ recipe, rounds, aggregation, steps }: RecipeTerm
     ...settings,
     ...(steps && { epochs: steps.passes / rounds }),
     frozenLayers: keptLayers,
-    headFirst: headFirst || steps?.head ? { words: false } : null,
+    headFirst: headFirst || steps?.head ? { words: steps?.linear?.words ?? false } : null,
     restarts: steps?.restarts ?? null,
     federation: {
       rounds,
       aggregation,
       steps: steps
-        ? { fitted: steps.fitted, isLengthOpen: steps.fitted.includes('epochs'), head: steps.head ?? null }
+        ? {
+            fitted: steps.fitted,
+            isLengthOpen: steps.fitted.includes('epochs'),
+            head: steps.head ?? null,
+            linear: steps.linear ?? null,
+          }
         : null,
     },
   };

@@ -5,9 +5,9 @@ import type { RunEvent } from '../protocol/results/run-events.ts';
 import { bytesOfStates } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { learnHeadFirst, type Learned, type Tune } from '../training/head-first/head-first.ts';
-import type { TrainingNumbers } from '../training/recipe.ts';
+import { withPasses, type TrainingNumbers } from '../training/recipe.ts';
 import { Trainer } from '../training/trainer.ts';
-import { briefly } from '../protocol/results/case-figures.ts';
+import { reportLinearModel } from './linear-result.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { RunContext } from './run-context.ts';
 import { trainerOptions } from '../recipe/schedule.ts';
@@ -53,9 +53,9 @@ type Training = {
 
 /** All its passes, with nobody watching. */
 export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
-  return async function* (texts, initial, labelOffsets) {
+  return async function* (texts, initial, labelOffsets, isExtended) {
     const { plan } = context.prepared;
-    const own = numbers(texts);
+    const own = withPasses(numbers(texts), plan.data.task, texts.length, isExtended);
     const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
     const options = trainerOptions({ ...plannedRecipe(plan), ...own }, steps, stream);
     const rules = labelOffsets && { roundRules: { labelOffsets } };
@@ -89,20 +89,22 @@ export async function* learnInOnePlace(
   const { plan, evaluator, frozen, definition } = prepared;
   const { validation, isTuningAsked } = toLearn;
   const isHeadAll = definition.parameters.length === definition.headParameterNames.size;
-  const onHead = async function* (logits: readonly Float64Array[]): AsyncGenerator<RunEvent, void, void> {
-    // A run that goes on has told it.
-    if (!isOwn || state.progress !== null) return;
-    const { metrics, confusion } = evaluator.judge(logits, validation, null);
+  const onLinear = async function* (model: Learned, isFinal: boolean): AsyncGenerator<RunEvent, void, void> {
+    // A resumed run has reported it already.
+    if (!isOwn || state.progress !== null || validation.length === 0) return;
+    const { evaluation } = await context.judge(model, 'validation', Infinity, model.decision);
     const place = { setting: 'train', hospital: null, round: null, split: 'validation' } as const;
-    yield* context.emit({ kind: 'evaluation', ...place, metrics: briefly(metrics), confusion });
+    yield* context.emit({ kind: 'evaluation', ...place, ...evaluation });
+    if (!isFinal) yield* reportLinearModel(context, model, evaluation.metrics, 'validation');
   };
   return yield* learnHeadFirst({
     ...toLearn,
     frozen: expectDefined(frozen ?? undefined, 'frozen model'),
     evaluator,
     countsWords: plan.training.headFirst?.words === true,
+    canExtend: plan.training.headFirst?.canExtend === true && !isTuningAsked,
     tune: isHeadAll && !isTuningAsked ? null : tune,
-    onHead,
+    onLinear,
     signal,
     onSign,
   });

@@ -1,6 +1,7 @@
 // A run as its commands see it: prepared, with its folder and state, started or continued. Events go to the folder before
 // anyone else sees them.
 
+import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
 import { hidingOf, type Learning } from '../protocol/dp/dp-plan.ts';
@@ -21,7 +22,7 @@ import { MemoryWatch } from './compute/memory-watch.ts';
 import { whose } from './plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
-import { saveRunAdapter } from './folder/run-adapter.ts';
+import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
 import { RunFolder } from './folder/run-folder.ts';
 import { RunJudge, type Judged, type Split, type Trained } from './evaluation/run-judge.ts';
 import { rareLabelWarnings } from './plan/rare-label-warning.ts';
@@ -283,12 +284,12 @@ export class RunContext {
 
   /** Evaluates on a split, or on at most `limit` of its rows, evenly spread. */
   async evaluate(parameters: Float32Array, split: 'validation' | 'test', limit = Infinity): Promise<Evaluation> {
-    return (await this.judge(parameters, split, limit)).evaluation;
+    return (await this.judge({ parameters }, split, limit)).evaluation;
   }
 
   /** The same, with the label that each row was given. */
-  judge(parameters: Float32Array, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
-    return this.#judge.judge({ parameters }, split, limit, decision);
+  judge(trained: Trained, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
+    return this.#judge.judge(trained, split, limit, decision);
   }
 
   /** A model that stands beside the run's own, on test rows, with a decision of its own that is not kept. */
@@ -325,6 +326,7 @@ export class RunContext {
       this.state.decision,
     );
     await writeProfile(adapter, profileOf(this.prepared.texts.train, plan.privacy !== undefined));
+    await rm(join(this.folder.path, linearFolder), { recursive: true, force: true });
     const result: RunResult = {
       kind: 'result',
       command: plan.command,

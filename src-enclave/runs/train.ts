@@ -11,6 +11,7 @@ import { cutLimits } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import type { Learned, Tune } from '../training/head-first/head-first.ts';
 import { ModelSession } from '../training/model-session.ts';
+import { withPasses } from '../training/recipe.ts';
 import { Diverged, Trainer } from '../training/trainer.ts';
 import { gentlerRate } from '../training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
@@ -83,9 +84,14 @@ async function* trainToEnd(
 }
 
 /** With `--frozen-layers` or `--cut`, what the layers in front make of the rows lies sealed on the disk meanwhile, where memory does not hold it. */
-function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
-  return async function* (texts, start, labelOffsets) {
+function watchedTuning(context: RunContext, planned: TrainOptions): Tune<RunEvent> {
+  return async function* (texts, start, labelOffsets, isExtended) {
     const { definition, executor, session, plan } = context.prepared;
+    const options = withPasses(planned, plan.data.task, texts.length, isExtended);
+    if (options.epochs > planned.epochs && context.state.progress === null) {
+      const message = `The linear model leaves much to learn, so fine-tuning takes ${options.epochs} epochs.`;
+      yield* context.emit({ kind: 'status', message });
+    }
     const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
     try {
       let rows: Rows = { texts, session };
@@ -104,10 +110,10 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
 }
 
 function whatIsKept({ isTuned, words }: Learned): string {
-  const head = words === null ? 'the fitted head' : 'the fitted head with word counts';
+  const withWords = words === null ? '' : ', with word counts';
   return isTuned
-    ? `Kept: the trained adapter${words === null ? '' : ', with word counts'}.`
-    : `Kept: ${head}. Held-out rows cannot show that training more of the model gains anything.`;
+    ? `Kept: the fine-tuned adapter${withWords}.`
+    : `Kept: the linear model${withWords}. The validation set shows no gain from training more than the head.`;
 }
 
 async function* learn(

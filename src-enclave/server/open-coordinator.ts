@@ -11,7 +11,7 @@ import type { StudyTerms } from '../protocol/study/study.ts';
 import { serverLayersId } from './server-layers.ts';
 import { ContributionFiles } from './contribution-files.ts';
 import type { StudyDatabase } from './study-database.ts';
-import { steppingOf } from '../recipe/schedule.ts';
+import { coordinatorPlan } from './stepping-plan.ts';
 import { recipeOfTerms } from '../recipe/stored.ts';
 
 type Opening = {
@@ -56,7 +56,7 @@ export function openStudyCoordinator(
 /** Returns null for training in rounds. */
 function studyStepping(terms: StudyTerms): SteppingPlan | null {
   const { steps, recipe } = terms;
-  const plan = steppingOf(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate);
+  const plan = coordinatorPlan(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate);
   if (plan === null || steps === undefined) return null;
   const startMs = steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000;
   return { ...plan, leastRows: steps.leastRows, startMs };

@@ -15,6 +15,7 @@ export const logLevels = {
   'office-order': 'info',
   'state-saved-again': 'info',
   'contribution-stands-out': 'warn',
+  'linear-stage-abandoned': 'warn',
   'message-refused': 'warn',
   'connection-refused': 'warn',
   'hospital-withdrew': 'warn',
@@ -38,6 +39,7 @@ export function logged(event: CoordinatorEvent): readonly [LogEvent, LogFields] 
     case 'part-counted':
       return ['contribution-accepted', { round: event.round, hospital: event.participant }];
     case 'sum-given-up':
+    case 'linear-stage-abandoned':
       return [event.kind, { round: event.round, missing: event.missing.join(', ') }];
     case 'message-refused':
       return [event.kind, { round: event.round, hospital: event.participant, code: event.code }];

@@ -320,13 +320,16 @@ export class StudyServer {
     connection: AttestedConnection<Admitted>,
     { peer, suite }: Pick<Session<Admitted>, 'peer' | 'suite'>,
   ): Promise<void> {
-    const { serverLayers: work, initialAdapter, log } = this.#options;
+    const { terms, serverLayers: work, initialAdapter, log } = this.#options;
     const partials = this.#partials.get(hospital) ?? new PartialTransfers();
     this.#partials.set(hospital, partials);
     const transport = new TransferTransport(connection, {
       ...this.#transferOptions(peer),
       partials,
-      largestBytes: work === null ? mostFrameBytes(initialAdapter) : mostPartBytes(work.limits),
+      largestBytes:
+        work === null
+          ? mostFrameBytes(initialAdapter) + (terms.steps?.linear?.maxBytes ?? 0)
+          : mostPartBytes(work.limits),
       onNote: (bytes) => this.#presence.note(hospital, bytes),
     });
     this.#counts.forget(hospital);

@@ -3,7 +3,6 @@
 import { sha256OfJson } from '../base/digest.ts';
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
-import { flatParameters } from '../engine/parameter-layout.ts';
 import { runFederation, type FederationEvent } from '../federation/local-federation.ts';
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import type { ParticipantOptions } from '../federation/participant.ts';
@@ -62,7 +61,7 @@ export async function* coordinatedRounds(
       ).map(({ hospital, bytesUp, bytesDown }) => ({ hospital, bytesUp, bytesDown })),
     };
     yield* endRound(context, told, adapter, coordinator.snapshot());
-    yield* followRound(flatParameters(definition.layout, adapter), round);
+    yield* followRound(adapter, round);
     state.roundSince = context.seconds;
   }
 }
@@ -80,6 +79,8 @@ async function* tell(
     case 'step-completed':
       if (!isDue(event.step) || event.step === event.steps) return;
       state.coordinator = coordinator.snapshot();
+      // In a single round, the linear stage has replaced the adapter that the round began with.
+      state.shared &&= { ...state.shared, adapter: coordinator.adapter };
       await context.journal();
       return await context.pausePoint();
     case 'contribution-accepted': {
@@ -98,6 +99,7 @@ async function* tell(
     case 'round-started':
     case 'part-counted':
     case 'sum-given-up':
+    case 'linear-stage-abandoned':
     case 'participant-left':
       return;
     default:

@@ -3,7 +3,6 @@
 import { toHex } from '../attestation/bytes.ts';
 import { expectDefined } from '../base/expect.ts';
 import { EngineLender } from '../engine/remote/engine-lender.ts';
-import { flatParameters } from '../engine/parameter-layout.ts';
 import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import { simulatedMeasurement } from '../server/evidence/simulated.ts';
 import { executorToLend } from '../training/activations/activation-cache.ts';
@@ -23,7 +22,6 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
   const { prepared, state, signal, folder } = context;
   const hospitals = [...expectDefined(prepared.hospitals, 'hospitals').keys()];
   const turns = new OrderedTurns([ownTurn, ...hospitals]);
-  const { layout } = prepared.definition;
   const study = await openSimulatedStudy(folder.path, prepared, options, toHex(simulatedMeasurement()));
   if (expectDefined(state.shared, 'shared adapter').round < options.rounds) {
     const { faults } = options;
@@ -60,7 +58,7 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
       yield* endRound(context, { round, hospitals: counted, loss, exchange }, adapter, null);
       const endTurn = await turns.of(ownTurn).take();
       try {
-        yield* followRound(flatParameters(layout, event.adapter), event.event.round);
+        yield* followRound(adapter, event.event.round);
       } finally {
         endTurn();
       }

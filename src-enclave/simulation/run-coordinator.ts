@@ -9,7 +9,7 @@ import { openCoordinator, type AnyCoordinator } from '../federation/open-coordin
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import type { RunState } from '../runs/folder/run-state.ts';
 import { tensorRates } from '../training/optimizer/tensor-rates.ts';
-import { steppingOf } from '../recipe/schedule.ts';
+import { coordinatorPlan } from '../server/stepping-plan.ts';
 
 type Planned = Pick<PreparedRun, 'plan' | 'recipe' | 'definition' | 'initial'>;
 
@@ -25,7 +25,7 @@ export function runCoordinator(
   const { plan, recipe, definition, initial } = prepared;
   const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
   const rule = aggregation === 'fedavg' ? undefined : aggregation;
-  const stepping = steppingOf(recipe, tensorRates(definition, recipe));
+  const stepping = coordinatorPlan(recipe, tensorRates(definition, recipe));
   const completed = shared?.round ?? 0;
   const hasMemory = stepping !== null || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
   if (saved === null && completed > 0 && hasMemory)

@@ -2,6 +2,7 @@
 // alone, then, with --compare, all data in one place. Hospitals are processes, or parts of this one where none can be started.
 
 import { expectDefined } from '../base/expect.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
 import { forgetNoiseKey } from '../privacy/noise-key.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
@@ -9,6 +10,10 @@ import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
 import { aloneRows, evaluationBatch, glanceRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
+import type { Trained } from '../runs/evaluation/run-judge.ts';
+import { reportLinearModel } from '../runs/linear-result.ts';
+import { asLearned } from '../training/head-first/head-first.ts';
+import { unpackModel } from '../training/linear/published-model.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
@@ -35,33 +40,48 @@ class Simulation {
     this.#options = options;
   }
 
+  /** After a linear stage, what hospitals share is a complete model with its word head and decision. */
+  #trainedOf(shared: NamedTensors): Trained {
+    const { definition, labels, frozen } = this.#context.prepared;
+    const model = unpackModel(shared, labels.length);
+    if (frozen === null || !model.isComplete) return { parameters: flatParameters(definition.layout, shared) };
+    return asLearned(frozen, model, this.#context);
+  }
+
   /**
    * Follows the shared model over the rounds on validation rows, so that the test rows stay unseen until the end; on test
    * rows where there are no others. Round 0 is before any training.
    */
-  async *#followShared(parameters: Float32Array, round: number): AsyncGenerator<RunEvent, void, void> {
+  async *#followShared(trained: Trained, round: number): AsyncGenerator<RunEvent, void, void> {
     const split = this.#context.prepared.texts.validation.length > 0 ? 'validation' : 'test';
-    const evaluation = await this.#context.evaluate(parameters, split);
+    const { evaluation } = await this.#context.judge(trained, split, Infinity, trained.decision);
     yield* this.#context.emit(measured('federated', null, round, split, evaluation));
     if (round !== 1 || round === this.#options.rounds) return;
-    yield* this.#context.judgeEarly(evaluation.metrics, parameters);
+    if (trained.logits) yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
+    yield* this.#context.judgeEarly(evaluation.metrics, trained.parameters);
     const worse = worseThanAlone(evaluation.metrics, await this.#context.folder.events());
     if (worse !== null) yield* this.#context.emit({ kind: 'warning', ...worse });
   }
 
+  #untrained(): Trained {
+    const { initial: parameters, frozen, plan } = this.#context.prepared;
+    if (frozen === null || plan.federation?.linear === undefined) return { parameters };
+    return { parameters, logits: (texts) => frozen.logitsAt(parameters, texts, this.#context) };
+  }
+
   /** Ends a round: its shared adapter is evaluated. */
-  async *#followRound(parameters: Float32Array, round: number): AsyncGenerator<RunEvent, void, void> {
-    yield* this.#followShared(parameters, round);
+  async *#followRound(shared: NamedTensors, round: number): AsyncGenerator<RunEvent, void, void> {
+    yield* this.#followShared(this.#trainedOf(shared), round);
     this.#context.state.unfollowedRound = null;
     await this.#context.journal();
     await this.#context.pausePoint();
   }
 
   /** The shared model on the test rows, once. */
-  async *#testShared(parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
+  async *#testShared(trained: Trained): AsyncGenerator<RunEvent, void, void> {
     const { state } = this.#context;
     if (state.results.federated) return;
-    const { evaluation, said } = await this.#context.test({ parameters });
+    const { evaluation, said } = await this.#context.test(trained);
     this.#sharedSaid = evenlySpread(said, aloneRows);
     const round = this.#options.rounds;
     yield* this.#context.emit(measured('federated', null, round, 'test', evaluation));
@@ -70,29 +90,28 @@ class Simulation {
     await this.#context.pausePoint();
   }
 
-  /** All rounds that are left; returns the final shared parameters. */
-  async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Float32Array, void> {
+  /** All rounds that are left; returns the final shared model. */
+  async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Trained, void> {
     const { prepared, state } = this.#context;
     const { layout } = prepared.definition;
     // Hospitals that fit a head together read their texts with the engine of the run.
     if (prepared.plan.federation?.headSteps !== undefined && (state.shared?.round ?? 0) === 0)
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
-      yield* this.#followShared(prepared.initial, 0);
+      yield* this.#followShared(this.#untrained(), 0);
       state.shared = { round: 0, adapter: splitParameters(layout, prepared.initial) };
       await this.#context.journal();
       await this.#context.pausePoint();
     }
-    if (state.unfollowedRound !== null)
-      yield* this.#followRound(flatParameters(layout, state.shared.adapter), state.unfollowedRound);
-    yield* runRounds(this.#context, this.#options, (parameters, round) => this.#followRound(parameters, round));
-    const parameters = flatParameters(layout, state.shared.adapter);
-    yield* this.#testShared(parameters);
-    return parameters;
+    if (state.unfollowedRound !== null) yield* this.#followRound(state.shared.adapter, state.unfollowedRound);
+    yield* runRounds(this.#context, this.#options, (shared, round) => this.#followRound(shared, round));
+    const trained = this.#trainedOf(state.shared.adapter);
+    yield* this.#testShared(trained);
+    return trained;
   }
 
   /** What the shared model says of the test rows that hospitals are tried on alone. */
-  async sharedAnswers(together: Float32Array): Promise<Parameters<typeof eachAlone>[2]> {
+  async sharedAnswers(together: Trained): Promise<Parameters<typeof eachAlone>[2]> {
     const { prepared, state } = this.#context;
     // A run that was gone on with after its test has lost it.
     if (this.#sharedSaid.length === 0 && prepared.labels.length > 0)
@@ -137,19 +156,16 @@ export async function* simulate(
     const simulation = new Simulation(context, options);
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
     // Hospitals with accelerators are parts of the process that has them.
-    const parameters = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
-    if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(parameters));
+    const trained = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
+    if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(trained));
     if (options.compare) yield* inOnePlace(context, options);
     await forgetNoiseKey(context.folder.path);
     const { federated, localOnly, centralised } = context.state.results;
-    yield* context.finish(
-      { parameters },
-      {
-        federated: expectDefined(federated, 'federated metrics'),
-        ...(localOnly.length > 0 ? { localOnly: meanMetrics(localOnly) } : {}),
-        ...(centralised ? { centralised } : {}),
-      },
-    );
+    yield* context.finish(trained, {
+      federated: expectDefined(federated, 'federated metrics'),
+      ...(localOnly.length > 0 ? { localOnly: meanMetrics(localOnly) } : {}),
+      ...(centralised ? { centralised } : {}),
+    });
   } finally {
     await context.close();
   }

@@ -1,5 +1,6 @@
 // What a simulation is given by whoever starts it: where its rounds run, when it may stand still, who opens its data.
 
+import type { NamedTensors } from '../base/named-tensors.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
@@ -8,7 +9,7 @@ import type { DataControls } from '../runs/run-data.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 
 /** Evaluates the shared adapter of a round and journals that it did. */
-export type FollowRound = (parameters: Float32Array, round: number) => AsyncGenerator<RunEvent, void, void>;
+export type FollowRound = (adapter: NamedTensors, round: number) => AsyncGenerator<RunEvent, void, void>;
 
 /**
  * Runs all rounds that are left, under a coordinator: in this process, or in a server of its own. The context's state has what

@@ -13,6 +13,7 @@ import { coordinatedRounds } from './coordinated-rounds.ts';
 import { measured } from './measured.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { roundTrainer, stepsPerRound, stepTrainer, type RunRound, type Site } from '../local/trainer.ts';
+import { validationShare } from '../local/linear-sums.ts';
 import { leastRows } from '../training/federated/stepping-plan.ts';
 import { trainerNumbers } from '../recipe/schedule.ts';
 
@@ -66,7 +67,9 @@ function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
 
 /** The event of a step is written to the run's folder before the gradient is sent. */
 function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepping<RunEvent> {
-  const { session, plan, frozen, registered } = context.prepared;
+  const { session, plan, frozen, registered, texts } = context.prepared;
+  const terms = plan.federation?.linear;
+  const validation = validationShare(texts.validation, site.hospitals.indexOf(site.name), site.hospitals.length);
   let chargedSteps = 0;
   return stepTrainer(site, {
     session: () => session,
@@ -75,7 +78,10 @@ function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepp
     sendsLabelCounts: plan.training.restarts !== undefined,
     membership: membershipOf(office, site.name),
     journal: null,
+    // The run has read all texts already.
+    linear: terms && { terms, validation, journal: null, status: () => [] },
     charge: async (spent) => {
+      registered?.expectPermitted();
       if (spent === null || spent.steps <= chargedSteps) return;
       chargedSteps = spent.steps;
       await registered?.spend(spent);

@@ -111,7 +111,7 @@ export class FlowerSteps {
     [line.patienceMs, line.hasAnswered] = [null, true];
     line.dueMs = this.#options.clock.now() + idleMs;
     for (const frame of frames) {
-      const hospital = frame.length < 1024 ? joining(frame) : null;
+      const hospital = frame.length < 2048 ? joining(frame) : null;
       if (hospital !== null) {
         // Who may be a node is the SuperLink's to say. A place is the first one's for as long as it is online.
         const [holder, held] = [...this.#lines].find(([, other]) => other.hospital === hospital) ?? [node, line];

@@ -138,10 +138,13 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
 
 const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.steps !== null;
 
+const isLengthOpen = ({ federation, headFirst }: Recipe): boolean =>
+  (federation === null ? headFirst?.canExtend : federation.steps?.isLengthOpen) === true;
+
 /** Returns the study's options with the run's batch size, passes and learning rates, except those that a flag sets. */
 export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: FederationOptions): TrainOptions {
   const { recipe, options, flags } = like;
-  const training = { ...asked, ...like.pooling, words: options.words };
+  const training = { ...asked, ...like.pooling, words: options.words && asked.words };
   const isInSteps = federation.together === 'steps';
   if (!like.trainsTheSame || isInSteps !== isSynchronous(recipe)) return training;
   // A head has only one learning rate, which either flag sets.
@@ -155,11 +158,7 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   };
   const inherited = trainingNumberSchema.options.filter(isInherited);
   // The DP-SGD schedule does not depend on the rows. It is derived again, so that it agrees with the study's rounds and flags.
-  const open: readonly TrainingNumber[] = recipe.privacy
-    ? options.open
-    : recipe.federation?.steps?.isLengthOpen
-      ? ['epochs']
-      : [];
+  const open: readonly TrainingNumber[] = recipe.privacy ? options.open : isLengthOpen(recipe) ? ['epochs'] : [];
   return {
     ...training,
     ...Object.fromEntries(inherited.map((name) => [name, numbers[name]])),
@@ -168,6 +167,9 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
     headFirst: recipe.headFirst !== null,
   };
 }
+
+const countsWords = ({ federation, headFirst }: Recipe): boolean =>
+  (federation === null ? headFirst : federation.steps?.linear)?.words === true;
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
@@ -187,7 +189,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     mode: [federation === null, isSynchronous(recipe), split],
     privacy: [privacy, dpSgd],
     batch: [batch, hasSmallerBatches, fitted.includes('batch')],
-    passes: [passesOf(recipe), !privacy && federation?.steps?.isLengthOpen === true],
+    passes: [passesOf(recipe), !privacy && isLengthOpen(recipe), federation?.steps?.linear?.isFinal],
     learningRates: [learningRate, headLearningRate, fitted.includes('learningRate')],
     headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || split !== undefined),
     restarts: restarts ?? 0,
@@ -204,7 +206,7 @@ export function differencesFrom({ plan, options, recipe }: LikeRun, terms: Study
   const isLost: Partial<Record<LikeTopic, boolean>> = {
     model: terms.model.sha256 !== plan.model.sha256,
     start: !isDeepStrictEqual([plan.adapter.from, plan.adapter.describedLabels], [from, describedLabels]),
-    wordCounts: recipe.federation === null && recipe.headFirst?.words === true && study.headFirst?.words !== true,
+    wordCounts: countsWords(recipe) !== countsWords(study),
     patience: 'patience' in options && options.patience > 0,
     weights: options.weights !== 'stored',
     redaction: plan.data.masking !== undefined,

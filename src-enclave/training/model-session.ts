@@ -312,7 +312,7 @@ export class ModelSession {
     }
     const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal);
     const logits = texts.map((text, place) =>
-      plusWords(poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits, words, text.words),
+      plusWords(poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits, words, text.source),
     );
     return {
       logits: joined(logits.map((row) => Float32Array.from(row))),

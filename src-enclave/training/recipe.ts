@@ -26,8 +26,26 @@ export const warmupFraction = 0.06;
 /** Gradients are clipped to this global norm. */
 export const maxGradientNorm = 1;
 
-/** Over long texts a fitted head leaves little to learn: more passes, or longer steps, make a model surer and no better. */
-const overLongTexts = { passes: 1, rateShare: 1 / 3 } as const;
+/**
+ * A pass over long texts is expensive, and a good linear model leaves little for it to add, so they get one. If the linear model leaves
+ * much of the loss, as it does when the label depends on word order, they get up to this many.
+ */
+const maxPassesOverLongTexts = 6;
+
+/** Returns the passes over long texts that the linear stage has not solved. */
+export function extendedPasses(task: Task, rows: number, batch: number): number {
+  return Math.min(maxPassesOverLongTexts, Math.ceil(specOf(task).defaults.enoughSteps / Math.ceil(rows / batch)));
+}
+
+export function withPasses<Numbers extends TrainingNumbers>(
+  numbers: Numbers,
+  task: Task,
+  rows: number,
+  isExtended = false,
+): Numbers {
+  return isExtended ? { ...numbers, epochs: extendedPasses(task, rows, numbers.batch) } : numbers;
+}
+
 /** With few rows, batches are halved before there are more passes, and again when those do not suffice. */
 const [smallBatch, smallestBatch] = [8, 4];
 
@@ -49,15 +67,14 @@ export function trainingRecipe(
   const addPasses = (): void => {
     if (isOpen('epochs')) epochs = Math.max(epochs, Math.min(mostEpochs, Math.ceil(enough / Math.ceil(rows / batch))));
   };
-  if (isLong && isOpen('epochs')) epochs = overLongTexts.passes;
+  if (isLong && isOpen('epochs')) epochs = 1;
   halveTo(smallBatch);
   // Long answers are not read again before smaller batches have been tried.
   if (!writes(task) && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
   if (writes(task)) addPasses();
   // A person's own batches go with the rates that they always had.
-  const share =
-    (isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch(task))) : 1) * (isLong ? overLongTexts.rateShare : 1);
+  const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch(task))) : 1;
   return {
     batch,
     epochs,

@@ -85,6 +85,7 @@ export {
 } from '../../src-enclave/protocol/datasets/source-kinds.ts';
 export { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
 export type { ExportChoice } from '../../src-enclave/protocol/results/export-formats.ts';
+export { minTermPeople } from '../../src-enclave/protocol/wire/linear-sums.ts';
 export { trainsWords, type StudyRecipe, type StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';

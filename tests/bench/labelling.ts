@@ -37,7 +37,7 @@ const reports = readFileSync(join(expectDefined(positionals[0], 'DATA_FOLDER'), 
 
 async function readAll() {
   if (values.vectors !== undefined && existsSync(values.vectors)) {
-    const text = z.object({ vectors: z.instanceof(Float32Array), words: z.instanceof(Uint32Array) });
+    const text = z.object({ vectors: z.instanceof(Float32Array), source: z.array(z.string()) });
     return z.object({ width: z.int(), texts: z.array(text) }).parse(deserialize(readFileSync(values.vectors)));
   }
   const reader = await openTextReader({ cores: availableParallelism(), storeRoot: join(tmpdir(), 'no-models') });

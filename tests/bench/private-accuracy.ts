@@ -134,9 +134,8 @@ ModelSession.prototype.vectors = async function (texts, ...rest) {
 /** A head alone is asked on them as well; losses are not looked at here. */
 ModelSession.prototype.predict = async function (texts, batchSize, parameters, signal) {
   if (!isLinearProbe(this.definition)) return await predict.call(this, texts, batchSize, parameters, signal);
-  const frozen = new FrozenModel(this, parameters);
-  await frozen.read(texts);
-  const logits = Float32Array.from(texts.flatMap((text) => Array.from(frozen.logits(text, frozen.headOf(parameters)))));
+  const byText = await new FrozenModel(this, parameters).logitsAt(parameters, texts);
+  const logits = Float32Array.from(byText.flatMap((row) => Array.from(row)));
   return { logits, rowLosses: new Float32Array(texts.length), batch: { labelled: texts.length }, windowLogits: [] };
 };
 

@@ -34,9 +34,9 @@ describe('train', () => {
     const { folder, run, planOf } = await place(64, 'built-in');
     const { test } = resultOf(await run('train', '--out run'));
     expect(test).toMatchObject({ auroc: 1, finding: { cases: 4, falseAlarms: 0 } });
-    expect(planOf('run')).toMatchObject({ data: { truncated: 0, whole: true }, training: { cut: 4, epochs: 1 } });
+    expect(planOf('run')).toMatchObject({ data: { truncated: 0, whole: true }, training: { epochs: 1 } });
     const tensors = floatTensors(readSafetensorsFile(join(folder, 'run/adapter/adapter_model.safetensors')));
-    expect([...tensors.keys()].filter((name) => name.includes('lora_A'))).toHaveLength(4);
+    expect([...tensors.keys()].filter((name) => name.includes('lora_A'))).toHaveLength(12);
     const again = resultOf(await run('evaluate', '--adapter run')).test;
     expect(again?.loss).toBeCloseTo(test?.loss ?? 0, 2);
     expect(again?.finding).toMatchObject({ found: test?.finding?.found, falseAlarms: 0 });
@@ -102,12 +102,12 @@ describe('simulate', () => {
     expect(federated?.auroc).toBe(1);
   });
 
-  it('ends with the same bits when it is stopped in the steps of the head, after them, or while a hospital is alone', async () => {
+  it('ends with the same bits when it is stopped after the linear stage, in the steps, or while a hospital is alone', async () => {
     const { folder, run } = await place(60, 'tiny');
     const whole = resultOf(await run('simulate', '--hospitals 3 --out whole'));
     const stops = [
-      (event: RunEvent) => event.kind === 'step' && event.step === 25,
-      (event: RunEvent) => event.kind === 'step' && event.step === 62,
+      (event: RunEvent) => event.kind === 'round' && event.round === 1,
+      (event: RunEvent) => event.kind === 'step' && event.step === 2,
       (event: RunEvent) => event.kind === 'evaluation' && event.setting === 'localOnly',
     ];
     for (const [turn, stop] of stops.entries())

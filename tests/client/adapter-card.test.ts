@@ -10,7 +10,7 @@ const plan = planIn(simulateEvents());
 const card = (metrics: Metrics, together: { readonly together?: 'steps' } = {}): string =>
   adapterCard({
     summary: summary({ state: 'finished' }),
-    hasWords: false,
+    words: null,
     plan: { ...plan, federation: plan.federation && { ...plan.federation, ...together } },
     round: 3,
     metrics,

@@ -13,9 +13,15 @@ it('gives no gradient of fewer rows than the terms promise, whatever the server 
   const of = async (rows: number, batch: number): Promise<number> => {
     const train = tinyTexts(head, rows);
     const { answer } = stepAnswers(
-      { train, definition, session: () => session, initial: () => Promise.resolve(someParameters(definition)) },
+      {
+        train,
+        definition,
+        session: () => session,
+        heldOut: [],
+        frozen: () => Promise.reject(new Error('no head is fitted first')),
+      },
       { terms: { ...sampleTerms(), steps: plan }, hospital: 'ash' },
-      { path: '', sums: memoryJournal() },
+      { path: '', sums: memoryJournal(), linear: memoryJournal() },
       null,
     );
     const place = { round: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, rate: 1 };

@@ -7,13 +7,11 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
 import { completionStart } from '../../src-enclave/model/objectives/next-token.ts';
 import { encodeAnswer } from '../../src-enclave/tasks/generation/encode.ts';
 import { openPredictor } from '../../src-enclave/runs/predict/predictor.ts';
 import { predictTexts } from '../../src-enclave/runs/predict/predict-texts.ts';
-import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
+import { fittedWordHead, labelledText } from '../support/word-models.ts';
 import { largestDifference } from '../support/golden-models.ts';
 import { longLetters } from '../support/long-letters.ts';
 import { engineLogits, exported, lora, opened, severalLabels, trainedModel, type Training } from './trained-models.ts';
@@ -236,16 +234,13 @@ for case in given:
     ],
     ['texts that are cut, with vocab.txt alone', {}, [['No fever.'], [one]]],
   ])('classify.py on ONNX Runtime predicts %s as Cloister does', async (name, training, cases) => {
-    const counted = letters.map(({ letter, fell }) => ({
-      words: wordsOf(letter),
-      target: classTarget(Number(fell === 'yes')),
-    }));
+    const counted = letters.map(({ letter, fell }, row) => labelledText(letter, Number(fell === 'yes'), row));
     const finding = { label: 1, shift: 0.4, threshold: 0.1, fitted: 0.1, cases: 9, points: [] };
     const decision = { schema: 1, rows: 50, scale: 0.7, finding } as const;
     const adapter = await trainedModel('bert', {
       ...training,
       pooling: 'mean',
-      words: (await fitWordModel(counted, 2)).head,
+      words: await fittedWordHead(counted),
       decision,
     });
     const { found, predicted, model } = await inBoth(adapter, cases);

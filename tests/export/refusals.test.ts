@@ -3,6 +3,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { WordHead } from '../../src-enclave/model/heads/word-head.ts';
+import { exportModel } from '../../src-enclave/export/export-model.ts';
 import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { sha256OfFile } from '../../src-enclave/base/digest.ts';
 import { fileOf } from '../../src-enclave/export/export-parts.ts';
@@ -21,6 +23,7 @@ const words = {
   idf: Float32Array.of(1),
   weight: Float32Array.of(1, 2),
   bias: Float32Array.of(0, 1),
+  chars: null,
 };
 
 it.each<[ExportFormat, RegExp, string, Training]>([
@@ -64,7 +67,7 @@ it('the card says what the files alone do not do, and what they give away', asyn
     'word counts',
     'mask them first',
     'Trained without noise',
-    'which words occur',
+    'can reveal patients’ sentences',
   ])
     expect(card).toContain(said);
 });
@@ -131,4 +134,16 @@ it('the command writes a named GGUF file with its companions, and its digest in 
   const log = (await cliHere(['audit', 'show'], folder, home)).lines.join();
   expect(log).toContain('adapter.exported');
   expect(log).toContain(await sha256OfFile(join(folder, 'notes.gguf')));
+});
+
+it('warns when an adapter with the word pairs of an earlier release is exported', async () => {
+  const warningsOf = async (head: WordHead): Promise<string> => {
+    const [adapter, out] = [
+      await trainedModel('bert', { pooling: 'mean', words: head }),
+      join(temporaryFolder(), 'out'),
+    ];
+    return (await exportModel({ adapter, model: null, storeRoot: out, format: 'onnx', out })).warnings.join('\n');
+  };
+  expect(await warningsOf(words)).toContain('word_head.safetensors was made by an earlier release');
+  expect(await warningsOf({ ...words, chars: words })).not.toContain('earlier release');
 });

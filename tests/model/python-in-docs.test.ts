@@ -8,7 +8,8 @@ import { z } from 'zod';
 import { createExecutor } from '../../src-enclave/engine/choose-engine.ts';
 import { flatParameters } from '../../src-enclave/engine/parameter-layout.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
+import { wordTensors } from '../../src-enclave/model/adapters/word-file.ts';
+import { wordLogits } from '../../src-enclave/model/heads/word-head.ts';
 import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
 import { openAdapter } from '../../src-enclave/runs/open-adapter.ts';
 import { saveTrainedAdapter } from '../../src-enclave/runs/folder/run-adapter.ts';
@@ -16,11 +17,12 @@ import { defineModel, initialParameters } from '../../src-enclave/runs/run-model
 import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import { decide, fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { fitWordModel } from '../../src-enclave/training/linear/word-model.ts';
+import { fittedWordHead, labelledText } from '../support/word-models.ts';
 import { longLetters } from '../support/long-letters.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
-import { classTarget, classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { rowsIn } from '../../src-enclave/training/batching/window-steps.ts';
+import { classOf } from '../../src-enclave/model/objectives/objective.ts';
 import { cutIntoWindows } from '../../src-enclave/training/batching/cut-windows.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -47,10 +49,7 @@ const awkward = `${one.replaceAll('. ', ',\n')}\n\nÜber 3.5 µg_x; 发热。 ${
 const cases = [['No fever.'], [one], [awkward], ['Did she fall?', one], [one, 'A fall?'], [one, other + other]];
 const textsOf = ([first = '', second]: readonly string[]) => ({ first, second: second ?? null });
 const labels = ['no', 'yes'];
-const counted = letters.map(({ letter, fell }) => ({
-  words: wordsOf(letter + awkward),
-  target: classTarget(labels.indexOf(fell)),
-}));
+const counted = letters.map(({ letter, fell }, row) => labelledText(letter + awkward, labels.indexOf(fell), row));
 
 function opened() {
   const checkpoint = openCheckpoint(base);
@@ -90,19 +89,30 @@ it.runIf(hasPython)('cuts the same windows', () => {
 
 const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
 
-it.runIf(hasPython)('counts the same words, and decides alike', async () => {
-  const model = await fitWordModel(counted, 2);
-  const { terms, idf, weight, bias } = model.head;
-  const decision = fitDecision(await model.outOfFold(), counted.map(classOf), labels);
-  const rows = Array.from(terms, (_, term) => [...weight.subarray(2 * term, 2 * term + 2)]);
-  const tensors = { terms: [...terms], idf: [...idf], weight: rows, bias: [...bias] };
-  const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';
-  const found = decidedSchema.parse(python('python3', ['decide'], { cases, tensors, decision }, expression));
-  const expected = cases.map((texts) => decide(model.logits({ words: wordsOf(...texts) }), decision));
-  expect(found).toEqual(
-    expected.map(({ label, probabilities }) => [label, Array.from(probabilities, (share) => expect.closeTo(share, 5))]),
-  );
-});
+it.runIf(hasPython).each(['this release', 'an earlier release'])(
+  'counts the words of %s, and decides alike',
+  async (release) => {
+    const fitted = await fittedWordHead(counted);
+    const head = release === 'this release' ? fitted : { ...fitted, chars: null };
+    const logits = counted.map(({ source = [] }) => wordLogits(head, source));
+    const decision = fitDecision(logits, counted.map(classOf), labels);
+    const tensors = Object.fromEntries(
+      [...wordTensors(head)].map(([name, { shape, values }]) => [
+        name,
+        shape.length === 1 ? [...values] : rowsIn(values, 2).map((row) => [...row]),
+      ]),
+    );
+    const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';
+    const found = decidedSchema.parse(python('python3', ['decide'], { cases, tensors, decision }, expression));
+    const expected = cases.map((texts) => decide(wordLogits(head, texts), decision));
+    expect(found).toEqual(
+      expected.map(({ label, probabilities }) => [
+        label,
+        Array.from(probabilities, (share) => expect.closeTo(share, 5)),
+      ]),
+    );
+  },
+);
 
 it.runIf(withPeft).each(['lora', 'prefix'] as const)(
   'gives the probabilities of %s with words in PEFT',
@@ -115,7 +125,7 @@ it.runIf(withPeft).each(['lora', 'prefix'] as const)(
       given: [],
     });
     const trained = defineModel(checkpoint, options, { task: 'pair', classes: 2 }).withWords(
-      (await fitWordModel(counted, 2)).head,
+      await fittedWordHead(counted),
     );
     const executor = createExecutor({ engine: 'onnx', arithmetic: 'float32' }, weightSource(checkpoint.weights), 1);
     onTestFinished(async () => await executor.dispose());

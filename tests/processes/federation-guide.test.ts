@@ -128,6 +128,9 @@ it('leads from nothing to the model', async () => {
   await real.says(/Signed for these terms[^]*Offline/);
   await real.stop();
   await study('study pairs', 0);
+  const quick = [...small.slice(0, 2), '--max-tokens', '16', '--adapter', 'head', '--no-local'];
+  expect(await here([...command('cloister simulate'), ...quick])).toMatchObject({ exitCode: 0 });
+  expect(await here([...command('--like'), '--licence', 'none'])).toMatchObject({ exitCode: 0, differences: [] });
   expect([...unrun]).toEqual([]);
 
   const data = await openStewardData(home);

@@ -83,8 +83,36 @@ it.each(['steps', 'rounds'] as const)(
   'stores a recipe for %s in terms that convert back to the same terms',
   (together) => {
     const { definition } = tinySession('bert', meanHead(), lora);
-    const terms = termsOfRecipe(resolve(dataOf([100, 100], true), { together }).recipe, definition);
+    const terms = termsOfRecipe(
+      resolve(dataOf([100, 100], true), { together }, { frozenLayers: '4' }).recipe,
+      definition,
+    );
     expect(terms.recipe.keptLayers).toBe(4);
     expect(termsOfRecipe(recipeOfTerms(terms), definition)).toEqual(terms);
   },
 );
+
+describe('the linear stage', () => {
+  const stageOf = (federation: Partial<FederationOptions>, flags: GivenFlags = {}) =>
+    resolve(null, { together: 'steps', ...federation }, flags).recipe.federation;
+
+  it('counts words by default, and is followed by steps', () => {
+    expect(stageOf({})).toMatchObject({ rounds: 3, steps: { linear: { words: true } } });
+    expect(stageOf({})?.steps?.linear?.isFinal).toBeUndefined();
+    expect(stageOf({}, { words: false })?.steps?.linear?.words).toBe(false);
+  });
+
+  it('is the whole study if only the head is trained, unless the user asks for passes', () => {
+    expect(stageOf({}, { adapter: 'head' })).toMatchObject({ rounds: 1, steps: { linear: { isFinal: true } } });
+    expect(stageOf({}, { adapter: 'head', epochs: '2' })?.steps?.linear?.isFinal).toBeUndefined();
+  });
+
+  it('is left out with pad books, differential privacy or a chosen learning rate', () => {
+    const others = [
+      stageOf({ hasPadBooks: true }),
+      stageOf({}, { epsilon: '3' }),
+      stageOf({}, { learningRate: '0.01' }),
+    ];
+    expect(others.map((federation) => federation?.steps?.linear)).toEqual([null, null, null]);
+  });
+});

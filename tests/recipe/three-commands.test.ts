@@ -9,6 +9,7 @@ import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { planStudy } from '../../src-enclave/cli/study-choices.ts';
 import { planSchema, type RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import { steppingOf } from '../../src-enclave/recipe/schedule.ts';
 import { passesOf, type Recipe } from '../../src-enclave/recipe/recipe.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { createStudy } from '../../src-enclave/studies/create-study.ts';
@@ -66,8 +67,8 @@ async function recipeOf(options: Parameters<typeof prepareRun>[0]): Promise<Reci
 
 /** Leaves out how hospitals cooperate, and the flag that a study omits for models where it has no effect. */
 function training(recipe: Recipe) {
-  const { federation: _federation, epochs: _epochs, readsMean: _readsMean, ...rest } = recipe;
-  return { ...rest, passes: passesOf(recipe) };
+  const { federation: _federation, epochs: _epochs, readsMean: _readsMean, headFirst, ...rest } = recipe;
+  return { ...rest, words: headFirst?.words, passes: passesOf(recipe) };
 }
 
 it.each(['long.csv', 'short.csv'])('the three commands have the same recipe for %s', async (file) => {
@@ -79,7 +80,33 @@ it.each(['long.csv', 'short.csv'])('the three commands have the same recipe for 
   expect(training(simulated)).toEqual(training(trained));
   expect(training(study.recipe)).toEqual(training(trained));
   expect(study.recipe.federation?.steps?.head).toEqual(simulated.federation?.steps?.head);
+  expect(study.recipe.federation?.steps?.linear).toEqual(expectDefined(simulated.federation?.steps?.linear, 'stage'));
 });
+
+it.each([
+  ['long.csv', false, 1],
+  ['long.csv', true, 6],
+  ['short.csv', true, 16],
+])(
+  'a study that does not know the rows of %s (unsolved: %s) ends up with the same recipe',
+  async (file, isUnsolved, passes) => {
+    const simulated = await recipeOf(parseSimulateOptions({ ...rowsIn(file), ...virtual }, machine()));
+    const asked = { ...office, model, task: 'classification', labels: 'no,yes' };
+    const { recipe } = (await planStudy(asked, machine())).choices;
+    // The server learns these from the first sum of the linear stage.
+    const [rows, known] = [48, { rounds: 2, isLong: file === 'long.csv', isUnsolved }];
+    const [own, expected] = [recipe, simulated].map((one) => {
+      const { rateShare, ...length } = expectDefined(
+        steppingOf(one, () => 1),
+        'plan',
+      ).lengthFor(rows, known);
+      const rates = { learningRate: rateShare * one.learningRate, headLearningRate: rateShare * one.headLearningRate };
+      return { ...training(one), ...length, ...rates, hasSmallerBatches: null, linear: one.federation?.steps?.linear };
+    });
+    expect(own).toEqual(expected);
+    expect(own?.passes).toBe(passes);
+  },
+);
 
 it('plans the head’s steps of the built-in model as a study does, also in 8-bit arithmetic', async () => {
   const flags = { maxTokens: '16', together: 'steps' };

@@ -8,7 +8,6 @@ import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts
 import type { ImportAnswer, ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import type { Approval, StudyEntry } from '../../src-enclave/protocol/datasets/records.ts';
 import { openHospitalData, type HospitalData } from '../../src-enclave/registry/hospital-data.ts';
-import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
 import type { TextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
 import type { TryTraining } from '../../src-enclave/registry/training-sample.ts';
 import type { MeasureLengths } from '../../src-enclave/runs/plan/text-lengths.ts';
@@ -157,7 +156,7 @@ const readerInTest: TextReader = {
   width: 2,
   read: async (texts) =>
     await Promise.resolve(
-      texts.map(({ first }) => ({ vectors: Float32Array.of(1, first.length % 2), words: wordsOf(first, '') })),
+      texts.map(({ first }) => ({ vectors: Float32Array.of(1, first.length % 2), source: [first] })),
     ),
   dispose: async () => undefined,
 };

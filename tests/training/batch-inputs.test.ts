@@ -20,7 +20,7 @@ describe('batchInputs', () => {
 
   it('pads to a coarse grid of tokens and rows, and says which rows are real', () => {
     const batch = batchInputs(texts, shape, 2);
-    expect(batch.bucket).toEqual({ batch: 4, tokens: 32, labelled: 4, packed: 16 });
+    expect(batch.bucket).toEqual({ batch: 4, tokens: 32, labelled: 4, packed: 32 });
     expect(input(batch, 'packedRows').slice(0, 6)).toEqual([0, 1, 2, 32, 3, 3]);
     const rows = (name: string): number[][] => {
       const values = input(batch, name);

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { wordsOf } from '../../src-enclave/model/heads/word-head.ts';
 import { withBaseline } from '../../src-enclave/training/evaluation/baseline.ts';
 import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
 import { besideShared, pairedWith } from '../../src-enclave/training/evaluation/paired.ts';
@@ -105,7 +104,8 @@ describe('the baseline', () => {
     const { logits, texts } = scoredRows({ ...rows, apart: 0, logit: () => -1 });
     const test = texts.map((text, row) => ({
       ...text,
-      words: wordsOf(`seen on ward ${row % 7} and ${classOf(text) === 1 ? 'delirious' : 'calm'}`, ''),
+      ids: [row],
+      source: [`seen on ward ${row % 7} and ${classOf(text) === 1 ? 'delirious' : 'calm'}`],
     }));
     const tested = judgeLogits(logits, test, labels, null);
     const { baseline } = await withBaseline(tested, { train: test, test, evaluator: singleLabelEvaluator(labels) }, {});

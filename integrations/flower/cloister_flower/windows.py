@@ -58,7 +58,7 @@ def windows(tokenizer: Any, card: dict[str, Any], *texts: str) -> Any:
         row = {name: [value for value, ids in zip(values, filled) for _ in ids] for name, values in shape.items()}
         row["input_ids"] = [token for ids in filled for token in ids]
         tokens += len(row["input_ids"])
-        if not rows or tokens <= card["maxTokens"]:
+        if not rows or tokens <= card.get("maxTextTokens", card["maxTokens"]):
             rows.append(row)
     return tokenizer.pad(rows, return_tensors="pt")
 

@@ -24,7 +24,7 @@ import { batchInStudy } from '../../training/batching/fitting-batch.ts';
 import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { learnHeadFirst, type Tune } from '../../training/head-first/head-first.ts';
 import { ModelSession } from '../../training/model-session.ts';
-import { trainingRecipe, warmupFraction } from '../../training/recipe.ts';
+import { trainingRecipe, warmupFraction, withPasses } from '../../training/recipe.ts';
 import { besideShared } from '../../training/evaluation/paired.ts';
 import { Trainer, type TrainerOptions } from '../../training/trainer.ts';
 import { areLong } from '../../training/batching/windows.ts';
@@ -42,13 +42,18 @@ import { adapterFolderIn, whileOpen, type Keepers, type Opened } from './while-o
 export function aloneOptions(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   rows: number,
-  usual: { readonly isLong: boolean } | null = null,
+  usual: { readonly isLong: boolean; readonly isExtended?: boolean } | null = null,
 ): TrainerOptions {
   const { recipe, rounds, steps, hospitals } = terms;
   const { task, learningRate, headLearningRate } = recipe;
   const rates = { learningRate, headLearningRate };
   const numbers = usual
-    ? trainingRecipe(usualNumbers(recipe), { ...usual, rows, task, open: trainingNumberSchema.options })
+    ? withPasses(
+        trainingRecipe(usualNumbers(recipe), { ...usual, rows, task, open: trainingNumberSchema.options }),
+        task,
+        rows,
+        usual.isExtended,
+      )
     : steps === undefined
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
       : trainingRecipe({ ...rates, batch: recipe.batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
@@ -67,9 +72,9 @@ async function* triedAlone(
   const { definition, train, validation, test, inputsSha256 } = model;
   const { layout } = definition;
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
-  const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets) {
+  const tune: Tune<HospitalEvent> = async function* (texts, start, labelOffsets, isExtended = false) {
     const options = {
-      ...aloneOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts) } : null),
+      ...aloneOptions(invitation, texts.length, isHeadFirst ? { isLong: areLong(texts), isExtended } : null),
       ...(labelOffsets && { roundRules: { labelOffsets } }),
     };
     const runRound = journalledRound<HospitalEvent>(
@@ -98,7 +103,15 @@ async function* triedAlone(
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
   const rows = { evaluator: model.evaluator, train, validation };
-  const learned = yield* learnHeadFirst({ ...rows, frozen, tune, countsWords: true, isTuningAsked: false, signal });
+  const learned = yield* learnHeadFirst({
+    ...rows,
+    frozen,
+    tune,
+    countsWords: true,
+    isTuningAsked: false,
+    canExtend: true,
+    signal,
+  });
   return model.evaluator.judge(await learned.logits(test), test, learned.decision);
 }
 

@@ -23,7 +23,10 @@ import type { Connect, HospitalConnectionEvent } from './hospital-connection.ts'
 const otherBytes = 4 * 1024 * 1024;
 
 /** A message may bring the end of a round with the next step, and the next is soon there. */
-const inSteps = ({ adapterBytes }: StudyTerms) => ({ mostBytes: 2 * adapterBytes + otherBytes, pullEveryMs: 200 });
+const inSteps = ({ adapterBytes, steps }: StudyTerms) => ({
+  mostBytes: 2 * adapterBytes + (steps?.linear?.maxBytes ?? 0) + otherBytes,
+  pullEveryMs: 200,
+});
 
 type Warning = Extract<HospitalConnectionEvent<never>, { readonly kind: 'warning' }>;
 

@@ -12,7 +12,6 @@ import { modelToValidate, type CountEvent } from '../../federation/counts/count-
 import { Participant, type Conversation, type ParticipantEvent, type Train } from '../../federation/participant.ts';
 import { summingOf } from '../../federation/sum-part.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
-import { briefly } from '../../protocol/results/case-figures.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
@@ -51,7 +50,7 @@ export type HospitalSurroundings = Keepers & {
   readonly signal: AbortSignal;
 };
 
-type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' }> | SplitEvent | CountEvent;
+type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' }> | SplitEvent | CountEvent;
 
 /** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
@@ -348,12 +347,13 @@ class HospitalRun {
         const { split, privacy } = this.#invitation.terms.recipe;
         const isMeasured = (split !== undefined && privacy === undefined) || !this.#job.evaluatesShared;
         if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
-        const { metrics, confusion } = await this.#result.judge(
-          this.#result.flat(adapter),
-          this.#model.validation,
-          null,
-        );
-        yield { kind: 'evaluation', round, isShared: true, split: 'validation', metrics: briefly(metrics), confusion };
+        yield {
+          kind: 'evaluation',
+          round,
+          isShared: true,
+          split: 'validation',
+          ...(await this.#result.validate(adapter)),
+        };
         return;
       }
       case 'notice':

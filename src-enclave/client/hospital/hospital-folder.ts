@@ -42,6 +42,8 @@ export class HospitalFolder {
   readonly training: Journal;
   /** What it must remember of sums that hide their parts. */
   readonly sums: Journal;
+  /** Records the one set of hospitals and rows for which it has answered the sums of the linear stage. */
+  readonly linear: Journal;
   readonly #lock: FolderLock;
   readonly #events: FileHandle;
   readonly #isNew: boolean;
@@ -56,6 +58,7 @@ export class HospitalFolder {
       device: DeviceKey;
       training: Journal;
       sums: Journal;
+      linear: Journal;
       events: FileHandle;
       isNew: boolean;
       record: StudyRecord;
@@ -68,6 +71,7 @@ export class HospitalFolder {
     this.device = parts.device;
     this.training = parts.training;
     this.sums = parts.sums;
+    this.linear = parts.linear;
     this.#events = parts.events;
     this.#isNew = parts.isNew;
     this.#record = parts.record;
@@ -115,6 +119,7 @@ export class HospitalFolder {
         device,
         training,
         sums,
+        linear: await openJournal(path, 'linear'),
         events,
         isNew,
         record,

@@ -26,6 +26,8 @@ import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
 import type { Evaluator } from '../../training/evaluation/evaluation.ts';
+import { validationShare } from '../../local/linear-sums.ts';
+import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { KeptRows } from './kept-rows.ts';
 import { rowCounts } from '../../federation/counts/row-counts.ts';
@@ -34,6 +36,8 @@ export type HospitalModel = {
   readonly definition: ModelDefinition;
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
+  /** The validation rows that count in the sums which choose the study's model. */
+  readonly heldOut: readonly EncodedText[];
   readonly test: readonly EncodedText[];
   /** Test rows that a model that writes is to answer. */
   readonly toAnswer: readonly EncodedText[];
@@ -49,6 +53,8 @@ export type HospitalModel = {
   /** What the study's adapter begins with; a frozen front computes with its part of it. */
   readonly initial: () => Promise<Float32Array>;
   readonly session: () => ModelSession;
+  /** The model before any training, with the vectors that it has computed. Only for a model with a linear head. */
+  readonly frozen: () => Promise<FrozenModel>;
   readonly releaseEngine: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
@@ -152,7 +158,7 @@ export async function openStudyModel(
 }
 
 /** `validates`: all rows are test rows. */
-type RowsJob = HospitalJob & Pick<ModelPlace, 'lender'> & Pick<InvitationBody, 'validates'>;
+type RowsJob = HospitalJob & Pick<ModelPlace, 'lender'> & Partial<Pick<InvitationBody, 'validates' | 'hospital'>>;
 
 /** With this hospital's rows. @throws Failure for everything that the terms and this computer disagree on. */
 export async function openHospitalModel(
@@ -165,8 +171,13 @@ export async function openHospitalModel(
   const model = await openStudyModel(terms, job, () => texts);
   try {
     const rows = await rowsFor(model, terms, { job, data, kept });
-    texts = [rows.train, rows.validation, rows.test];
-    return { ...model, ...rows };
+    texts = [rows.train, rows.validation.length > 0 ? rows.validation : rows.heldOut, rows.test];
+    let read: FrozenModel | null = null;
+    const frozen = async (): Promise<FrozenModel> => {
+      if (read?.session !== model.session()) read = new FrozenModel(model.session(), await model.initial());
+      return read;
+    };
+    return { ...model, ...rows, frozen };
   } catch (error) {
     await model.close();
     throw error;
@@ -175,7 +186,7 @@ export async function openHospitalModel(
 
 async function rowsFor(
   model: StudyModel,
-  { recipe, steps, rounds }: StudyTerms,
+  { recipe, steps, rounds, hospitals }: StudyTerms,
   { job, data, kept }: { job: RowsJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
 ): Promise<
   Pick<
@@ -184,6 +195,7 @@ async function rowsFor(
     | 'toAnswer'
     | 'train'
     | 'validation'
+    | 'heldOut'
     | 'test'
     | 'labels'
     | 'evaluator'
@@ -219,10 +231,14 @@ async function rowsFor(
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
   const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
   const hours = isOwnEngine && recipe.split === undefined ? await sayHours(definition, train, passes, computer) : null;
+  const validation = isFollowed ? encode(examples.validation) : [];
+  const place = hospitals.indexOf(job.hospital ?? '');
+  const isDealt = steps?.linear !== undefined && job.data.rows !== undefined;
   return {
     train,
+    heldOut: isDealt ? encode(validationShare(examples.validation, place, hospitals.length)) : validation,
     toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
-    validation: isFollowed ? encode(examples.validation) : [],
+    validation,
     test: job.evaluatesShared ? encode(examples.test) : [],
     labels: dataset.labels,
     evaluator: evaluatorOf(dataset),

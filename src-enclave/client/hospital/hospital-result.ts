@@ -1,4 +1,4 @@
-// The model of a study at one hospital: kept as a folder, calibrated on its own validation rows, and tested on its own test rows beside
+// The model of a study at one hospital: kept as a folder, calibrated here unless the study has done so, and tested on its own test rows beside
 // what it would have without the study. Only counts of this leave, and only where the terms say so (hospital-counts.ts).
 
 import { mkdir, rm } from 'node:fs/promises';
@@ -12,16 +12,20 @@ import { unpackFiles } from '../../federation/counts/model-files.ts';
 import type { Tested } from '../../federation/counts/test-counts.ts';
 import { hasOnlyFiniteValues, hasShapes } from '../../federation/tensor-checks.ts';
 import { readDecision } from '../../model/adapters/decision-file.ts';
+import { plusWords } from '../../model/heads/word-head.ts';
+import { briefly } from '../../protocol/results/case-figures.ts';
 import { asTrained, type Decision } from '../../protocol/results/decision.ts';
 import type { Contender } from '../../protocol/study/counts.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
-import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
+import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
 import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
+import type { CompleteModel } from '../../training/linear/fit-linear.ts';
+import { unpackModel, type PublishedModel } from '../../training/linear/published-model.ts';
 import { aloneFolder, judgeAlone, judgeSaved } from './compare-alone.ts';
 import { adapterShapes } from './hospital-model.ts';
 import { privacyHere } from './hospital-site.ts';
-import { ownDecision, testShared, type Judge } from './shared-result.ts';
+import { ownDecision, testShared, withMovedThreshold, type Judge } from './shared-result.ts';
 import { adapterFolderIn, type Opened } from './while-open.ts';
 
 type Surroundings = Parameters<typeof judgeAlone>[1] & { readonly takeTurn: () => Promise<() => void> };
@@ -43,29 +47,60 @@ export class HospitalResult {
     this.folder = adapterFolderIn(opened.folder.path, opened.invitation.terms.isSimulated);
   }
 
-  readonly judge: Judge = async (parameters, texts, decision) => {
-    const { takeTurn, signal } = this.#surroundings;
-    const endTurn = await takeTurn();
-    try {
-      const { evaluator, session } = this.#opened.model;
-      return await judgeModel(session(), texts, evaluator, parameters, evaluationBatch, signal, undefined, decision);
-    } finally {
-      endTurn();
-    }
-  };
-
-  flat(adapter: NamedTensors): Float32Array {
-    return flatParameters(this.#opened.model.definition.layout, adapter);
+  #judgeOf({ words, isComplete }: PublishedModel): Judge {
+    return async (parameters, texts, decision) => {
+      const { takeTurn, signal } = this.#surroundings;
+      const endTurn = await takeTurn();
+      try {
+        const { evaluator, session, frozen } = this.#opened.model;
+        if (!isComplete)
+          return await judgeModel(
+            session(),
+            texts,
+            evaluator,
+            parameters,
+            evaluationBatch,
+            signal,
+            undefined,
+            decision,
+          );
+        // The vectors of the validation rows are known from the sums that chose this model.
+        const ofAdapter = await (await frozen()).logitsAt(parameters, texts, { signal });
+        const logits = ofAdapter.map((row, at) => plusWords(row, words, texts[at]?.source));
+        return evaluator.judge(logits, texts, decision);
+      } finally {
+        endTurn();
+      }
+    };
   }
 
-  async save(adapter: NamedTensors, decision: Decision | null = null): Promise<void> {
+  #unpack(tensors: NamedTensors): PublishedModel & { readonly parameters: Float32Array } {
+    const { model } = this.#opened;
+    const published = unpackModel(tensors, model.labels.length);
+    if (!hasShapes(published.adapter, adapterShapes(model)) || !hasOnlyFiniteValues(tensors)) throw another();
+    return { ...published, parameters: flatParameters(model.definition.layout, published.adapter) };
+  }
+
+  /** Evaluates what a round has published on this hospital's validation rows. */
+  async validate(tensors: NamedTensors): Promise<Evaluation> {
+    const published = this.#unpack(tensors);
+    const { parameters, decision } = published;
+    const { metrics, confusion } = await this.#judgeOf(published)(parameters, this.#opened.model.validation, decision);
+    return { metrics: briefly(metrics), confusion };
+  }
+
+  async save(tensors: NamedTensors): Promise<void> {
+    await this.#save(this.#unpack(tensors));
+  }
+
+  async #save(published: CompleteModel): Promise<void> {
     const { invitation, job, model: own } = this.#opened;
     const { definition, labels, masking, train } = own;
     const { recipe, model, isSimulated } = invitation.terms;
     const { splitsByHash } = job.data;
     const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
     const trained = { definition, session: own.session(), baseModel: model.name };
-    await saveTrainedAdapter(this.folder, trained, facts, this.flat(adapter), decision);
+    await savePublishedModel(this.folder, trained, facts, published);
     await writeProfile(this.folder, profileOf(train, this.#isPrivate));
   }
 
@@ -74,15 +109,15 @@ export class HospitalResult {
     const { invitation, job, model } = this.#opened;
     const { counts } = invitation.terms;
     if (counts?.given !== undefined) return await this.#testGiven(adapter);
-    if (invitation.validates && !(hasShapes(adapter, adapterShapes(model)) && hasOnlyFiniteValues(adapter)))
-      throw another();
-    const parameters = this.flat(adapter);
-    const isFitted = job.evaluatesShared && !this.#isPrivate;
-    const decision = isFitted ? await ownDecision(model, this.judge, parameters, readDecision(this.folder)) : null;
-    await this.save(adapter, decision);
+    const published = this.#unpack(adapter);
+    const [{ parameters, decision: shared }, judge] = [published, this.#judgeOf(published)];
+    const isFitted = shared === null && job.evaluatesShared && !this.#isPrivate;
+    const saved = readDecision(this.folder);
+    const decision = isFitted ? await ownDecision(model, judge, parameters, saved) : withMovedThreshold(shared, saved);
+    await this.#save({ ...published, decision });
     if (!job.evaluatesShared || model.test.length === 0) return null;
     const { signal } = this.#surroundings;
-    const { evaluation, judgement, baseline } = await testShared(model, this.judge, { parameters, decision }, signal);
+    const { evaluation, judgement, baseline } = await testShared(model, judge, { ...published, decision }, signal);
     const { metrics } = evaluation;
     const decided = (by: Decision | null): Tested =>
       model.evaluator.judge(judgement.logits, model.test, by, metrics.loss);
@@ -93,8 +128,9 @@ export class HospitalResult {
     return {
       evaluation,
       contenders: async () => ({
-        model: decision === null ? { ...judgement, metrics } : decided(null),
-        tuned: model.labels.length > 0 && !invitation.validates ? decided(asTrained(decision)) : null,
+        model: decision === null ? { ...judgement, metrics } : decided(shared),
+        tuned:
+          shared === null && model.labels.length > 0 && !invitation.validates ? decided(asTrained(decision)) : null,
         // Both have learned from the training rows without noise.
         baseline: untrained ?? (this.#isPrivate ? null : baseline),
         alone:

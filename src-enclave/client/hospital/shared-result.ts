@@ -1,5 +1,5 @@
-// What the model of a study is worth to one hospital: calibrated on its own validation rows, and tested on its own test rows beside
-// counting the words of its own training rows.
+// How the model of a study does on one hospital's test rows, beside the TF-IDF baseline. A study with a linear stage has calibrated its
+// model and fitted the baseline on the rows of all hospitals. In other studies, each hospital does both on its own rows.
 
 import { isDeepStrictEqual } from 'node:util';
 import { besideUntrained } from '../../runs/evaluation/beside-untrained.ts';
@@ -8,6 +8,7 @@ import { scoreWriting } from '../../runs/evaluation/written-answers.ts';
 import { besideWords, judgeWords } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../training/evaluation/evaluation.ts';
+import type { Learned } from '../../training/head-first/head-first.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { HospitalModel } from './hospital-model.ts';
 
@@ -26,9 +27,12 @@ export async function ownDecision(
 ): Promise<Decision | null> {
   if (labels.length === 0 || validation.length === 0) return null;
   const { logits } = await judge(parameters, validation, null);
-  const fitted = evaluator.fitDecision(logits, validation);
-  return saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
+  return withMovedThreshold(evaluator.fitDecision(logits, validation), saved);
 }
+
+/** Returns the saved decision if it is the fitted one, perhaps with a threshold that the user has moved since. */
+export const withMovedThreshold = (fitted: Decision | null, saved: Decision | null): Decision | null =>
+  saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
 
 /** What a model that writes answers to this hospital's test rows, in figures. */
 export async function answersOf(
@@ -44,12 +48,12 @@ export async function answersOf(
 export async function testShared(
   model: HospitalModel,
   judge: Judge,
-  { parameters, decision }: { readonly parameters: Float32Array; readonly decision: Decision | null },
+  { parameters, decision, baseline: shared }: Pick<Learned, 'parameters' | 'decision' | 'baseline'>,
   signal: AbortSignal,
 ): Promise<{ readonly evaluation: Evaluation; readonly judgement: Judgement; readonly baseline: Judgement | null }> {
   const { test, initial } = model;
   const judgement = await judge(parameters, test, decision);
-  const baseline = await judgeWords(judgement, model, { signal });
+  const baseline = await judgeWords({ ...model, baseline: shared }, { signal });
   const metrics = baseline === null ? judgement.metrics : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
   const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);

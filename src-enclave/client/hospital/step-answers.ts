@@ -5,29 +5,23 @@ import { expectDefined } from '../../base/expect.ts';
 import type { Stepping } from '../../federation/step-part.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
-import { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { stepTrainer } from '../../local/trainer.ts';
 import { hospitalSite } from './hospital-site.ts';
 
-type StepEvent = Extract<HospitalEvent, { kind: 'step' }>;
+type StepEvent = Extract<HospitalEvent, { kind: 'step' | 'status' }>;
 
 /** @param data Null if the rows do not come from a registered dataset, so that no permission is needed. */
 export function stepAnswers(
-  model: Pick<HospitalModel, 'train' | 'definition' | 'session' | 'initial'>,
+  model: Pick<HospitalModel, 'train' | 'heldOut' | 'definition' | 'session' | 'frozen'>,
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'membership'>,
-  folder: Pick<HospitalFolder, 'path' | 'sums'>,
+  folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear'>,
   data: DataQuestions | null,
 ): Stepping<StepEvent> {
-  const { train, session, initial } = model;
+  const { train, heldOut, session, frozen } = model;
   const plan = expectDefined(invitation.terms.steps, 'steps');
-  let read: FrozenModel | null = null;
-  const frozen = async (): Promise<FrozenModel> => {
-    if (read?.session !== session()) read = new FrozenModel(session(), await initial());
-    return read;
-  };
   // All hospitals share one noise in this mode, so only the terms decide it.
   const site = hospitalSite({ invitation, job: {}, model, folder: folder.path });
   return stepTrainer<StepEvent>(site, {
@@ -37,6 +31,12 @@ export function stepAnswers(
     sendsLabelCounts: plan.restarts !== undefined,
     membership: invitation.membership,
     journal: folder.sums,
+    linear: plan.linear && {
+      terms: plan.linear,
+      validation: heldOut,
+      journal: folder.linear,
+      status: (message) => [{ kind: 'status', message }],
+    },
     charge: async (spent) => await data?.expectPermitted(spent),
     report: (step, examples) => [
       { kind: 'step', ...step, ...(site.noise === null && { passes: examples / train.length }) },

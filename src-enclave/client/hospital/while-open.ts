@@ -108,7 +108,14 @@ export async function whileOpen(job: HospitalJob, { data, lender }: Keepers, { e
     const kept = job.data.data === null || job.data.rows !== null ? null : await KeptRows.open(job.folder);
     const model = await openHospitalModel(
       terms,
-      { ...job, data: own, ...computing, ...(lender && { lender }), validates: invitation.validates },
+      {
+        ...job,
+        data: own,
+        ...computing,
+        ...(lender && { lender }),
+        validates: invitation.validates,
+        hospital: invitation.hospital,
+      },
       data,
       kept,
     );

@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
-import { plusWords, wordLogits, wordsOf } from '../../model/heads/word-head.ts';
+import { plusWords, wordLogits } from '../../model/heads/word-head.ts';
 import type { DecidingWords, TryItResult } from '../../protocol/results/tried-models.ts';
 import { formatCount } from '../../report/format.ts';
 import { givenSpans } from '../../runs/predict/found-spans.ts';
@@ -33,7 +33,7 @@ type Labelled = Extract<Prediction, { kind: 'label' }>;
 
 /** A head that counts words was trained too, and is no part of the base model. */
 function withoutWords({ session }: Predictor, { probabilities, read }: Labelled): number[] {
-  const ofWords = plusWords(new Float64Array(probabilities.length), session.definition.words, read.encoded.words);
+  const ofWords = plusWords(new Float64Array(probabilities.length), session.definition.words, read.encoded.source);
   return [...softmax(probabilities.map((share, label) => Math.log(share) - (ofWords[label] ?? 0)))];
 }
 
@@ -88,7 +88,7 @@ export async function wordsOfCase(model: OpenedModel, given: Case): Promise<Deci
   const countedLead = (without: object | null): number => {
     if (head === null) return 0;
     const left = found.map((words) => words.flatMap((word) => (word === without ? [] : [word.text])).join(' '));
-    const lead = wordLogits(head, wordsOf(...left)).reduce((sum, logit, own) => sum + logit * (contrast[own] ?? 0), 0);
+    const lead = wordLogits(head, left).reduce((sum, logit, own) => sum + logit * (contrast[own] ?? 0), 0);
     return lead / Math.sqrt(windows.length);
   };
   const counted = countedLead(null);

@@ -7,12 +7,12 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { asFailure, Failure, whileDoing } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { rename } from '../../base/rename.ts';
-import { flatParameters } from '../../engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import type { OfficeJob } from '../../protocol/study/hospital-job.ts';
 import { officeViewSchema, reportFiles, type OfficeRound, type OfficeView } from '../../protocol/study/office.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
-import { saveTrainedAdapter } from '../../runs/folder/run-adapter.ts';
+import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
+import { unpackModel } from '../../training/linear/published-model.ts';
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
 import { studyCard } from './study-card.ts';
 import { productVersion } from '../../base/assets.ts';
@@ -66,8 +66,9 @@ export class OfficeResults {
       await rm(part, { recursive: true, force: true });
       await mkdir(part, { mode: 0o700 });
       const trained = { definition, session: model.session(), baseModel: terms.model.name };
-      await saveTrainedAdapter(part, trained, facts, flatParameters(definition.layout, adapter));
-      await writeFileAtomically(join(part, 'README.md'), studyCard(terms, round, view));
+      const published = unpackModel(adapter, terms.recipe.labels.length);
+      await savePublishedModel(part, trained, facts, published);
+      await writeFileAtomically(join(part, 'README.md'), studyCard(terms, round, view, published));
       // There whole or not at all.
       await rename(part, folder);
     } catch (error) {

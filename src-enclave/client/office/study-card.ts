@@ -7,6 +7,8 @@ import { toldLoss } from '../../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { adapterName } from '../../report/adapter-name.ts';
+import { whatWordsReveal } from '../../model/adapters/word-file.ts';
+import type { CompleteModel } from '../../training/linear/fit-linear.ts';
 import { termsHash } from '../../channel/invitation.ts';
 
 const { epsilon } = formatIn('en');
@@ -42,10 +44,19 @@ function whoTookPart(last: OfficeRound, view: OfficeView): readonly string[] {
 function whatLeft({ recipe, steps, aggregation }: StudyTerms): string {
   if (recipe.split !== undefined) return 'Hospitals sent hidden states of their texts, on which the server trained';
   const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
-  return `Hospitals sent ${sent}${isSecure(aggregation) ? ', masked: the server could read their sum alone' : ', which the server could read'}`;
+  const sums = steps?.linear ? 'Hospitals fitted the linear models on sums under secure aggregation. ' : '';
+  if (steps?.linear?.isFinal) return sums.slice(0, -2);
+  return `${sums}Hospitals sent ${sent}${isSecure(aggregation) ? ', masked: the server could read their sum alone' : ', which the server could read'}`;
 }
 
-export function studyCard(terms: StudyTerms, round: OfficeRound, view: OfficeView): string {
+type Contents = Pick<CompleteModel, 'words' | 'decision'>;
+
+export function studyCard(
+  terms: StudyTerms,
+  round: OfficeRound,
+  view: OfficeView,
+  { words, decision }: Contents = { words: null, decision: null },
+): string {
   const { model, recipe, isSimulated, title, office, purpose } = terms;
   const isLast = view.state === 'finished' && round.round === view.rounds;
   const refused = view.refusals.filter((refusal) => refusal.round === round.round);
@@ -92,7 +103,10 @@ export function studyCard(terms: StudyTerms, round: OfficeRound, view: OfficeVie
     `- Complete since ${round.completedAt}`,
     '',
     'Files: PEFT’s `adapter_config.json` and `adapter_model.safetensors`, and `cloister.json` for what PEFT has no field for.',
-    'It is not calibrated and has no threshold: each hospital fits those on its own held-out rows, and keeps them with its copy.',
+    decision === null
+      ? 'It is not calibrated and has no threshold: each hospital fits those on its own held-out rows, and keeps them with its copy.'
+      : '`decision.json` holds its calibration and threshold, which were fitted on held-out rows of all hospitals.',
+    ...(words === null ? [] : [whatWordsReveal(words)]),
     '',
   ].join('\n');
 }

@@ -1,6 +1,8 @@
 // The model card beside an exported adapter: what it is, how well it does, and what it is not for. A README.md as model hubs
 // read it. Counts and metrics only.
 
+import { whatWordsReveal } from '../../model/adapters/word-file.ts';
+import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
 import { sayFinding } from '../../protocol/words/finding-words.ts';
 import { findingOf, mainMetrics, showsLearning } from '../../protocol/results/run-finding.ts';
@@ -13,7 +15,7 @@ type AdapterCard = {
   readonly summary: RunSummary;
   readonly plan: RunPlan;
   readonly round: number;
-  readonly hasWords: boolean;
+  readonly words: WordHead | null;
   /** On test rows, read back from the exported files; null where the rows are gone. */
   readonly metrics: Metrics | null;
 };
@@ -26,7 +28,7 @@ function resultLines(metrics: Metrics | null): readonly string[] {
   return [`${showsLearning(found) ? '' : '**Not fit for use.** '}${said.sentence} ${said.detail}`];
 }
 
-export function adapterCard({ summary, plan, round, metrics, hasWords }: AdapterCard): string {
+export function adapterCard({ summary, plan, round, metrics, words }: AdapterCard): string {
   const { federation, data, model, seed } = plan;
   const combined = combinedBy({ plan, say: en });
   const isFinished = summary.state === 'finished';
@@ -70,11 +72,7 @@ export function adapterCard({ summary, plan, round, metrics, hasWords }: Adapter
     '',
     'Files: PEFT’s `adapter_config.json` and `adapter_model.safetensors`, and `cloister.json` for what PEFT has no field for.',
     'Where there is a `decision.json`, the result is that of its calibration and threshold, which PEFT does not apply.',
-    ...(hasWords
-      ? [
-          '`word_head.safetensors` adds the logits of word counts. **It tells which words occur in the training rows of two people or more.**',
-        ]
-      : []),
+    ...(words === null ? [] : [whatWordsReveal(words)]),
     '',
   ].join('\n');
 }

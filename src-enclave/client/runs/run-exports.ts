@@ -123,7 +123,7 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
               plan: stored.plan,
               round: stored.round,
               metrics,
-              hasWords: stored.definition.words !== null,
+              words: stored.definition.words,
             }),
           );
           return { ...saved, checkedAccuracy: measureOf(metrics) === 'accuracy' ? (metrics?.accuracy ?? null) : null };

@@ -27,8 +27,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunAhead, config: Mod
   const isHeadFirst = supports(task, 'head-first') && isEncoder(config) && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
   const isLong = !writes(task) && !isInOnePiece && tokens > longTokens;
-  const ofPlain = isLong && isHeadFirst && isPlain && choice.adapter === 'lora' ? 1 / 3 : 1;
-  const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : ofPlain;
+  const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
   const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config);
   return {
     task,

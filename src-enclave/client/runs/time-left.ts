@@ -25,9 +25,9 @@ function placeOfStep(plan: RunPlan, { setting, hospital, round, step, steps }: E
   if (setting === 'localOnly' || setting === 'centralised')
     return { stage: setting, share: shareOfTurns(plan, hospital, share) };
   if (plan.federation === null || round === null) return { stage: 'training', share };
-  const { rounds, together, headSteps } = plan.federation;
+  const { rounds, together, headSteps, linear } = plan.federation;
   // Steps of the head alone take next to no time.
-  const quick = headSteps?.steps ?? 0;
+  const quick = linear ? 0 : (headSteps?.steps ?? 0);
   if (together === 'steps') return { stage: 'training', share: Math.max(0, step - quick) / Math.max(1, steps - quick) };
   return {
     stage: 'training',

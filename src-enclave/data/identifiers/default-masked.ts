@@ -17,3 +17,10 @@ export function maskedAs(masking: Masking | null | undefined, text: string): str
 export function editedAs(masking: Masking, text: string): Masked {
   return maskWithEdits(text, findIdentifiers(text), { ...defaultMaskPolicy, ...masking.actions }, masking.style);
 }
+
+/** Removes everything that the identifier check finds, and leaves no placeholder or year in its place. */
+export function withoutIdentifiers(text: string): string {
+  const findings = findIdentifiers(text);
+  const starts = [0, ...findings.map(({ end }) => end)];
+  return starts.map((start, at) => text.slice(start, findings[at]?.start)).join(' ');
+}

@@ -62,6 +62,21 @@ const sidecarSchema = z.object({
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
 
+const storedSidecarSchema = sidecarSchema
+  .extend({ maxTextTokens: sidecarSchema.shape.maxTokens.optional() })
+  .transform(({ maxTextTokens, ...sidecar }): AdapterSidecar => ({
+    ...sidecar,
+    maxTokens: maxTextTokens ?? sidecar.maxTokens,
+  }));
+
+/** Programs that know no windows pass `maxTokens` to their tokenizer, so in the file it never exceeds what the model reads at once. */
+function storedSidecar(sidecar: AdapterSidecar, { config, virtualTokens }: ModelDefinition): object {
+  const { maxTokens, window, pooling } = sidecar;
+  const room = config.maxPositions - virtualTokens;
+  const isPooled = window !== undefined && pooling !== null && pooling !== 'tokens';
+  return isPooled && maxTokens > room ? { ...sidecar, maxTokens: room, maxTextTokens: maxTokens } : sidecar;
+}
+
 type SaveAdapter = {
   readonly definition: ModelDefinition;
   readonly parameters: NamedTensors;
@@ -130,7 +145,10 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
       });
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(fields, null, 2));
     }
-    const described = sidecar && { ...sidecar, baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined };
+    const described = sidecar && {
+      ...storedSidecar(sidecar, definition),
+      baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
+    };
     if (described) await writeFileAtomically(join(folder, 'cloister.json'), `${JSON.stringify(described, null, 2)}\n`);
     if (save.decision) await writeDecision(folder, save.decision);
   } catch (error) {
@@ -166,7 +184,7 @@ function readJson(folder: string, file: string): unknown {
 export function readSidecar(folder: string): AdapterSidecar | null {
   const json = readJson(folder, 'cloister.json');
   if (json === null) return null;
-  const parsed = sidecarSchema.safeParse(json);
+  const parsed = storedSidecarSchema.safeParse(json);
   if (!parsed.success)
     throw new Failure(
       'adapter-invalid',

@@ -1,38 +1,67 @@
-// word_head.safetensors beside an adapter whose head counts words, too. PEFT has no place for it and does not read it; a few lines of
-// Python do (docs/adapter-format.md).
+// word_head.safetensors, which lies beside an adapter whose head also counts words. PEFT does not read it; docs/adapter-format.md has
+// the format and the Python that does.
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
-import type { WordHead } from '../heads/word-head.ts';
+import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
+import type { TermWeights, WordHead } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 
-const fileName = 'word_head.safetensors';
+export const wordFileName = 'word_head.safetensors';
 
-/** Null removes what an earlier adapter in this folder has left. */
-export async function writeWordHead(folder: string, words: WordHead | null): Promise<void> {
-  const path = join(folder, fileName);
-  if (words === null) return await rm(path, { force: true });
-  const { terms, idf, weight, bias } = words;
-  const tensors = new Map([
-    ['terms', { shape: [terms.length], values: terms }],
-    ['idf', { shape: [terms.length], values: idf }],
-    ['weight', { shape: [terms.length, bias.length], values: weight }],
-    ['bias', { shape: [bias.length], values: bias }],
-  ]);
-  await writeSafetensorsFile(path, tensors, { format: 'pt' });
+/** Says in Markdown what the file reveals about the training rows. Model cards and exports quote it. */
+export function whatWordsReveal({ chars }: WordHead): string {
+  const labels = 'and their weights show which labels they go with';
+  return chars === null
+    ? `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, ${labels}. Train the model again before you share it.`
+    : `\`${wordFileName}\` lists the words and character n-grams that at least ${minTermPeople} people have in their training texts outside the identifiers that were found, ${labels}. If the data did not say whose each row is, every row counted as one person.`;
 }
 
-/** @throws Failure adapter-invalid where it is missing or does not fit so many classes; model-corrupt. */
+/** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
+export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>
+  words?.chars === null ? [whatWordsReveal(words).replaceAll(/[*`]/g, '')] : [];
+
+const charPrefix = 'char_';
+const vector = (values: Float32Array): NamedTensor => ({ shape: [values.length], values });
+
+export function wordTensors({ bias, chars, ...words }: WordHead): NamedTensors {
+  const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [
+    [`${prefix}terms`, vector(terms)],
+    [`${prefix}idf`, vector(idf)],
+    [`${prefix}weight`, { shape: [terms.length, bias.length], values: weight }],
+  ];
+  return new Map([...entries('', words), ['bias', vector(bias)], ...(chars ? entries(charPrefix, chars) : [])]);
+}
+
+/** Returns null if a tensor is missing or does not fit the number of classes. */
+export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | null {
+  const termWeights = (prefix: string): TermWeights | null => {
+    const [terms, idf, weight] = ['terms', 'idf', 'weight'].map((name) => tensors.get(prefix + name)?.values);
+    const fits = terms && idf?.length === terms.length && weight?.length === terms.length * classes;
+    return fits ? { terms, idf, weight } : null;
+  };
+  const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get('bias')?.values];
+  const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
+  return words && bias?.length === classes && hasChars === (chars !== null) ? { ...words, bias, chars } : null;
+}
+
+/** Null removes the file that an earlier adapter left in this folder. */
+export async function writeWordHead(folder: string, words: WordHead | null): Promise<void> {
+  const path = join(folder, wordFileName);
+  if (words === null) return await rm(path, { force: true });
+  await writeSafetensorsFile(path, wordTensors(words), { format: 'pt' });
+}
+
+/** @throws Failure adapter-invalid if the file is missing or does not fit the number of classes; model-corrupt. */
 export function readWordHead(folder: string, classes: number): WordHead {
-  const path = join(folder, fileName);
-  const tensors = existsSync(path) ? floatTensors(readSafetensorsFile(path)) : null;
-  const [terms, idf, weight, bias] = ['terms', 'idf', 'weight', 'bias'].map((name) => tensors?.get(name)?.values);
-  if (terms && idf?.length === terms.length && weight?.length === terms.length * classes && bias?.length === classes)
-    return { terms, idf, weight, bias };
+  const path = join(folder, wordFileName);
+  const head = existsSync(path) ? wordHeadOf(floatTensors(readSafetensorsFile(path)), classes) : null;
+  if (head !== null) return head;
   throw new Failure(
     'adapter-invalid',
-    `${fileName} in ${basename(folder)} is missing or damaged, and this adapter counts words. Copy its whole folder, or export it again.`,
+    `${wordFileName} in ${basename(folder)} is missing or damaged, and this adapter counts words. Copy its whole folder, or export it again.`,
   );
 }

@@ -1,46 +1,71 @@
-// Word counts as an input of a classifier: TF-IDF of words and pairs of words (sublinear, smoothed and of length 1, as scikit-learn's
-// TfidfVectorizer), by their hashes, and a linear layer over them. Its terms tell which words occurred in the training rows: it never
-// goes to a server, and is not made under DP-SGD.
+// A linear classifier over the TF-IDF of hashed words and character n-grams (sublinear, smoothed and of length 1, as in scikit-learn's
+// TfidfVectorizer). Its logits are added to the model's. No term spans two words, so the terms cannot be chained into sentences.
 
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../base/expect.ts';
+import { groupBy } from '../../base/group-by.ts';
 
-/** Terms are whole numbers that float32 holds, as all tensors of an adapter are. */
-const termBits = 24;
+/** Terms are whole numbers that float32 holds exactly, because all tensors of an adapter are float32. */
+export const termBits = 24;
 const termMask = 2 ** termBits - 1;
-/** Chinese has no spaces: each character counts as a word. */
+/** Chinese has no spaces, so each character counts as a word. */
 const wordPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+/gu;
+const gramSizes = [4, 5];
 
-export type WordCounts = {
-  /** Ascending. */
-  readonly terms: Float32Array;
-  readonly idf: Float32Array;
-};
+export const termKinds = ['words', 'chars'] as const;
+export type TermKind = (typeof termKinds)[number];
 
-export type WordHead = WordCounts & {
-  /** [terms, classes] */
-  readonly weight: Float32Array;
+/** `terms` is in ascending order. */
+export type Vocabulary = { readonly terms: Float32Array; readonly idf: Float32Array };
+
+/** `weight` has the shape [terms, classes]. */
+export type TermWeights = Vocabulary & { readonly weight: Float32Array };
+
+export type WordHead = TermWeights & {
   readonly bias: Float32Array;
+  /** Null in adapters of earlier releases, whose `terms` hold pairs of words as well as words. */
+  readonly chars: TermWeights | null;
 };
 
-/** Places among the terms, and their TF-IDF. */
-export type SparseRow = { readonly places: Int32Array; readonly values: Float32Array };
+/** The positions of a text's terms in a vocabulary, and their TF-IDF. */
+export type SparseRow = { readonly places: Uint16Array | Int32Array; readonly values: Float32Array };
 
-/** CRC-32 of each word in lower case, begun with the number of its text: a word of the second text of a pair is another word. */
+const splitWords = (text: string): readonly string[] => text.toLowerCase().match(wordPattern) ?? [];
+
+/** Hashes each word. The CRC starts from the number of the text, so the second text of a pair has terms of its own. */
 export function wordsOf(...texts: readonly string[]): Uint32Array {
-  return Uint32Array.from(
-    texts.flatMap((text, number) => (text.toLowerCase().match(wordPattern) ?? []).map((word) => crc32(word, number))),
+  return Uint32Array.from(texts.flatMap((text, number) => splitWords(text).map((word) => crc32(word, number))));
+}
+
+/** Hashes the 4-grams and 5-grams of a word between two spaces. A word that is too short for one counts whole. */
+function gramsOf(word: string, number: number): readonly number[] {
+  const letters = Array.from(` ${word} `);
+  return gramSizes.flatMap((size) =>
+    Array.from({ length: Math.max(1, letters.length + 1 - size) }, (_, start) =>
+      crc32(letters.slice(start, start + size).join(''), number),
+    ),
   );
 }
 
-/** How often each word, and each word with the one before it, occurs. */
+function counted(hashes: Iterable<number>, counts = new Map<number, number>(), times = 1): Map<number, number> {
+  for (const hash of hashes) counts.set(hash & termMask, (counts.get(hash & termMask) ?? 0) + times);
+  return counts;
+}
+
+/** Counts words and pairs of neighbouring words, which are the terms of adapters from earlier releases. */
 export function termCounts(words: Uint32Array): ReadonlyMap<number, number> {
+  return counted(
+    Array.from(words).flatMap((word, place) => (place === 0 ? word : [word, 31 * (words[place - 1] ?? 0) + word + 1])),
+  );
+}
+
+/** Counts the terms of one kind in a text, or in the two texts of a pair. */
+export function countTerms(kind: TermKind, texts: readonly string[]): ReadonlyMap<number, number> {
+  if (kind === 'words') return counted(wordsOf(...texts));
   const counts = new Map<number, number>();
-  const count = (term: number): unknown => counts.set(term, (counts.get(term) ?? 0) + 1);
-  for (const [place, word] of words.entries()) {
-    count(word & termMask);
-    if (place > 0) count((31 * (words[place - 1] ?? 0) + word + 1) & termMask);
-  }
+  for (const [number, text] of texts.entries())
+    for (const [word, all] of groupBy(splitWords(text), (one) => one))
+      counted(gramsOf(word, number), counts, all.length);
   return counts;
 }
 
@@ -54,28 +79,48 @@ function placeOf(terms: Float32Array, term: number): number {
   return terms[low] === term ? low : -1;
 }
 
-export function tfIdf({ terms, idf }: WordCounts, words: Uint32Array): SparseRow {
+export function tfIdf({ terms, idf }: Vocabulary, counts: ReadonlyMap<number, number>): SparseRow {
   const [places, values]: [number[], number[]] = [[], []];
-  for (const [term, count] of termCounts(words)) {
+  for (const [term, count] of counts) {
     const place = placeOf(terms, term);
     if (place < 0) continue;
     places.push(place);
     values.push((1 + Math.log(count)) * (idf[place] ?? 0));
   }
   const length = Math.sqrt(values.reduce((sum, value) => sum + value * value, 0));
-  return { places: Int32Array.from(places), values: Float32Array.from(values, (value) => value / length) };
+  return {
+    places: terms.length <= 2 ** 16 ? new Uint16Array(places) : new Int32Array(places),
+    values: new Float32Array(values.map((value) => value / length)),
+  };
 }
 
-export function wordLogits(head: WordHead, words: Uint32Array): Float64Array {
-  const { places, values } = tfIdf(head, words);
-  const classes = head.bias.length;
-  return Float64Array.from(head.bias, (bias, label) =>
-    places.reduce((sum, place, at) => sum + (values[at] ?? 0) * (head.weight[place * classes + label] ?? 0), bias),
-  );
+/** Adds the product of a row and a matrix [features, columns] to `sums`, which has one entry for each column. */
+export function addProduct({ places, values }: SparseRow, matrix: Float32Array, sums: Float64Array): void {
+  const columns = sums.length;
+  for (let at = 0; at < places.length; at++) {
+    const start = (places[at] ?? 0) * columns;
+    const value = values[at] ?? 0;
+    for (let column = 0; column < columns; column++)
+      sums[column] = (sums[column] ?? 0) + value * (matrix[start + column] ?? 0);
+  }
 }
 
-/** A text's logits with those of its words, where there is a head for them. */
-export function plusWords(logits: Float64Array, head: WordHead | null, words: Uint32Array | undefined): Float64Array {
+export function wordLogits(head: WordHead, texts: readonly string[]): Float64Array {
+  const { chars } = head;
+  const logits = Float64Array.from(head.bias);
+  const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts);
+  addProduct(tfIdf(head, words), head.weight, logits);
+  if (chars !== null && chars.terms.length > 0)
+    addProduct(tfIdf(chars, countTerms('chars', texts)), chars.weight, logits);
+  return logits;
+}
+
+/** Adds the logits of a text's words to the model's, if the model has a word head. */
+export function plusWords(
+  logits: Float64Array,
+  head: WordHead | null,
+  texts: readonly string[] | undefined,
+): Float64Array {
   if (head === null) return logits;
-  return wordLogits(head, expectDefined(words, 'words')).map((logit, label) => logit + (logits[label] ?? 0));
+  return wordLogits(head, expectDefined(texts, 'source text')).map((logit, label) => logit + (logits[label] ?? 0));
 }

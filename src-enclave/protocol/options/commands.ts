@@ -23,7 +23,7 @@ const rows = { [dataHeading]: dataOptions, [registeredHeading]: registeredOption
 
 const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
 const { weights, arithmetic } = computeOptions;
-const words = toggle('no word counts as an input of the head: the adapter is all there is to the model', {
+const words = toggle('count no words or character n-grams, so that the adapter is the whole model', {
   default: true,
 });
 
@@ -61,13 +61,14 @@ export const commandOptions = {
       epochs: {
         ...epochs,
         help: 'passes over the data',
-        otherwise: '3, up to 16 for few rows; 1 over long texts; none where the fitted head leaves nothing to learn',
+        otherwise:
+          '3, up to 16 for few rows; 1 to 6 over long texts; none where the linear stage leaves nothing to gain',
       },
       cut: whole(
         1,
         1000,
         'leaves so many layers in front as they are, and computes them once instead of in each epoch',
-        { value: '<layers>', otherwise: 'none; two thirds for long texts' },
+        { value: '<layers>', otherwise: 'none' },
       ),
       words,
       answers,
@@ -101,7 +102,7 @@ export const commandOptions = {
       days: whole(1, 36_500, 'how long invitations can be used for the first time', { default: 14 }),
     },
     'Model and adapter:': adapterOptions,
-    'Training:': trainingOptions,
+    'Training:': { ...trainingOptions, words },
     'People in the data, whom each hospital hides:': privacyOptions,
   },
   evaluate: {

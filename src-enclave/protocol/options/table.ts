@@ -108,7 +108,7 @@ export const trainingOptions = {
     recorded: 'if-chosen',
   }),
   frozenLayers: whole(0, 1000, 'lower layers that get no LoRA; their output is computed once for each text', {
-    otherwise: 'two thirds if the texts are known to be long, else 0',
+    otherwise: '0',
     recorded: 'apart',
   }),
   maxTokens: whole(8, 65_536, 'longer texts are cut, and the result says how much', {
@@ -215,7 +215,7 @@ export const simulationOptions = {
   ),
   cut: whole(0, 1000, 'lower layers that stay as they are; with --method split, at the hospitals', {
     value: '<layers>',
-    otherwise: 'none; two thirds for long texts; half of them for split',
+    otherwise: 'none; half of them for split',
   }),
   ...federationOptions,
   hospitals: whole(1, 1000, 'virtual hospitals', { default: 4, form: { min: 2, max: 8 } }),

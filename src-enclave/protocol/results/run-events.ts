@@ -2,6 +2,7 @@
 // later, the app. Counts, names of settings and metrics only; never record text or adapter values.
 
 import { z } from 'zod';
+import { linearTermsSchema } from '../wire/linear-sums.ts';
 import { maskingSchema } from '../datasets/masking.ts';
 
 import { aggregationSchema } from '../wire/aggregation-rule.ts';
@@ -147,7 +148,13 @@ export const planSchema = z.object({
     /** Hospitals that train step by step go on for longer while there is much to learn, and end sooner when there is not. */
     isLengthOpen: z.literal(true).optional(),
     /** Whoever trains in one place fits the head first (training/head-first); `words`: word counts are tried beside it. */
-    headFirst: z.object({ words: z.boolean() }).optional(),
+    headFirst: z
+      .object({
+        words: z.boolean(),
+        /** The texts are long, and get more passes than planned if the linear stage leaves much to learn. */
+        canExtend: z.literal(true).optional(),
+      })
+      .optional(),
     /** Of `train`: the result is that of cross-validation with so many folds. */
     folds: z.int().min(2).optional(),
     /** Of `train`: layers in front that stayed as they were. Absent where all were trained. */
@@ -170,6 +177,8 @@ export const planSchema = z.object({
       /** Hospitals train together step by step; absent where they meet at the end of a round. */
       together: z.literal('steps').optional(),
       headSteps: headStepsSchema.optional(),
+      /** The linear stage, which takes the place of `headSteps`. */
+      linear: linearTermsSchema.optional(),
       /** The server trains behind a cut; absent where hospitals train. */
       split: splitSchema.optional(),
     })

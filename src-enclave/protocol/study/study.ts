@@ -7,6 +7,7 @@ import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { sentencePoolingSchema } from '../options/pooling.ts';
 import { readingFields } from '../options/reading.ts';
 import { headStepsSchema, sparseSchema, splitSchema, taskSchema, trainingNumberSchema } from '../results/run-events.ts';
+import { linearTermsSchema } from '../wire/linear-sums.ts';
 import { membershipSchema } from '../wire/masked-steps.ts';
 import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
@@ -87,6 +88,8 @@ const stepsSchema = z.strictObject({
   restarts: z.int().min(1).max(10).optional(),
   /** Absent: the head is trained with the adapter from the first step on. To weigh labels it needs `restarts`, for their counts. */
   head: headStepsSchema.optional(),
+  /** The linear stage. It takes the place of the steps in `head`, which are taken only if it has to be abandoned. */
+  linear: linearTermsSchema.optional(),
   /** Learning rates of tensors that do not have the recipe's `learningRate`. */
   rates: z.record(line, z.number().positive()),
 });
@@ -156,6 +159,11 @@ export const termsSchema = z
     ({ attestsHospitals, isSimulated, flower, recipe }) =>
       !attestsHospitals || !(isSimulated || flower || recipe.split),
     'hospitals are attested neither in a simulated or split study nor on Flower',
+  )
+  .refine(
+    ({ steps, recipe, rounds }) =>
+      !steps?.linear || (steps.head !== undefined && !recipe.privacy && (rounds === 1 || !steps.linear.isFinal)),
+    'a linear stage needs steps of the head, no differential privacy, and a single round if nothing follows it',
   )
   .refine(({ recipe, rounds }) => (recipe.dpSgd?.steps ?? 0) % rounds === 0, 'every round must have as many steps')
   .refine(

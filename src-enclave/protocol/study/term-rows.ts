@@ -1,5 +1,6 @@
 // The terms of a study as a person reads them before they approve: one list of rows, which the terminal and the app both draw.
 
+import { minTermPeople, type LinearTerms } from '../wire/linear-sums.ts';
 import { rightOfHundred, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwo, usualGuesses } from '../dp/gaussian-noise.ts';
 import { acceptsDescriptions, costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
@@ -54,6 +55,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ['texts', isReadWhole(recipe) ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens })],
     ...training(terms),
     ['leaves', leaves(terms, privacy !== undefined)],
+    ...linearSums(terms),
     ...ofCounts(terms, reader),
     ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
@@ -150,15 +152,44 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     ['passes', steps && !dpSgd && morePasses(recipe, steps, rounds)],
     [
       'first',
-      steps?.head &&
-        sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
-          steps: steps.head.steps,
-          rows: mostHeadRows,
-        }),
+      steps?.linear
+        ? linearStage(steps.linear, steps.head?.steps ?? 0)
+        : steps?.head &&
+          sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
+            steps: steps.head.steps,
+            rows: mostHeadRows,
+          }),
     ],
     ['adapter', optionClauses('adapter', recipe)],
     // How many rows are in a step is said with the passes.
     ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: recipe.keptLayers })],
+  ];
+}
+
+function linearStage({ words, isFinal }: LinearTerms, steps: number): Sentence {
+  return sentences(
+    sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
+    sentence(isFinal ? 'terms.linear.isFinal' : 'terms.linear.thenSteps'),
+    sentence('terms.linear.abandoned', { steps, rows: mostHeadRows }),
+  );
+}
+
+/** Describes every sum in protocol/wire/linear-sums.ts. */
+function linearSums({ steps, aggregation, minimumHospitals: minimum }: StudyTerms): Rows {
+  if (!steps?.linear) return [];
+  const { words, maxBytes: size } = steps.linear;
+  const isClipped = aggregation !== 'fedavg' && aggregation.clip !== undefined && !isSecure(aggregation);
+  return [
+    [
+      'sums',
+      sentences(
+        sentence('terms.linear.sums', { size, minimum }),
+        words && sentence('terms.linear.wordSums', { people: minTermPeople }),
+        sentence('terms.linear.dishonest'),
+        isClipped && sentence('terms.linear.unclipped'),
+      ),
+    ],
+    ['caution', words && sentence('terms.linear.wordList', { people: minTermPeople })],
   ];
 }
 

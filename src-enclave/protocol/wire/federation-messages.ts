@@ -4,6 +4,7 @@
 import { z } from 'zod';
 
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import { linearQuerySchema } from './linear-sums.ts';
 import { memberSchema, stepSumSchema } from './masked-steps.ts';
 import { sumAnswerSchema, sumQuestionSchema } from './secure-sum.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
@@ -12,6 +13,7 @@ const participantSchema = z.string().min(1).max(128);
 const roundSchema = z.int().positive().max(1e6);
 /** No server can make one row of a batch all that counts. */
 export const labelWeightRange = [1 / 8, 16] as const;
+export const maxLabelOffset = 4;
 const stepSchema = z.int().positive().max(1e9);
 /** At most 1e12, so that the sum over all participants is exact. */
 const examplesSchema = z.int().positive().max(1e12);
@@ -56,7 +58,26 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
     rows: examplesSchema.optional(),
     labels: labelsSchema,
     member: memberSchema.optional(),
+    /** The key for the sums of the linear stage, if the terms have one. */
+    linear: memberSchema.optional(),
   }),
+  /**
+   * Coordinator → participant: add your part to this sum of the linear stage. The tensors that are named in `repeated` are those of the
+   * last such question on this connection; the others travel along.
+   */
+  z.strictObject({
+    kind: z.literal('linear-question'),
+    round: roundSchema,
+    rounds: roundSchema,
+    planHash: hashSchema,
+    quorum: z.int().positive(),
+    sum: hashSchema,
+    members: stepSumSchema.shape.members,
+    query: linearQuerySchema,
+    repeated: z.array(z.string()),
+  }),
+  /** Participant → coordinator, with its masked integers. Without them, it declines because the sum could reveal a hospital's part. */
+  z.strictObject({ kind: z.literal('linear-answer'), ...senderShape, sum: hashSchema }),
   /**
    * Coordinator → participant: train now, from the adapter that travels along. Without tensors: from the adapter of
    * the `publish` just before on this connection. `deadline` is ISO 8601 UTC; null waits for every participant.
@@ -123,6 +144,8 @@ const federationMessageSchema = z.discriminatedUnion('kind', [
     /** Where the terms have the head fitted first: what a row weighs by its label, and whether this is a step of the head alone. */
     labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(1000).optional(),
     isHeadOnly: z.literal(true).optional(),
+    /** After a linear stage: what the loss adds to the logit of each label. */
+    labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(1000).optional(),
     /** The step after which all began again more gently, because nothing had been learned; absent where they did not. */
     begunAfter: stepSchema.optional(),
     /** Under masks. `part` then counts the steps of all rounds, and `batch` the rows of all hospitals. */
@@ -200,6 +223,8 @@ export type FederationFrame = { readonly message: FederationMessage; readonly te
 
 const tensorRule: Record<FederationMessage['kind'], 'required' | 'optional' | 'none'> = {
   join: 'none',
+  'linear-question': 'optional',
+  'linear-answer': 'optional',
   announce: 'optional',
   contribute: 'required',
   trained: 'none',

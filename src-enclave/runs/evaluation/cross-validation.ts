@@ -5,12 +5,11 @@ import { expectDefined } from '../../base/expect.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { isSelected } from '../../protocol/datasets/dataset.ts';
-import { besideWords } from '../../training/evaluation/baseline.ts';
+import { baselineLogits, besideWords, fitOwnBaseline } from '../../training/evaluation/baseline.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { Evaluation } from '../../training/evaluation/evaluation.ts';
 import { foldsOf } from '../../training/evaluation/folds.ts';
 import { rowsIn } from '../../training/batching/window-steps.ts';
-import { fitWordModel } from '../../training/linear/word-model.ts';
 import { learnInOnePlace, plainTuning } from '../centralised.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { RunContext } from '../run-context.ts';
@@ -70,7 +69,7 @@ export async function* crossValidate(
   isTuningAsked: boolean,
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state, signal, onSign } = context;
-  const { labels, evaluator } = prepared;
+  const { evaluator } = prepared;
   const folds = dealt(prepared);
   for (const [fold, { train, test }] of folds.entries()) {
     if (fold < state.folds.length) continue;
@@ -82,11 +81,10 @@ export async function* crossValidate(
     const toEvent = (): null => (onSign?.(), null);
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
     const learned = yield* learnInOnePlace(context, { train, validation: [], tune, isTuningAsked });
-    const words = await fitWordModel(train, labels.length, { signal, onSign });
-    const ofWords = evaluator.fitDecision(await words.outOfFold(), train);
+    const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onSign }));
     state.folds.push({
       model: comparable(prepared, await learned.logits(test), test, learned.decision),
-      words: comparable(prepared, test.map(words.logits), test, ofWords),
+      words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),
     });
     state.progress = null;
     await context.journal();

@@ -65,7 +65,7 @@ export class RunJudge {
     const judgement = await this.#judgement(trained, 'test', Infinity, decision);
     const { confusion, said } = judgement;
     const patience = { signal: this.#signal, onSign: this.#onSign };
-    const metrics = await withBaseline(judgement, { ...texts, evaluator }, patience);
+    const metrics = await withBaseline(judgement, { ...texts, evaluator, baseline: trained.baseline }, patience);
     return { evaluation: { metrics, confusion }, said };
   }
 

@@ -1,14 +1,18 @@
 // The adapter of a run as a folder in PEFT's layout: of a finished run, and of the last combined round of one that is not.
 
-import { splitParameters } from '../../engine/parameter-layout.ts';
+import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { saveAdapter } from '../../model/adapters/adapter-files.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { Masking } from '../../protocol/datasets/masking.ts';
 import { readingOf, type Reading } from '../../protocol/options/reading.ts';
 import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
+import type { CompleteModel } from '../../training/linear/fit-linear.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { hasLabelSets } from '../../protocol/tasks/index.ts';
+
+/** The folder within a run's that holds its linear model until the run has its result. */
+export const linearFolder = 'linear-adapter';
 
 type TrainedModel = {
   readonly definition: ModelDefinition;
@@ -36,6 +40,17 @@ export async function saveRunAdapter(
 ): Promise<void> {
   const facts = { ...plan.data, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
   await saveTrainedAdapter(folder, model, facts, parameters, decision);
+}
+
+/** Saves what a study published: an adapter, and with it the word head and decision if it has them. @throws Failure disk-full, no-permission. */
+export async function savePublishedModel(
+  folder: string,
+  { definition, ...model }: TrainedModel,
+  facts: AdapterFacts,
+  { adapter, words, decision }: CompleteModel,
+): Promise<void> {
+  const trained = { ...model, definition: definition.withWords(words) };
+  await saveTrainedAdapter(folder, trained, facts, flatParameters(definition.layout, adapter), decision);
 }
 
 /** @throws Failure disk-full, no-permission. */

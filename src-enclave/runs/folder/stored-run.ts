@@ -17,6 +17,7 @@ import type { Decision } from '../../protocol/results/decision.ts';
 import { maskingOfEarlierRun } from '../../protocol/datasets/masking.ts';
 import { planSchema, type RunPlan } from '../../protocol/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
+import { unpackModel } from '../../training/linear/published-model.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { chosenOptions } from '../plan/chosen-options.ts';
 import type { AdapterOrigin } from './run-adapter.ts';
@@ -84,12 +85,15 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       );
     const { task, labels } = plan.data;
     const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };
+    const shared = state.shared && unpackModel(state.shared.adapter, labels.length);
     const { definition, parameters: adapter } =
-      state.shared === null
+      shared === null
         ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
         : {
-            definition: defineModel(checkpoint, options, { task, classes: labels.length, ...base }),
-            parameters: state.shared.adapter,
+            definition: defineModel(checkpoint, options, { task, classes: labels.length, ...base }).withWords(
+              shared.words,
+            ),
+            parameters: shared.adapter,
           };
     executor = createExecutor(
       await computingFor(checkpoint, options),
@@ -109,7 +113,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       options,
       initial,
       parameters,
-      decision: readDecision(join(folder, 'adapter'), labels.length),
+      decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
       round,
       dispose,
     };

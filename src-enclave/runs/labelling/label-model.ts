@@ -9,11 +9,10 @@ import { classTarget } from '../../model/objectives/objective.ts';
 import type { LabelGain } from '../../protocol/datasets/labelling.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { binaryAuroc } from '../../training/evaluation/metrics.ts';
-import { fitHead } from '../../training/head-first/fit-head.ts';
-import { denseFeatures } from '../../training/head-first/frozen-model.ts';
-import type { Patience } from '../../training/linear/lbfgs.ts';
-import { windowLogits } from '../../training/linear/logistic-regression.ts';
-import { fitWordModel } from '../../training/linear/word-model.ts';
+import { windowLogits } from '../../training/head-first/dense-head.ts';
+import { asWordHead, headOf } from '../../training/linear/fit-linear.ts';
+import { fitParts } from '../../training/linear/fit-parts.ts';
+import { LinearSite, type ProgressOptions } from '../../training/linear/site.ts';
 import type { ReadText } from './text-reader.ts';
 
 export type LabelShape = { readonly width: number; readonly classes: number; readonly isMultiLabel: boolean };
@@ -29,23 +28,23 @@ const fewestToFit = 10;
 export async function fitLabelModel(
   labelled: readonly LabelledText[],
   { width, classes, isMultiLabel }: LabelShape,
-  patience: Patience = {},
+  progress: ProgressOptions = {},
 ): Promise<LabelModel | null> {
   if (labelled.length < fewestToFit || new Set(labelled.map(({ labels }) => labels.join())).size < 2) return null;
-  const vectors = new Map<EncodedText, Float32Array>(
-    labelled.map(({ labels, words, vectors: own }) => {
-      const target = isMultiLabel ? { kind: 'labels' as const, labels } : classTarget(labels[0] ?? 0);
-      return [{ ids: [], typeIds: [], target, words }, own] as const;
-    }),
-  );
-  const texts = [...vectors.keys()];
-  const features = denseFeatures(width, classes);
-  const vectorsOf = (text: EncodedText) => expectDefined(vectors.get(text), 'vectors');
-  const { head } = await fitHead({ features, vectorsOf }, texts, patience);
-  const counted = (await fitWordModel(texts, classes, patience)).head;
+  const train = labelled.map(({ labels, source }): EncodedText => {
+    const target = isMultiLabel ? { kind: 'labels' as const, labels } : classTarget(labels[0] ?? 0);
+    return { ids: [], typeIds: [], target, source };
+  });
+  const encoder = { width, vectors: () => Promise.resolve(labelled.map(({ vectors }) => vectors)) };
+  // This model stays in memory and has few rows, so it takes every word that two texts have.
+  const site = new LinearSite({ classes, isMultiLabel, train, encoder, keepsIdentifiers: true });
+  const fit = fitParts({ classes, isMultiLabel, width, parts: ['head', 'baseline'], minPeople: 2, hasFolds: false });
+  const { outputs, parts } = await site.run(fit, progress);
+  const head = Float64Array.from(headOf(outputs, expectDefined(parts[0], 'head')));
+  const words = asWordHead(outputs, parts.slice(1));
   return (text) => {
-    const ofWords = wordLogits(counted, text.words);
-    const { logits } = poolWindows(windowLogits(features, text.vectors, head), classes);
+    const ofWords = wordLogits(words, text.source);
+    const { logits } = poolWindows(windowLogits({ width, classes }, text.vectors, head), classes);
     const sums = Array.from(logits, (logit, label) => logit + (ofWords[label] ?? 0));
     if (isMultiLabel) return sums;
     return sums.map(
@@ -85,11 +84,11 @@ export async function gainOf(
   model: LabelModel,
   { labelled, aside }: { readonly labelled: readonly LabelledText[]; readonly aside: readonly LabelledText[] },
   shape: LabelShape,
-  patience: Patience = {},
+  progress: ProgressOptions = {},
 ): Promise<LabelGain | null> {
   const auroc = meanAuroc(model, aside, fewestCases);
   if (auroc === null || aside.length < fewestAside) return null;
-  const earlier = await fitLabelModel(labelled.slice(0, labelled.length >> 1), shape, patience);
+  const earlier = await fitLabelModel(labelled.slice(0, labelled.length >> 1), shape, progress);
   const before = (earlier && meanAuroc(earlier, aside, fewestCases)) ?? 0.5;
   const verdict = auroc - before >= leastGain ? 'helping' : auroc < leastAuroc ? 'not-learning' : 'level';
   return { verdict, auroc, before, aside: aside.length };

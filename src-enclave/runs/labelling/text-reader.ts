@@ -10,8 +10,8 @@ import { openPlainEngine } from '../compute/run-engine.ts';
 import { chooseReading } from '../plan/choose-reading.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 
-/** `vectors`: [windows, width]. `words`: hashes. Both are patient data. */
-export type ReadText = { readonly vectors: Float32Array; readonly words: Uint32Array };
+/** `vectors`: [windows, width]. `source`: the text, or both texts of a pair. Both are patient data. */
+export type ReadText = { readonly vectors: Float32Array; readonly source: readonly string[] };
 
 export type TextReader = {
   readonly width: number;
@@ -43,9 +43,9 @@ export async function openTextReader(place: {
         const examples = texts.map(({ first, second }, row) => ({ row, first, second, label: 0, answer: null }));
         const encoded = encodeExamples(examples, tokenizer, config, { ...reading, task }).texts;
         const vectors = await session.vectors(encoded, initial, signal);
-        return encoded.map(({ words }, at) => ({
+        return encoded.map(({ source }, at) => ({
           vectors: expectDefined(vectors[at], 'vectors'),
-          words: expectDefined(words, 'words'),
+          source: expectDefined(source, 'source text'),
         }));
       },
       dispose: async () => {

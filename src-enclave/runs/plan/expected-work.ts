@@ -34,8 +34,8 @@ export const usualFolds = 5;
 
 /** Forward and backward through layers whose own weights are frozen. */
 export const stepCost = 2.5;
-/** Of a head and word counts, on rows that are read. */
-const fitCost = 0.12;
+/** The linear stage, on rows that have been read. */
+const fitCost = 0.3;
 
 const surely = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 
@@ -69,15 +69,17 @@ export function expectedWork(shape: RunShape): Work {
 /** @param isLocal Each hospital is to train alone, too. */
 export function shapeOfPlan({ data, training, federation }: RunPlan, isLocal: boolean): RunShape {
   const cut = training.cut ?? federation?.split?.cut;
+  const passes = training.epochs * (federation?.rounds ?? 1);
   return {
     task: data.task,
     train: data.train,
     heldOut: data.validation + data.test,
-    isLong: data.window !== undefined && training.cut !== undefined,
+    // A plan does not say how long its texts are, but the recipe gives a single pass only to long ones.
+    isLong: data.window !== undefined && Math.round(passes) === 1,
     isHeadFirst: training.headFirst !== undefined,
     // A plan does not say how many layers its model has.
     trainedShare: cut === undefined ? 1 : 1 / 3,
-    passes: training.epochs * (federation?.rounds ?? 1),
+    passes,
     folds: training.folds ?? 0,
     federation: federation && { hospitals: federation.hospitals.length, local: isLocal, compare: federation.compare },
   };

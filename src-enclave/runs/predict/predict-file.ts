@@ -14,6 +14,7 @@ import {
   type PredictionRequest,
   type PredictionSummary,
 } from '../../protocol/results/predictions.ts';
+import { wordTensors } from '../../model/adapters/word-file.ts';
 import { readingOf } from '../../protocol/options/reading.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import { formatCount } from '../../report/format.ts';
@@ -54,7 +55,9 @@ export async function planPrediction(
 
 function fingerprintOf({ model, survey, format, language }: PredictionJob): string {
   const { task, labels, masking, decision, checkpoint, parameters, session } = model;
-  const adapter = [parameters, ...Object.values(session.definition.words ?? {})].map((values) =>
+  const { words } = session.definition;
+  const ofWords = words ? [...wordTensors(words).values()].map(({ values }) => values) : [];
+  const adapter = [parameters, ...ofWords].map((values) =>
     sha256Hex(new Uint8Array(values.buffer, values.byteOffset, values.byteLength)),
   );
   const base = [checkpoint.sha256(), checkpoint.weightFormat];

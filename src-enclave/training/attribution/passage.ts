@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Example } from '../../data/task-data.ts';
-import { wordLogits, wordsOf } from '../../model/heads/word-head.ts';
+import { wordLogits } from '../../model/heads/word-head.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodeOptions } from '../batching/encode.ts';
@@ -30,7 +30,7 @@ export function decidingPassage(
   const classes = windowLogits.length / windows.length;
   const leads = windows.map(({ source }, place) => {
     // A passage's TF-IDF has the length 1; within the whole text, the root of its share.
-    const ofWords = words && wordLogits(words, wordsOf(source));
+    const ofWords = words && wordLogits(words, [source]);
     const logits = Array.from(
       windowLogits.subarray(place * classes, (place + 1) * classes),
       (logit, own) => logit + (ofWords?.[own] ?? 0) / Math.sqrt(windows.length),

@@ -6,7 +6,6 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { Failure, throwIfCancelled } from '../../base/failure.ts';
 import type { Example } from '../../data/task-data.ts';
 import type { ModelConfig } from '../../model/config.ts';
-import { wordsOf } from '../../model/heads/word-head.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
@@ -23,8 +22,8 @@ export type EncodedText = {
   readonly windows?: readonly number[];
   /** Of a window: its text, and at which of that one's ids it begins. */
   readonly within?: { readonly text: EncodedText; readonly start: number };
-  /** Hashes of all its words, also of those that were cut off; absent for written answers and behind a cut. */
-  readonly words?: Uint32Array;
+  /** The whole text, or both texts of a pair, for the word models. It is absent for generated text and behind a cut. */
+  readonly source?: readonly string[];
   /** Tokens that were cut off; absent where it was read whole. */
   readonly unread?: number;
   /** Whose text it is, where that is known. */
@@ -63,7 +62,7 @@ export function encodeLabelled(
     ids: windows.flatMap(({ ids }) => ids),
     typeIds: windows.flatMap(({ typeIds }) => typeIds),
     target,
-    words: wordsOf(example.first, example.second ?? ''),
+    source: example.second === null ? [example.first] : [example.first, example.second],
     ...(windows.length > 1 ? { windows: windows.map(({ ids }) => ids.length) } : {}),
     ...(unread > 0 ? { unread } : {}),
   };

@@ -30,5 +30,9 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
 export const windowCount = (texts: readonly EncodedText[]): number =>
   texts.reduce((count, { windows }) => count + (windows?.length ?? 1), 0);
 
-/** Letters rather than sentences: a pass over them costs several times as much, and teaches more. */
-export const areLong = (texts: readonly EncodedText[]): boolean => windowCount(texts) >= 2 * Math.max(1, texts.length);
+/** True for letters rather than sentences: a pass over them costs several times as much, and teaches more. */
+export const hasManyWindows = ({ rows, windows }: { readonly rows: number; readonly windows: number }): boolean =>
+  windows >= 2 * Math.max(1, rows);
+
+export const areLong = (texts: readonly EncodedText[]): boolean =>
+  hasManyWindows({ rows: texts.length, windows: windowCount(texts) });

@@ -1,12 +1,14 @@
-// The baseline of a result: counting words (../linear/word-model.ts), with a threshold of its own, on the rows that the model was tested on.
+// The baseline of a result: TF-IDF of words and logistic regression, with a threshold of its own, on the model's test rows.
 
-import { briefly, casesIn, rareFinding } from '../../protocol/results/case-figures.ts';
+import { briefly, casesIn } from '../../protocol/results/case-figures.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Judgement, Evaluator } from './evaluation.ts';
-import type { Patience } from '../linear/lbfgs.ts';
+import { fitBaseline, type Baseline } from '../linear/fit-linear.ts';
+import { LinearSite, type ProgressOptions } from '../linear/site.ts';
 import { pairedWith } from './paired.ts';
-import { fitWordModel } from '../linear/word-model.ts';
+import { wordLogits } from '../../model/heads/word-head.ts';
+import { expectDefined } from '../../base/expect.ts';
 import { classOf } from '../../model/objectives/objective.ts';
 
 type Tested = Pick<Judgement, 'metrics' | 'said'>;
@@ -14,6 +16,8 @@ type Rows = {
   readonly train: readonly EncodedText[];
   readonly test: readonly EncodedText[];
   readonly evaluator: Evaluator;
+  /** The baseline of the linear stage. Without it, one is fitted on `train`. */
+  readonly baseline?: Baseline | null | undefined;
 };
 
 /** The model's metrics with those of the word-count model, as that was judged on the same rows. */
@@ -39,24 +43,29 @@ export function besideWords(
   };
 }
 
-/**
- * How a word-count model that is fitted here does on the test rows. Null for a model that writes.
- * @throws Failure cancelled.
- */
-export async function judgeWords(tested: Tested, rows: Rows, patience: Patience): Promise<Judgement | null> {
-  const { train, test, evaluator } = rows;
-  if (evaluator.labels.length < 2 || train[0]?.words === undefined) return null;
-  const model = await fitWordModel(train, evaluator.labels.length, patience);
-  // Calibration changes the labels that are given only where thresholds are fitted.
-  const decision =
-    tested.metrics.microF1 === undefined && rareFinding(tested.metrics) === null
-      ? null
-      : evaluator.fitDecision(await model.outOfFold(), train);
-  return evaluator.judge(test.map(model.logits), test, decision);
+/** Fits the baseline on these rows alone. It is never saved, so its terms are not redacted. @throws Failure cancelled. */
+export async function fitOwnBaseline(
+  { train, evaluator }: Pick<Rows, 'train' | 'evaluator'>,
+  progress: ProgressOptions,
+): Promise<Baseline> {
+  const task = { ...evaluator, isMultiLabel: train[0]?.target.kind === 'labels' };
+  const site = new LinearSite({ ...task, classes: task.labels.length, train, keepsIdentifiers: true });
+  return await site.run(fitBaseline(task), progress);
 }
 
-/** The model's metrics beside that one's, where there is one. @throws Failure cancelled. */
-export async function withBaseline(tested: Tested, rows: Rows, patience: Patience): Promise<Metrics> {
-  const words = await judgeWords(tested, rows, patience);
+export const baselineLogits = ({ words }: Baseline, texts: readonly EncodedText[]): readonly Float64Array[] =>
+  texts.map(({ source }) => wordLogits(words, expectDefined(source, 'source text')));
+
+/** Evaluates the baseline on the test rows. Returns null for a task that has none. @throws Failure cancelled. */
+export async function judgeWords(rows: Rows, progress: ProgressOptions): Promise<Judgement | null> {
+  const { train, test, evaluator } = rows;
+  const canFit = evaluator.labels.length > 1 && train[0]?.source !== undefined;
+  const baseline = rows.baseline ?? (canFit ? await fitOwnBaseline(rows, progress) : null);
+  return baseline && evaluator.judge(baselineLogits(baseline, test), test, baseline.decision);
+}
+
+/** Adds the baseline's metrics to the model's, if there is a baseline. @throws Failure cancelled. */
+export async function withBaseline(tested: Tested, rows: Rows, progress: ProgressOptions): Promise<Metrics> {
+  const words = await judgeWords(rows, progress);
   return words === null ? tested.metrics : besideWords(tested, words, rows);
 }

@@ -11,7 +11,7 @@ import { gradientNorm } from '../optimizer/clip.ts';
 import { labelledCount } from '../batching/collate.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { ClippedSums } from '../dp/dp-sgd.ts';
-import { priorOffsets } from '../head-first/blend.ts';
+import { priorOffsets } from '../linear/label-prior.ts';
 import type { FrozenModel } from '../head-first/frozen-model.ts';
 import type { ModelSession } from '../model-session.ts';
 
@@ -46,6 +46,7 @@ type Question = {
   readonly part: number;
   readonly batch: number;
   readonly labelWeights?: readonly number[] | undefined;
+  readonly labelOffsets?: readonly number[] | undefined;
   readonly isHeadOnly?: true | undefined;
 };
 
@@ -79,7 +80,7 @@ export class StepGradients {
   /** Of batch number `part`, counted from 0 over all passes. @throws Failure engine-failed, cancelled. */
   async of(
     session: ModelSession,
-    { part, batch, labelWeights, isHeadOnly, draw }: Question,
+    { part, batch, labelWeights, labelOffsets, isHeadOnly, draw }: Question,
     parameters: Float32Array,
     signal?: AbortSignal,
   ): Promise<StepGradient> {
@@ -100,7 +101,8 @@ export class StepGradients {
       const step = model.headStep(rows, labelWeights ?? [], priorOffsets(prior ?? [], 'balanced'), parameters);
       return { ...step, examples: rows.length, tokens: rows.reduce((sum, { ids }) => sum + ids.length, 0) };
     }
-    const offsets = prior && priorOffsets(prior, 'plain');
+    const isAdjusted = frozen && head.kind === 'classification' && labelOffsets?.length === head.classes;
+    const offsets = isAdjusted ? Float32Array.from(labelOffsets) : prior && priorOffsets(prior, 'plain');
     const examples = Math.max(1, labelledCount(rows, head));
     const dropout = { seed: seed * 65_536 + stream, step: part * 1024 };
     const { loss, gradients, tokens } = await session.step(

@@ -3,7 +3,7 @@
 
 import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
 import { fewestRowsInSum } from '../../protocol/wire/masked-steps.ts';
-import { trainingRecipe, warmupFraction } from '../recipe.ts';
+import { extendedPasses, trainingRecipe, warmupFraction } from '../recipe.ts';
 
 /** A gradient of one or two rows would give them away (docs/security.md). */
 export const leastRows = 4;
@@ -26,6 +26,9 @@ type ToTrain = {
   /** Of DP-SGD, in all rounds: they are as many whatever the rows. */
   readonly noisySteps?: number | undefined;
 };
+
+/** What a server knows after the linear stage. `rounds` are those that are left for steps. */
+export type AfterLinearStage = { readonly rounds: number; readonly isLong: boolean; readonly isUnsolved?: boolean };
 
 type StepLength = {
   readonly batch: number;
@@ -53,17 +56,19 @@ export function steppingPlan({
     leastRows,
     warmupFraction: warmup,
     hasNoise: noisySteps !== undefined,
-    lengthFor: (rows: number): StepLength => {
+    lengthFor: (rows: number, known: AfterLinearStage = { rounds, isLong }): StepLength => {
       if (noisySteps !== undefined)
         return { batch: given, passes, steps: Math.floor(noisySteps / rounds), rateShare: 1 };
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
         { batch: isMasked ? Math.max(given, leastBatch) : given, epochs: passes, ...rates },
-        { rows, task, open, isLong, leastBatch },
+        { rows, task, open, isLong: known.isLong, leastBatch },
       );
       const { batch } = recipe;
-      const steps = Math.ceil((recipe.epochs * Math.ceil(rows / batch)) / rounds);
-      return { batch, passes: recipe.epochs, steps, rateShare: recipe.learningRate };
+      const isExtended = known.isLong && known.isUnsolved === true && open.includes('epochs');
+      const epochs = isExtended ? extendedPasses(task, rows, batch) : recipe.epochs;
+      const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
+      return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
     },
   };
 }

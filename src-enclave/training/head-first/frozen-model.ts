@@ -2,12 +2,14 @@
 // or asked in no time (linear probing before fine-tuning: Kumar et al. 2022, arXiv 2202.10054).
 
 import { expectDefined } from '../../base/expect.ts';
+import { flatParameters } from '../../engine/parameter-layout.ts';
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import type { Patience } from '../linear/lbfgs.ts';
-import { addLossGradient, windowLogits, type Features } from '../linear/logistic-regression.ts';
+import type { LabelSpace } from '../linear/outputs.ts';
+import type { Encoder, ProgressOptions } from '../linear/site.ts';
 import type { ModelSession } from '../model-session.ts';
+import { addLossGradient, windowLogits, type HeadShape } from './dense-head.ts';
 
 /** A new linear layer with a bias, over one vector for each window. */
 export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean {
@@ -25,50 +27,6 @@ export function isLinearProbe(definition: ModelDefinition): boolean {
   return hasLinearHead(definition) && definition.parameters.length === definition.headParameterNames.size;
 }
 
-/** Rows are [windows, width]; a model is the head as it ends the parameters: weights [classes, width], then the bias. */
-export function denseFeatures(width: number, classes: number): Features<Float32Array> {
-  return {
-    width,
-    classes,
-    times: (row, model) => {
-      const logits = new Float64Array((row.length / width) * classes);
-      for (let at = 0; at < logits.length; at++) {
-        const vector = Math.floor(at / classes) * width;
-        const weights = (at % classes) * width;
-        if ((at % classes) + 4 <= classes) {
-          // Four sums do not wait for each other.
-          let [a, b, c, d] = [0, 0, 0, 0];
-          for (let i = 0, weight = weights; i < width; i++, weight++) {
-            const value = row[vector + i] ?? 0;
-            a += value * (model[weight] ?? 0);
-            b += value * (model[weight + width] ?? 0);
-            c += value * (model[weight + 2 * width] ?? 0);
-            d += value * (model[weight + 3 * width] ?? 0);
-          }
-          logits.set([a, b, c, d], at);
-          at += 3;
-          continue;
-        }
-        let sum = 0;
-        for (let i = 0; i < width; i++) sum += (row[vector + i] ?? 0) * (model[weights + i] ?? 0);
-        logits[at] = sum;
-      }
-      return logits;
-    },
-    addGradient: (row, slopes, gradient) => {
-      for (let at = 0; at < slopes.length; at++) {
-        const slope = slopes[at] ?? 0;
-        // As most are, after pooling.
-        if (Math.abs(slope) < 1e-5) continue;
-        const vector = Math.floor(at / classes) * width;
-        const weights = (at % classes) * width;
-        for (let i = 0; i < width; i++)
-          gradient[weights + i] = (gradient[weights + i] ?? 0) + slope * (row[vector + i] ?? 0);
-      }
-    },
-  };
-}
-
 /** A copy of a head, with this added to its bias. */
 export function shifted(head: Float64Array, by: ArrayLike<number>): Float64Array {
   const bias = head.length - by.length;
@@ -77,11 +35,18 @@ export function shifted(head: Float64Array, by: ArrayLike<number>): Float64Array
 
 const textsAtOnce = 64;
 
+type Reading = { readonly parameters: Float32Array; readonly vectors: WeakMap<EncodedText, Float32Array> };
+
 export class FrozenModel {
   readonly session: ModelSession;
   readonly initial: Float32Array;
-  readonly features: Features<Float32Array>;
-  readonly #vectors: WeakMap<EncodedText, Float32Array>;
+  readonly features: HeadShape;
+  readonly labelSpace: LabelSpace;
+  /** This model as the linear stage reads it. */
+  readonly encoder: Encoder;
+  readonly #vectors = new WeakMap<EncodedText, Float32Array>();
+  /** The vectors under the last fine-tuned adapter that was asked about. */
+  #tuned: Reading | null = null;
 
   /** @param session Of a model that `hasLinearHead`. @param initial What training begins with. */
   constructor(session: ModelSession, initial: Float32Array) {
@@ -89,8 +54,16 @@ export class FrozenModel {
     if (head.kind !== 'classification' || !hasLinearHead(session.definition)) throw new TypeError('no linear head');
     this.session = session;
     this.initial = initial;
-    this.features = denseFeatures(config.hiddenSize, head.classes);
-    this.#vectors = new WeakMap();
+    this.features = { width: config.hiddenSize, classes: head.classes };
+    this.labelSpace = { classes: head.classes, isMultiLabel: head.isMultiLabel === true };
+    this.encoder = {
+      width: config.hiddenSize,
+      vectors: async (texts, progress) => {
+        await this.read(texts, progress);
+        return texts.map((text) => this.vectorsOf(text));
+      },
+      logits: (adapter, ...rest) => this.logitsAt(flatParameters(session.definition.layout, adapter), ...rest),
+    };
   }
 
   isRead(text: EncodedText): boolean {
@@ -98,14 +71,40 @@ export class FrozenModel {
   }
 
   /** @throws Failure cancelled, engine-failed. */
-  async read(texts: readonly EncodedText[], { signal, onSign }: Patience = {}): Promise<void> {
-    const missing = texts.filter((text) => !this.isRead(text));
+  async read(texts: readonly EncodedText[], progress: ProgressOptions = {}): Promise<void> {
+    await this.#read({ parameters: this.initial, vectors: this.#vectors }, texts, progress);
+  }
+
+  async #read({ parameters, vectors }: Reading, texts: readonly EncodedText[], progress: ProgressOptions) {
+    const missing = texts.filter((text) => !vectors.has(text));
     for (let start = 0; start < missing.length; start += textsAtOnce) {
       const some = missing.slice(start, start + textsAtOnce);
-      const vectors = await this.session.vectors(some, this.initial, signal);
-      for (const [place, text] of some.entries()) this.#vectors.set(text, expectDefined(vectors[place], 'vectors'));
-      onSign?.();
+      const read = await this.session.vectors(some, parameters, progress.signal);
+      for (const [place, text] of some.entries()) vectors.set(text, expectDefined(read[place], 'vectors'));
+      progress.onSign?.();
     }
+  }
+
+  /**
+   * Returns the logits of texts under any parameters. A text is read again only if more than the head has changed.
+   * @throws Failure cancelled, engine-failed.
+   */
+  async logitsAt(
+    parameters: Float32Array,
+    texts: readonly EncodedText[],
+    progress: ProgressOptions = {},
+  ): Promise<readonly Float64Array[]> {
+    const body = parameters.subarray(0, this.#headStart);
+    const fits = (reading: Reading | null) => body.every((value, at) => value === reading?.parameters[at]);
+    const reading =
+      [{ parameters: this.initial, vectors: this.#vectors }, this.#tuned].find(fits) ??
+      (this.#tuned = { parameters: parameters.slice(), vectors: new WeakMap() });
+    await this.#read(reading, texts, progress);
+    const [head, { features }] = [this.headOf(parameters), this];
+    return texts.map((text) => {
+      const vectors = expectDefined(reading.vectors.get(text), 'vectors');
+      return poolWindows(windowLogits(features, vectors, head), features.classes).logits;
+    });
   }
 
   /** Of a text that was read. */
@@ -126,11 +125,6 @@ export class FrozenModel {
     const all = parameters.slice();
     all.set(head, this.#headStart);
     return all;
-  }
-
-  /** Of a text that was read. */
-  logits(text: EncodedText, head: Float64Array): Float64Array {
-    return poolWindows(windowLogits(this.features, this.vectorsOf(text), head), this.features.classes).logits;
   }
 
   /**

@@ -3,21 +3,38 @@
 import type { Targeted } from '../../model/objectives/objective.ts';
 import { countLabels, lossOfMix } from '../collapse-detection.ts';
 
-/** Of rows by label, with half a row more for each. */
+/** Returns the logarithm of each label's share, with half a row added to each count. */
 export function logPrior(counts: readonly number[]): Float64Array {
   const all = counts.reduce((sum, count) => sum + count + 0.5, 0);
   return Float64Array.from(counts, (count) => Math.log((count + 0.5) / all));
 }
 
-/** The logarithm of each class's share, or each label's log-odds where a text may have several; and the loss of a text with them. */
-export function mixOf(
-  texts: readonly Targeted[],
-  classes: number,
-): { readonly prior: Float64Array; readonly loss: number } {
-  const counts = countLabels(texts, classes);
-  if (texts[0]?.target.kind !== 'labels') return { prior: logPrior(counts), loss: lossOfMix(counts) ?? 0 };
+/** `prior` is the logarithm of each class's share, or each label's log-odds in a multi-label task. `loss` is a row's mean loss under it. */
+export type LabelMix = { readonly prior: Float64Array; readonly loss: number };
+
+export function mixOfCounts(counts: readonly number[], rows: number, isMultiLabel: boolean): LabelMix {
+  if (!isMultiLabel) return { prior: logPrior(counts), loss: lossOfMix(counts) ?? 0 };
   return {
-    prior: Float64Array.from(counts, (count) => Math.log((count + 0.5) / (texts.length - count + 0.5))),
-    loss: counts.reduce((sum, count) => sum + (lossOfMix([count, texts.length - count]) ?? 0), 0),
+    prior: Float64Array.from(counts, (count) => Math.log((count + 0.5) / (rows - count + 0.5))),
+    loss: counts.reduce((sum, count) => sum + (lossOfMix([count, rows - count]) ?? 0), 0),
   };
+}
+
+export function mixOf(texts: readonly Targeted[], classes: number): LabelMix {
+  return mixOfCounts(countLabels(texts, classes), texts.length, texts[0]?.target.kind === 'labels');
+}
+
+/** A model's logits hold this share of the prior. It then finds rare labels without giving up the common ones. */
+export const priorShare = 0.5;
+
+/** Returns what a loss adds to the logits so that a model learns that share (logit adjustment: Menon et al. 2021, arXiv 2007.07314). */
+export function priorOffsets(prior: ArrayLike<number>, loss: 'plain' | 'balanced'): Float32Array {
+  return Float32Array.from(prior, (share) => ((loss === 'plain' ? 1 : 0) - priorShare) * share);
+}
+
+/** Returns row weights by class, so that every class weighs the same and a row weighs 1 on average. */
+export function balancedWeights(counts: readonly number[]): readonly number[] {
+  const rows = counts.reduce((sum, count) => sum + count, 0);
+  const labels = counts.filter((count) => count > 0).length;
+  return counts.map((count) => (count === 0 ? 0 : rows / (labels * count)));
 }

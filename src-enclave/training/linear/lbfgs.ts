@@ -1,37 +1,32 @@
-// L-BFGS with a backtracking line search (Nocedal and Wright, Numerical Optimization, 2nd edition, algorithms 7.4 and 3.1). The same
-// bits for the same objective; it gives way to other work between evaluations.
+// L-BFGS with a backtracking line search (Nocedal and Wright, Numerical Optimization, 2nd edition, algorithms 7.4 and 3.1). A search is
+// a generator that yields the points to evaluate, so that the objective can be a sum over hospitals.
 
-import { setImmediate as turn } from 'node:timers/promises';
-import { throwIfCancelled } from '../../base/failure.ts';
+export type Evaluation = { readonly value: number; readonly gradient: Float64Array };
 
-/** Returns the value at `point`, and adds the gradient to `gradient`, which comes as zeros. */
-export type Objective = (point: Float64Array, gradient: Float64Array) => number;
-
-export type Patience = {
-  readonly signal?: AbortSignal | undefined;
-  /** Called again and again while it works. */
-  readonly onSign?: (() => void) | undefined;
-};
+/** Yields points, receives their evaluations, and returns the best point. */
+export type Search = Generator<Float64Array, Float64Array, Evaluation>;
 
 const rememberedSteps = 6;
-const mostEvaluations = 60;
-/** Of the value: a step that gains less ends the search. */
-const leastGain = 1e-4;
+/** The search ends when a step lowers the value by less than this share. */
+const minGain = 1e-4;
 
-type Step = { readonly moved: Float64Array; readonly changed: Float64Array; readonly curvature: number };
+/** The history is float32, because a fit holds that of eighteen large searches at once. */
+type Step = { readonly moved: Float32Array; readonly changed: Float32Array; readonly curvature: number };
 
-function dot(a: Float64Array, b: Float64Array): number {
+function dot(a: ArrayLike<number>, b: ArrayLike<number>): number {
   let sum = 0;
   for (let at = 0; at < a.length; at++) sum += (a[at] ?? 0) * (b[at] ?? 0);
   return sum;
 }
 
-function addTimes(into: Float64Array, factor: number, values: Float64Array): Float64Array {
+function addTimes(into: Float64Array, factor: number, values: ArrayLike<number>): Float64Array {
   for (let at = 0; at < into.length; at++) into[at] = (into[at] ?? 0) + factor * (values[at] ?? 0);
   return into;
 }
 
-/** The gradient times the inverse Hessian, as far as the remembered steps know it. */
+const difference = (a: Float64Array, b: Float64Array): Float32Array => new Float32Array(addTimes(a.slice(), -1, b));
+
+/** Multiplies the gradient by the inverse Hessian, as far as the remembered steps know it. */
 function newtonDirection(gradient: Float64Array, steps: readonly Step[]): Float64Array {
   const rest = gradient.slice();
   const factors = steps.toReversed().map(({ moved, changed, curvature }) => {
@@ -47,37 +42,51 @@ function newtonDirection(gradient: Float64Array, steps: readonly Step[]): Float6
   return direction;
 }
 
-/** A point near the least value of `objective`. @throws Failure cancelled. */
-export async function minimise(objective: Objective, start: Float64Array, patience: Patience): Promise<Float64Array> {
-  let evaluations = 0;
-  const mayGoOn = (): boolean => evaluations < mostEvaluations;
-  const evaluate = async (point: Float64Array) => {
-    await turn();
-    throwIfCancelled(patience.signal);
-    patience.onSign?.();
-    evaluations++;
-    const gradient = new Float64Array(point.length);
-    return { point, value: objective(point, gradient), gradient };
-  };
-  let here = await evaluate(start);
+export function* minimise(start: Float64Array, maxEvaluations: number): Search {
+  let here = { point: start, ...(yield start) };
+  let evaluations = 1;
   let steps: readonly Step[] = [];
-  while (mayGoOn()) {
+  while (evaluations < maxEvaluations) {
     const direction = newtonDirection(here.gradient, steps);
     const slope = dot(direction, here.gradient);
     if (!(slope > 0)) break;
     let next = here;
-    for (let length = 1; next === here && mayGoOn(); length /= 4) {
-      const tried = await evaluate(addTimes(here.point.slice(), -length, direction));
-      if (tried.value <= here.value - 1e-4 * length * slope) next = tried;
+    for (let length = 1; next === here && evaluations < maxEvaluations; length /= 2, evaluations++) {
+      const point = addTimes(here.point.slice(), -length, direction);
+      const tried = yield point;
+      if (tried.value <= here.value - 1e-4 * length * slope) next = { point, ...tried };
     }
-    const moved = addTimes(next.point.slice(), -1, here.point);
-    const changed = addTimes(next.gradient.slice(), -1, here.gradient);
+    const [moved, changed] = [difference(next.point, here.point), difference(next.gradient, here.gradient)];
     const curvature = dot(moved, changed);
     // The loss of pooled windows is not convex everywhere.
     if (curvature > 0) steps = [...steps.slice(1 - rememberedSteps), { moved, changed, curvature }];
     const gain = here.value - next.value;
     here = next;
-    if (gain <= leastGain * Math.abs(here.value)) break;
+    if (gain <= minGain * Math.abs(here.value)) break;
   }
   return here.point;
+}
+
+/** A search's latest point. `isOpen` is false once the search has ended there. */
+export type Position = { readonly point: Float64Array; readonly isOpen: boolean };
+
+/**
+ * Advances all searches together, so that one sum serves all of them.
+ * @param evaluate Returns an evaluation at the index of each open search.
+ */
+export function* inLockstep<Question, Answer>(
+  searches: readonly Search[],
+  evaluate: (positions: readonly Position[]) => Generator<Question, readonly (Evaluation | null)[], Answer>,
+): Generator<Question, readonly Float64Array[], Answer> {
+  let states = searches.map((search) => search.next());
+  while (states.some(({ done }) => done !== true)) {
+    const evaluations = yield* evaluate(states.map(({ value, done }) => ({ point: value, isOpen: done !== true })));
+    states = states.map((state, index) => {
+      const [search, evaluation] = [searches[index], evaluations[index]];
+      if (state.done === true) return state;
+      if (!search || !evaluation) throw new TypeError('an open search was not evaluated');
+      return search.next(evaluation);
+    });
+  }
+  return states.map(({ value }) => value);
 }

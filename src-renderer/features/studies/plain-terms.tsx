@@ -1,7 +1,14 @@
 // What a study means for a hospital, in a few sentences for whoever has to decide. The terms themselves are behind a click.
 
 import type { ReactElement } from 'react';
-import { isSecure, labelMeanings, saySoftware, trainsWords, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  isSecure,
+  labelMeanings,
+  minTermPeople,
+  saySoftware,
+  trainsWords,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -33,6 +40,7 @@ export function PlainTerms({
   const trained = [
     t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
+    ...(steps?.linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
     epsilon === null
       ? t('studies.plain.noNoise')
       : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) }),

@@ -50,6 +50,8 @@ export const studies: Texts<typeof english> = {
     ask: 'Modell fragen',
   },
   plain: {
+    wordCounts:
+      'Worthäufigkeiten werden mit Secure Aggregation summiert. Das fertige Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen vorkommen, ohne die gefundenen Identifikatoren.',
     leavesMasked:
       'Das Gelernte verlässt den Computer als maskierte Zahlen: Der Server kann nur die Summe aller Krankenhäuser lesen.',
     noNoise: 'Kein Rauschen verbirgt einzelne Personen: Das Modell kann Spuren von ihnen enthalten.',

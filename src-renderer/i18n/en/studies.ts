@@ -45,6 +45,8 @@ export const studies = defineTexts({
     ask: 'Ask the model',
   },
   plain: {
+    wordCounts:
+      'Word counts are added up with secure aggregation. The resulting model lists the words that at least {{people}} people have in their texts, without the identifiers that were found.',
     leavesMasked: 'What it learns leaves as numbers under masks: the server can read only the sum of all hospitals.',
     noNoise: 'No noise hides single people: the model can carry traces of them.',
     moreMeanings: 'The other answers are explained under “All terms”.',

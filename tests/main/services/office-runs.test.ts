@@ -123,6 +123,6 @@ it('passes the recipe of a simulation on to a study, except for what the form ch
   });
   expect(await api.office.draft(form)).toMatchObject({
     terms: { recipe: { rank: 2, keptLayers: 5, learningRate: training.learningRate, whole: true } },
-    differences: ['reading'],
+    differences: ['reading', 'wordCounts'],
   });
 });

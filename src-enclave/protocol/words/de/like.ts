@@ -20,7 +20,7 @@ export const like = {
     learningRates: 'Lernraten',
     headFirst: 'Vorab-Training des Kopfes',
     restarts: 'Neustarts nach einem Kollaps',
-    wordCounts: 'Worthäufigkeiten (nicht verwendet)',
+    wordCounts: 'Worthäufigkeiten',
     patience: 'Early Stopping (nicht verwendet)',
     weights: 'Quantisierung und Abschirmung (wählt jedes Krankenhaus selbst)',
     redaction: 'Schwärzung von Identifikatoren (wählt jedes Krankenhaus selbst)',

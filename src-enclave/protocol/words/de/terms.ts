@@ -13,6 +13,7 @@ export const terms = {
     adapter: 'Adapter',
     training: 'Training',
     leaves: 'Geht hinaus',
+    sums: 'Summen',
     stays: 'Bleibt hier',
     channel: 'Kanal',
     combined: 'Zusammengeführt',
@@ -50,6 +51,25 @@ export const terms = {
   headSteps:
     '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen. Alle Krankenhäuser erfahren ungefähr, wie selten jedes Label in den Zeilen aller ist',
   headStepsUnweighed: '{{steps}} weitere Schritte nur des Kopfes, jeder über bis zu {{rows}} Ihrer Zeilen',
+  linear: {
+    stage:
+      'die lineare Stufe passt den Kopf des Modells, Modelle für Wörter und Zeichen-n-Gramme, deren Kalibrierung und eine TF-IDF-Baseline an die Zeilen aller Krankenhäuser an',
+    headOnly:
+      'die lineare Stufe passt den Kopf des Modells und seine Kalibrierung an die Zeilen aller Krankenhäuser an',
+    isFinal: 'Ihr Modell ist das Ergebnis; es folgen keine Schritte',
+    thenSteps:
+      'Danach folgen die Schritte. Ihr Adapter wird nur behalten, wenn er auf den Validierungsdatensätzen der Krankenhäuser besser abschneidet',
+    abandoned:
+      'Fällt ein Krankenhaus in dieser Stufe endgültig aus, werden die Summen nicht wiederholt. Der Kopf wird dann in {{steps}} Schritten über jeweils bis zu {{rows}} Ihrer Zeilen trainiert',
+    sums: 'etwa 45 Summen in der linearen Stufe und 17 nach jeder Runde mit Schritten, jeweils bis zu {{size, bytes}}, mit Secure Aggregation: Der Server sieht nur die Summe von {{minimum}} oder mehr Krankenhäusern. Summiert werden die Zahlen der Zeilen, Personen und Labels, die Vektoren des Modells, Verluste, Gradienten und Histogramme zurückgehaltener Scores nach Label. Die anderen Krankenhäuser erhalten die daraus berechneten Modelle und Labelgewichte',
+    wordSums:
+      'Die Summen zeigen auch, bei wie vielen Personen jedes Wort und Zeichen-n-Gramm außerhalb der gefundenen Identifikatoren vorkommt. Der Server sieht diese Terme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche Terme bei {{people}} oder mehr Personen vorkommen und in wie vielen Zeilen jeder davon mit jedem Label steht',
+    dishonest:
+      'Ein Server, der vom Protokoll abweicht, könnte mit diesen Summen etwas über einzelne Zeilen herausfinden, aber nicht, welches Krankenhaus sie hat',
+    unclipped: 'Der Server kann den Anteil eines Krankenhauses an diesen Summen nicht begrenzen',
+    wordList:
+      'Das fertige Modell enthält die Wörter und Zeichen-n-Gramme, die bei {{people}} oder mehr Personen vorkommen, mit Gewichten, die zeigen, zu welchen Labels sie gehören. Geben Ihre Daten nicht an, zu wem eine Zeile gehört, zählt jede Zeile als eine Person',
+  },
   leavesRound: 'je Runde: der Adapter ({{size, bytes}}), aus wie vielen Beispielen er lernte und der mittlere Verlust',
   leavesNoisyRound:
     'je Runde: der Adapter ({{size, bytes}}), mit Rauschen, das jede Person schützt, und aus wie vielen Beispielen er lernte',

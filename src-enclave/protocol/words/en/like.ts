@@ -20,7 +20,7 @@ export const like = {
     learningRates: 'the learning rates',
     headFirst: 'whether the head is fitted first',
     restarts: 'restarts after a collapse',
-    wordCounts: 'word counts (not used)',
+    wordCounts: 'word counts',
     patience: 'early stopping (not used)',
     weights: 'quantisation and shielding (each hospital chooses)',
     redaction: 'the redaction of identifiers (each hospital chooses)',

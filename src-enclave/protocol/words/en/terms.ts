@@ -15,6 +15,7 @@ export const terms = {
     adapter: 'Adapter',
     training: 'Training',
     leaves: 'Leaves',
+    sums: 'Sums',
     stays: 'Stays',
     channel: 'Channel',
     combined: 'Combined',
@@ -51,6 +52,23 @@ export const terms = {
   headSteps:
     '{{steps}} steps more of the head alone, each over up to {{rows}} of your rows. All hospitals are told roughly how rare each label is among the rows of all',
   headStepsUnweighed: '{{steps}} steps more of the head alone, each over up to {{rows}} of your rows',
+  linear: {
+    stage:
+      'the linear stage fits the model’s head, word and character n-gram models, their calibration and a TF-IDF baseline on the rows of all hospitals',
+    headOnly: 'the linear stage fits the model’s head and its calibration on the rows of all hospitals',
+    isFinal: 'Its model is the result, and no steps follow',
+    thenSteps: 'The steps follow. Their adapter is kept only if it does better on the hospitals’ validation sets',
+    abandoned:
+      'If a hospital drops out of the stage for good, its sums are not repeated. The head is then trained in {{steps}} steps, each over up to {{rows}} of your rows',
+    sums: 'about 45 sums in the linear stage and 17 after each round of steps, of up to {{size, bytes}} each, with secure aggregation: the server sees only the total of {{minimum}} or more hospitals. The totals are the numbers of rows, people and labels, the mean of the model’s vectors, losses, gradients, and histograms of held-out scores by label. The other hospitals receive the models and label weights that are fitted on them',
+    wordSums:
+      'The totals also show how many people have each word and character n-gram outside the identifiers that were found. The server sees these terms disguised by a key that only hospitals and the office have. It learns which terms {{people}} or more people have, and how many rows have each of those with each label',
+    dishonest:
+      'A server that departs from the protocol could use these sums to find out about single rows, but not which hospital has them',
+    unclipped: 'The server cannot clip one hospital’s part in these sums',
+    wordList:
+      'The resulting model lists the words and character n-grams that {{people}} or more people have, with weights that show which labels they go with. If your data does not say whose each row is, every row counts as one person',
+  },
   leavesRound: 'each round: the adapter ({{size, bytes}}), how many examples it learned from, and the mean loss',
   leavesNoisyRound:
     'each round: the adapter ({{size, bytes}}), with noise that hides each person, and how many examples it learned from',

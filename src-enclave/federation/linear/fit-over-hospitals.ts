@@ -1,0 +1,99 @@
+// Runs a fit at the server: each of its requests goes to a fixed set of hospitals, and the sum of their masked answers goes back into it.
+// Nothing here is stored. A fit is deterministic, so after a restart it begins again and asks for the same sums.
+
+import { sha256OfJson } from '../../base/digest.ts';
+import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import type { Member } from '../../protocol/wire/masked-steps.ts';
+import { addTo } from '../../secagg/masks.ts';
+import type { Fit, SumRequest } from '../../training/linear/sums.ts';
+import type { MessageOf } from '../common-coordinator.ts';
+
+export type SumQuestion = Pick<MessageOf<'linear-question'>, 'sum' | 'members' | 'query' | 'repeated'>;
+type Send = (hospitals: readonly string[], question: SumQuestion, tensors: NamedTensors) => void;
+
+type OpenSum = { readonly id: string; readonly answered: Set<string>; readonly total: Uint32Array };
+type Running = { readonly members: readonly string[]; readonly fit: Fit<void>; request: SumRequest | null };
+
+export class FitOverHospitals {
+  /** The key of each hospital's current connection, and the tensors that it has from its last question. */
+  readonly #connections = new Map<string, { readonly member: Member; tensors: ReadonlyMap<string, NamedTensor> }>();
+  #running: Running | null = null;
+  #sum: OpenSum | null = null;
+  #asked = 0;
+  /** The number of sums that the current fit has received. */
+  completed = 0;
+
+  get isRunning(): boolean {
+    return this.#running !== null;
+  }
+
+  /** A new key changes the masks of all members, so an open sum is asked for again. */
+  join(hospital: string, member: Member): void {
+    this.#connections.set(hospital, { member, tensors: new Map() });
+    if (this.#running?.members.includes(hospital)) this.#sum = null;
+  }
+
+  /** @param members In the order of their names. @param fit It stores its own result. */
+  start(members: readonly string[], fit: Fit<void>): void {
+    this.#running = { members, fit, request: null };
+    [this.#sum, this.completed] = [null, 0];
+  }
+
+  stop(): void {
+    [this.#running, this.#sum] = [null, null];
+  }
+
+  /** True if the open sum does not wait for this hospital. Before it can be asked for, that is any hospital that has joined. */
+  hasAnswered(hospital: string): boolean {
+    return (this.#sum?.answered ?? this.#connections).has(hospital);
+  }
+
+  /** Answers to earlier questions are ignored. `declined` means that the hospital sent no contribution, or one of the wrong length. */
+  take(hospital: string, id: string, words: Uint32Array | null): 'taken' | 'ignored' | 'declined' {
+    const sum = this.#sum;
+    if (sum?.id !== id || sum.answered.has(hospital) || !this.#running?.members.includes(hospital)) return 'ignored';
+    if (words?.length !== sum.total.length) return 'declined';
+    addTo(sum.total, words);
+    sum.answered.add(hospital);
+    return 'taken';
+  }
+
+  /** Passes a complete sum to the fit and asks for the next one. The fit has ended when `isRunning` is false afterwards. */
+  advance(send: Send): void {
+    const running = this.#running;
+    if (running === null) return;
+    const total = this.#sum?.answered.size === running.members.length ? this.#sum.total : null;
+    if (running.request === null || total !== null) {
+      const next = total === null ? running.fit.next() : running.fit.next(total);
+      if (next.done === true) return this.stop();
+      [running.request, this.#sum] = [next.value, null];
+      if (total !== null) this.completed++;
+    }
+    if (this.#sum === null && running.members.every((id) => this.#connections.has(id)))
+      this.#ask(running.members, running.request, send);
+  }
+
+  #ask(ids: readonly string[], { query, tensors, length }: SumRequest, send: Send): void {
+    const connections = ids.flatMap((id) => {
+      const connection = this.#connections.get(id);
+      return connection ? [{ id, connection }] : [];
+    });
+    const members = connections.map(({ id, connection }) => ({ id, ...connection.member }));
+    const sum = sha256OfJson([this.#asked++, members.map(({ key }) => key)]);
+    this.#sum = { id: sum, answered: new Set(), total: new Uint32Array(length) };
+    const groups = new Map<string, { readonly repeated: string[]; readonly hospitals: string[] }>();
+    for (const { id, connection } of connections) {
+      const repeated = [...tensors].flatMap(([name, tensor]) => (connection.tensors.get(name) === tensor ? name : []));
+      const group = groups.get(repeated.join()) ?? { repeated, hospitals: [] };
+      groups.set(repeated.join(), group);
+      group.hospitals.push(id);
+      connection.tensors = tensors;
+    }
+    for (const { repeated, hospitals } of groups.values())
+      send(
+        hospitals,
+        { sum, members, query, repeated },
+        new Map([...tensors].filter(([name]) => !repeated.includes(name))),
+      );
+  }
+}

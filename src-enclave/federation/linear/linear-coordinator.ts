@@ -1,0 +1,175 @@
+// The part of a coordinator of steps that runs sums between the steps: the linear stage before the first one, and after each round the
+// choice between the fine-tuned adapter and the model that is kept so far. What it publishes is a complete model.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { NamedTensors } from '../../base/named-tensors.ts';
+import { decisionSchema } from '../../protocol/results/decision.ts';
+import { chooseModel } from '../../training/linear/choose-model.ts';
+import { fitLinearStage, type Baseline, type KeptModel } from '../../training/linear/fit-linear.ts';
+import { packModel, unpackModel } from '../../training/linear/published-model.ts';
+import type { Fit } from '../../training/linear/sums.ts';
+import { CommonCoordinator, type MessageOf } from '../common-coordinator.ts';
+import type { LinearPlan } from '../coordinator-options.ts';
+import { linearStateSchema, type CoordinatorState, type LinearState, type Stepping } from '../coordinator-snapshot.ts';
+import { awaitedIn, heardFrom, isOverdue, openedAt } from '../steering.ts';
+import { sumTensor, wordsOf } from '../sum-tensor.ts';
+import { hasOnlyFiniteValues } from '../tensor-checks.ts';
+import { FitOverHospitals } from './fit-over-hospitals.ts';
+
+export type SteppingState = CoordinatorState & { readonly stepping: Stepping };
+
+/** Ends a fit with null before it sends a value that is not finite. Hospitals refuse those, and one wrong total can cause them. */
+function* whileFinite<Result>(fit: Fit<Result>): Fit<Result | null> {
+  let next = fit.next();
+  for (; next.done !== true; next = fit.next(yield next.value))
+    if (!hasOnlyFiniteValues(next.value.tensors)) return null;
+  return next.value;
+}
+
+export abstract class LinearCoordinator extends CommonCoordinator<SteppingState> {
+  readonly #sums = new FitOverHospitals();
+  /** Hospitals that declined the open sum. */
+  readonly #declined = new Set<string>();
+  /** What follows the running fit. The fit sets it when it has its result. */
+  #then: (() => void) | null = null;
+
+  /** Undefined if the study has no linear stage. */
+  protected abstract get linearPlan(): (LinearPlan & { readonly waitMs: number | null }) | undefined;
+  /** The newest values of the adapter. */
+  protected abstract get values(): NamedTensors;
+  /** The linear stage has ended. `start` is the adapter to fine-tune, or null if the stage was abandoned. */
+  protected abstract afterLinearStage(start: NamedTensors | null): void;
+  /** The model of the open round is chosen, and `adapter` holds it. */
+  protected abstract afterChoice(): void;
+
+  protected get linear(): LinearState | undefined {
+    return this.state.stepping.linear;
+  }
+
+  /** True while the coordinator waits for sums and not for a step. */
+  protected get isSumming(): boolean {
+    return this.linear?.stage === 'fitting' || this.linear?.stage === 'choosing';
+  }
+
+  protected get completedSums(): number {
+    return this.#sums.completed;
+  }
+
+  protected missingSums(): readonly string[] {
+    return (this.linear?.members ?? []).filter((id) => !this.#sums.hasAnswered(id));
+  }
+
+  /** Returns false if the study has a linear stage and the hospital brought no key for it. */
+  protected joinSums({ participant, linear }: MessageOf<'join'>): boolean {
+    this.#declined.delete(participant);
+    if (linear !== undefined) this.#sums.join(participant, linear);
+    return linear !== undefined || this.linearPlan === undefined;
+  }
+
+  protected takeSum({ participant, sum }: MessageOf<'linear-answer'>, tensors: NamedTensors | null): void {
+    this.state = heardFrom(this.state, participant);
+    if (this.#sums.take(participant, sum, wordsOf(tensors?.get(sumTensor))) === 'declined')
+      this.#declined.add(participant);
+  }
+
+  protected beginSums(stage: 'fitting' | 'choosing', members: readonly string[]): void {
+    this.#change({ facts: null, ...this.linear, stage, members: [...members] });
+    this.#sums.stop();
+    this.#declined.clear();
+    this.restartSumClock();
+    this.advanceSums();
+  }
+
+  protected advanceSums(): void {
+    const { members, stage } = expectDefined(this.linear, 'linear stage');
+    const awaited = awaitedIn(this.state);
+    const late = isOverdue(this.state, this.clock.now()) ? this.missingSums() : [];
+    const lost = members.filter((id) => !awaited.includes(id) || late.includes(id) || this.#declined.has(id));
+    if (lost.length > 0 && this.#goOnWithout(lost)) return;
+    if (!this.#sums.isRunning) this.#sums.start(members, stage === 'fitting' ? this.#fit() : this.#choose());
+    const { round, rounds, planHash, quorum } = this.state;
+    this.#sums.advance((hospitals, question, tensors) => {
+      this.restartSumClock();
+      this.outbox.send(hospitals, { kind: 'linear-question', round, rounds, planHash, quorum, ...question }, tensors);
+    });
+    const then = this.#then;
+    this.#then = null;
+    then?.();
+  }
+
+  /** Returns false if too few hospitals would be left, so that the lost ones are waited for. */
+  #goOnWithout(lost: readonly string[]): boolean {
+    const linear = expectDefined(this.linear, 'linear stage');
+    const { quorum } = this.state;
+    const rest = linear.members.filter((id) => !lost.includes(id));
+    if (linear.stage === 'choosing') {
+      // A hospital that joined after the choice began may make up the number.
+      const others = awaitedIn(this.state).filter((id) => this.joined.has(id) && !lost.includes(id));
+      const members = rest.length >= quorum ? rest : others;
+      if (members.length >= quorum) this.beginSums('choosing', members);
+      return members.length >= quorum;
+    }
+    if (rest.length < quorum && lost.every((id) => awaitedIn(this.state).includes(id) && !this.#declined.has(id)))
+      return false;
+    // The same sums without one hospital would reveal that hospital's part, so the stage is never repeated.
+    this.#abandon(lost);
+    return true;
+  }
+
+  #abandon(missing: readonly string[]): void {
+    this.#sums.stop();
+    this.#change({ ...expectDefined(this.linear, 'linear stage'), stage: 'abandoned' });
+    this.outbox.tell({ kind: 'linear-stage-abandoned', round: this.state.round, missing });
+    this.afterLinearStage(null);
+  }
+
+  *#fit(): Fit<void> {
+    const plan = expectDefined(this.linearPlan, 'linear plan');
+    const stage = yield* whileFinite(fitLinearStage(plan.task, this.values, plan.words));
+    this.#then = () => {
+      if (stage && this.#keep(stage, stage.baseline)) this.afterLinearStage(stage.start);
+      else this.#abandon([]);
+    };
+  }
+
+  *#choose(): Fit<void> {
+    const { task } = expectDefined(this.linearPlan, 'linear plan');
+    const published = unpackModel(this.adapter, task.labels.length);
+    const before = { model: published, facts: expectDefined(this.linear?.facts, 'facts') };
+    const chosen = yield* whileFinite(chooseModel(task, before, this.values));
+    this.#then = () => {
+      if (!chosen || !this.#keep(chosen, published.baseline)) this.#keep(before, published.baseline);
+      this.afterChoice();
+    };
+  }
+
+  /** Returns false, and keeps nothing, if the model is not valid. A hospital that sends nonsense can cause that. */
+  #keep({ model, facts }: KeptModel, baseline: Baseline | null): boolean {
+    const linear = { ...expectDefined(this.linear, 'linear stage'), stage: 'fitted', facts } as const;
+    const packed = packModel(model, baseline);
+    const hasValidDecisions = [model, baseline].every(
+      (one) => !one?.decision || decisionSchema.safeParse(one.decision).success,
+    );
+    const hasValidCounts = facts.counts.labels.every((rows) => rows <= facts.counts.rows);
+    if (
+      !hasValidDecisions ||
+      !hasValidCounts ||
+      !hasOnlyFiniteValues(packed) ||
+      !linearStateSchema.safeParse(linear).success
+    )
+      return false;
+    this.replaceAdapter(packed);
+    this.#change(linear);
+    return true;
+  }
+
+  /** The linear stage reads all training rows and cannot go on without a hospital, so its sums wait as long as the first step does. */
+  protected restartSumClock(): void {
+    const waitMs = this.linear?.stage === 'fitting' ? this.linearPlan?.waitMs : null;
+    this.state = openedAt(this.state, this.clock.now(), waitMs);
+  }
+
+  #change(linear: LinearState): void {
+    this.state = { ...this.state, stepping: { ...this.state.stepping, linear } };
+  }
+}

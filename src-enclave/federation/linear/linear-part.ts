@@ -1,0 +1,121 @@
+// A hospital's part in the sums of the linear stage, for one connection. Every contribution is hidden by secure aggregation, whether or not
+// the study's gradients are. The hospital trusts nothing that the server says about who takes part.
+
+import { createHmac } from 'node:crypto';
+import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
+import { Failure } from '../../base/failure.ts';
+import type { Journal } from '../../base/journal.ts';
+import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import { createRandom } from '../../base/random.ts';
+import { bytesOf } from '../../model/weights/float-buffer.ts';
+import { encodeFrame, type Sender } from '../../protocol/wire/federation-messages.ts';
+import type { LinearQuery, LinearTerms } from '../../protocol/wire/linear-sums.ts';
+import type { Member, Membership } from '../../protocol/wire/masked-steps.ts';
+import { StepMasks } from '../../secagg/step-masks.ts';
+import type { Question } from '../../training/linear/sums.ts';
+import type { MessageOf } from '../common-coordinator.ts';
+import { checkedRows, unsafe } from '../masked-part.ts';
+import { sumTensor, tensorOf } from '../sum-tensor.ts';
+import { hasOnlyFiniteValues } from '../tensor-checks.ts';
+
+export type LinearOptions<Event> = {
+  readonly terms: LinearTerms;
+  readonly membership: Membership;
+  /** The hospital takes part in no sum of fewer hospitals. */
+  readonly minHospitals: number;
+  readonly validationRows: number;
+  /** A fingerprint of the rows that the contributions are computed from. */
+  readonly rowsSha256: () => Promise<string>;
+  /** Records the one set of hospitals and rows whose sums are exact. Null if the hospital cannot outlive its server. */
+  readonly journal: Pick<Journal, 'read' | 'write'> | null;
+  /** Checks permission and computes the contribution. `takes` selects the validation rows that count; by default all do. */
+  readonly contribute: (
+    question: Question,
+    takes: readonly boolean[] | undefined,
+    signal?: AbortSignal,
+  ) => AsyncGenerator<Event, Uint32Array, void>;
+};
+
+const isOfValidation = (query: LinearQuery): boolean => 'scoredBy' in query && query.scoredBy === null;
+
+function isAboutWords(query: LinearQuery): boolean {
+  const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
+  return 'kinds' in query || (parts ?? []).some((part) => part !== 'head');
+}
+
+export class LinearPart<Event> {
+  readonly #options: LinearOptions<Event>;
+  readonly #sender: Sender;
+  readonly #masks: StepMasks;
+  /** The tensors of the last question. The server does not send those again that the next one shares with it. */
+  #tensors: NamedTensors = new Map();
+  readonly #digests = new WeakMap<NamedTensor, string>();
+  #exactSum: string | null = null;
+
+  constructor(options: LinearOptions<Event>, sender: Sender) {
+    this.#options = options;
+    this.#sender = sender;
+    const owner = { id: sender.participant, termsHash: sender.planHash, membership: options.membership };
+    this.#masks = new StepMasks(owner, 0);
+  }
+
+  get member(): Member {
+    return this.#masks.member;
+  }
+
+  /**
+   * Returns the frame that answers the question, or null if the question was meant for an earlier connection.
+   * @throws Failure contribution-refused for a question that could reveal this hospital's part; message-invalid.
+   */
+  async *answer(
+    { sum, members, query, repeated }: MessageOf<'linear-question'>,
+    sent: NamedTensors | null,
+    signal?: AbortSignal,
+  ): AsyncGenerator<Event, Uint8Array | null, void> {
+    const { terms, membership, minHospitals, validationRows, rowsSha256, contribute } = this.#options;
+    if (!members.some(({ id, key }) => id === this.#sender.participant && key === this.member.key)) return null;
+    checkedRows(this.#masks, members, minHospitals);
+    if (!terms.words && isAboutWords(query)) throw unsafe('asked for word counts, which the terms do not allow');
+    const tensors = this.#complete(sent ?? new Map(), repeated);
+    const answer = { kind: 'linear-answer', ...this.#sender, sum } as const;
+
+    // Two exact sums that differ by one hospital, or by the rows of a person who withdrew, would reveal the difference. So only the
+    // first set is answered exactly. Any other gets no sums of training rows, and a secret half of the validation rows.
+    const set = sha256OfJson([members.map(({ id }) => id), await rowsSha256()]);
+    const isExact = await this.#isExact(set);
+    if (!isExact && !isOfValidation(query)) return encodeFrame(answer, null);
+    const random = createRandom(0, createHmac('sha256', membership.own).update(set).digest('hex'));
+    const takes = isExact ? undefined : Array.from({ length: validationRows }, () => random.integer(2) === 0);
+
+    const words = yield* contribute({ query, tensors }, takes, signal);
+    if (words.byteLength > terms.maxBytes) throw unsafe('asked for a larger sum than the terms allow');
+    // The masks depend on everything that the server said, so hospitals that were asked different things add up to noise.
+    const digests = [...tensors].map(([name, tensor]) => `${name} ${this.#digestOf(tensor)}`).toSorted();
+    this.#masks.hide(words, members, `linear ${sha256OfJson([sum, query, digests, members])}`);
+    return encodeFrame(answer, new Map([[sumTensor, tensorOf(words)]]));
+  }
+
+  #complete(sent: NamedTensors, repeated: readonly string[]): NamedTensors {
+    if (!hasOnlyFiniteValues(sent)) throw new Failure('message-invalid', 'The server sent values that are not finite.');
+    const earlier = repeated.map((name) => {
+      const tensor = this.#tensors.get(name);
+      if (tensor === undefined) throw new Failure('transport-closed', 'An earlier message from the server was lost.');
+      return [name, tensor] as const;
+    });
+    return (this.#tensors = new Map([...earlier, ...sent]));
+  }
+
+  async #isExact(set: string): Promise<boolean> {
+    const { journal } = this.#options;
+    const entry = this.#exactSum === null ? await journal?.read() : null;
+    if (entry) this.#exactSum = Buffer.from(entry.bytes).toString();
+    if (this.#exactSum === null) await journal?.write([Buffer.from(set)]);
+    return (this.#exactSum ??= set) === set;
+  }
+
+  #digestOf(tensor: NamedTensor): string {
+    const digest = this.#digests.get(tensor) ?? `${tensor.shape.join()} ${sha256Hex(bytesOf(tensor.values))}`;
+    this.#digests.set(tensor, digest);
+    return digest;
+  }
+}

@@ -1,0 +1,82 @@
+// A hospital's rows in the sums of the linear stage. Virtual and real hospitals both use it.
+
+import { createHash } from 'node:crypto';
+import { expectDefined } from '../base/expect.ts';
+import type { Journal } from '../base/journal.ts';
+import type { LinearOptions } from '../federation/linear/linear-part.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
+import type { Membership } from '../protocol/wire/masked-steps.ts';
+import { maxHeldWindows } from '../recipe/resolve.ts';
+import { fingerprintTexts, type EncodedText } from '../training/batching/encode.ts';
+import { windowCount } from '../training/batching/windows.ts';
+import { evenlySpread } from '../training/evaluation/evaluation.ts';
+import type { FrozenModel } from '../training/head-first/frozen-model.ts';
+import { LinearSite } from '../training/linear/site.ts';
+
+type Rows = Pick<StudyTerms, 'minimumHospitals' | 'aggregation'> & { readonly texts: readonly EncodedText[] };
+
+export type LinearHost<Event> = {
+  readonly terms: LinearTerms;
+  readonly validation: readonly EncodedText[];
+  /** Null if the hospital cannot outlive its server. */
+  readonly journal: Pick<Journal, 'read' | 'write'> | null;
+  /** Tells the user about a long wait. */
+  readonly status: (message: string) => Iterable<Event>;
+};
+
+type Surroundings = {
+  readonly frozen: (() => Promise<FrozenModel>) | undefined;
+  readonly membership: Membership | undefined;
+  /** Throws if the rows may not be used any more. */
+  readonly expectPermitted: () => Promise<void>;
+};
+
+/** A simulation deals the run's validation rows to its hospitals in turn. */
+export const validationShare = <Row>(rows: readonly Row[], hospital: number, hospitals: number): Row[] =>
+  rows.filter((_, row) => row % hospitals === hospital);
+
+/** The terms may limit how many rows a hospital counts for, and the vectors of its rows must fit into memory. */
+function rowsToUse({ texts, aggregation }: Rows, hiddenSize: number): readonly EncodedText[] {
+  const fitting = Math.floor((texts.length * maxHeldWindows({ hiddenSize })) / windowCount(texts));
+  return evenlySpread(texts, Math.min(fitting, (aggregation !== 'fedavg' && aggregation.mostRows) || Infinity));
+}
+
+export function linearSums<Event>(
+  rows: Rows,
+  { terms, validation, journal, status }: LinearHost<Event>,
+  surroundings: Surroundings,
+): LinearOptions<Event> {
+  const membership = expectDefined(surroundings.membership, 'membership');
+  let site: LinearSite | null = null;
+  let fingerprint: Promise<string> | null = null;
+  const fingerprintRows = async (): Promise<string> => {
+    const hash = createHash('sha256');
+    for (const texts of [rows.texts, validation]) await fingerprintTexts(hash, texts);
+    return hash.digest('hex');
+  };
+  return {
+    terms,
+    membership,
+    journal,
+    minHospitals: rows.minimumHospitals,
+    validationRows: validation.length,
+    rowsSha256: () => (fingerprint ??= fingerprintRows()),
+    contribute: async function* (question, takes, signal) {
+      await surroundings.expectPermitted();
+      const { labelSpace, encoder } = await expectDefined(surroundings.frozen, 'frozen model')();
+      if (site === null) {
+        const train = rowsToUse(rows, encoder.width);
+        const share = train.length < rows.texts.length ? ` of the ${rows.texts.length}` : '';
+        if (question.query.kind === 'counts')
+          yield* status(`Reading ${train.length}${share} training texts for the linear stage.`);
+        const termKey = Buffer.from(membership.shared, 'base64');
+        site = new LinearSite({ ...labelSpace, train, validation, encoder, termKey });
+      }
+      const words = await site.contribute(question, { signal }, takes);
+      // Reading can take long, so permission is checked again before the contribution leaves.
+      await surroundings.expectPermitted();
+      return words;
+    },
+  };
+}

@@ -1,0 +1,30 @@
+// The first result of a run: the linear model, which is saved and reported before fine-tuning begins, so that the user can stop there.
+
+import { join } from 'node:path';
+import { splitParameters } from '../engine/parameter-layout.ts';
+import { adapterHash } from '../federation/adapter-hash.ts';
+import type { Metrics, RunEvent } from '../protocol/results/run-events.ts';
+import { formatPercent } from '../report/format.ts';
+import type { Split, Trained } from './evaluation/run-judge.ts';
+import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
+import type { RunContext } from './run-context.ts';
+
+export async function* reportLinearModel(
+  context: RunContext,
+  { parameters, words = null, decision = null }: Trained,
+  { auroc, macroF1, examples }: Metrics,
+  split: Split,
+): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, folder } = context;
+  const origin = { ...prepared, definition: prepared.definition.withWords(words) };
+  await saveRunAdapter(join(folder.path, linearFolder), origin, parameters, decision);
+  // A run that is stopped here has left a model, which a withdrawal must list.
+  if (prepared.plan.federation === null)
+    prepared.registered?.roundTrained(1, adapterHash(splitParameters(prepared.definition.layout, parameters)));
+  const figures = [
+    ...(typeof auroc === 'number' ? [`AUROC ${auroc.toFixed(3)}`] : []),
+    `macro-F1 ${formatPercent(macroF1 ?? 0)}`,
+  ];
+  const message = `The linear model is ready: ${figures.join(', ')} on ${examples} ${split} rows. You can stop now and use ${linearFolder} in the run’s folder. Fine-tuning follows, and is kept only if it is better.`;
+  yield* context.emit({ kind: 'status', message });
+}

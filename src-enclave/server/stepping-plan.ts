@@ -1,0 +1,16 @@
+// The plan of a coordinator of steps, for a server and for a simulation in one process.
+
+import type { SteppingPlan } from '../federation/coordinator-options.ts';
+import { hasLabelSets } from '../protocol/tasks/index.ts';
+import type { Recipe } from '../recipe/recipe.ts';
+import { steppingOf } from '../recipe/schedule.ts';
+import { evaluatorOf } from '../tasks/index.ts';
+
+/** Returns null for training in rounds. */
+export function coordinatorPlan(recipe: Recipe, rateOf: (tensor: string) => number): SteppingPlan | null {
+  const plan = steppingOf(recipe, rateOf);
+  const linear = recipe.federation?.steps?.linear;
+  if (!plan?.head || !linear) return plan;
+  const task = { ...evaluatorOf(recipe), isMultiLabel: hasLabelSets(recipe.task), headTensors: plan.head.tensors };
+  return { ...plan, linear: { ...linear, task } };
+}

@@ -1,0 +1,139 @@
+// Blends the held-out logits of several models (stacking: Wolpert 1992), and fits calibration and thresholds on histograms of the blend.
+
+import type { NamedTensor } from '../../base/named-tensors.ts';
+import { classTarget, type Targeted } from '../../model/objectives/objective.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
+import type { LinearPart } from '../../protocol/wire/linear-sums.ts';
+import type { Evaluator } from '../evaluation/evaluation.ts';
+import { reader } from './fit-vocabulary.ts';
+import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
+import { isSoftmax, outputCount, toClasses, type Outputs } from './outputs.ts';
+import { binCount, binWidth, sum, wideUnits, type Fit } from './sums.ts';
+
+/** Rows that the blended models did not learn from, and what sites need to score them. */
+export type HeldOut = {
+  readonly outputs: Outputs;
+  /** The label prior of each output. */
+  readonly prior: Float64Array;
+  /** The parts that score the training rows out of fold, or null for the validation rows. */
+  readonly scoredBy: readonly LinearPart[] | null;
+  readonly tensors: readonly (readonly [string, NamedTensor])[];
+};
+
+/** Coefficients of the shape [parts + 1, outputs]: the weight of each part's logit, and an offset. */
+export type Blend = Float64Array;
+
+/** The centre of the Gaussian prior on a blend. A part whose weights are zero stays out of it. */
+export type BlendPrior = { readonly centre: Blend; readonly precision: number };
+
+const maxEvaluations = 14;
+/** It bounds the memory that a wrong total of a histogram can make the server use. */
+const maxLogits = 2 ** 23;
+/** The precision of the prior on how far one label's coefficients depart from those that all labels share. */
+const labelPrecision = 1;
+
+function* ask(kind: 'blend' | 'histogram', heldOut: HeldOut, blends: readonly Blend[]) {
+  const { outputs, scoredBy, tensors } = heldOut;
+  const size = blends[0]?.length ?? 0;
+  const coefficients = { shape: [blends.length, size], values: Float32Array.from(blends.flatMap((one) => [...one])) };
+  return yield* sum(
+    { kind, positive: outputs.positive, scoredBy: scoredBy && [...scoredBy] },
+    [...tensors, ['coefficients', coefficients]],
+    kind === 'blend'
+      ? { wide: blends.length * (1 + size) }
+      : { narrow: blends.length * outputCount(outputs) * 2 * binCount },
+  );
+}
+
+/** Returns the summed cross-entropy of each blend, with its gradient by the coefficients. */
+export function* evaluateBlends(heldOut: HeldOut, blends: readonly Blend[]): Fit<readonly Evaluation[]> {
+  const next = reader((yield* ask('blend', heldOut, blends)).wide.map((total) => total / wideUnits));
+  return blends.map(({ length }) => ({ value: next(1)[0] ?? 0, gradient: next(length) }));
+}
+
+/**
+ * A point has one number for each part and one for the label prior, which all outputs share, and then a departure for each coefficient.
+ * Weights are searched as logarithms, so that no part counts against its own labels. A softmax has no departures.
+ */
+function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPrior) {
+  const count = prior.length;
+  const [shared, offsets] = [centre.length / count, centre.length - count];
+  const departs = (at: number): boolean => outputs.isMultiLabel || (at >= offsets && !isSoftmax(outputs));
+  const blendAt = (point: Float64Array): Blend =>
+    centre.map((value, at) => {
+      const [common = 0, own = 0] = [point[Math.floor(at / count)], point[shared + at]];
+      return at < offsets ? value * Math.exp(common + own) : value + common * (prior[at % count] ?? 0) + own;
+    });
+  const evaluationAt = (point: Float64Array, { value, gradient: byBlend }: Evaluation): Evaluation => {
+    const gradient = point.map((number, at) => (at < shared ? precision : labelPrecision) * number);
+    const penalty = point.reduce((total, number, at) => total + (number * (gradient[at] ?? 0)) / 2, 0);
+    for (const [at, coefficient] of blendAt(point).entries()) {
+      const [part, slope] = [Math.floor(at / count), (byBlend[at] ?? 0) * (at < offsets ? coefficient : 1)];
+      gradient[part] = (gradient[part] ?? 0) + slope * (at < offsets ? 1 : (prior[at % count] ?? 0));
+      if (departs(at)) gradient[shared + at] = (gradient[shared + at] ?? 0) + slope;
+    }
+    return { value: value + penalty, gradient };
+  };
+  return { search: minimise(new Float64Array(shared + centre.length), maxEvaluations), blendAt, evaluationAt };
+}
+
+/** `loss` is summed over the held-out rows and includes the prior's penalty. */
+export type FittedBlend = { readonly blend: Blend; readonly loss: number };
+
+export function* fitBlends(heldOut: HeldOut, priors: readonly BlendPrior[]): Fit<readonly FittedBlend[]> {
+  const searches = priors.map((prior) => ({ ...blendSearch(heldOut, prior), losses: new Map<Float64Array, number>() }));
+  function* evaluate(positions: readonly Position[]): Fit<readonly (Evaluation | null)[]> {
+    const blends = searches.flatMap(({ blendAt }, at) => (positions[at] ? [blendAt(positions[at].point)] : []));
+    const totals = yield* evaluateBlends(heldOut, blends);
+    return searches.map(({ evaluationAt, losses }, at) => {
+      const [position, total] = [positions[at], totals[at]];
+      if (!position || !total) return null;
+      const evaluation = evaluationAt(position.point, total);
+      losses.set(position.point, evaluation.value);
+      return evaluation;
+    });
+  }
+  const points = yield* inLockstep(
+    searches.map(({ search }) => search),
+    evaluate,
+  );
+  return searches.flatMap(({ blendAt, losses }, at) =>
+    points[at] ? [{ blend: blendAt(points[at]), loss: losses.get(points[at]) ?? Infinity }] : [],
+  );
+}
+
+/** Returns rows that have these histograms. Labels are calibrated one by one, so it does not matter which of them share a row. */
+function rowsOf(outputs: Outputs, histograms: Int32Array, rows: number) {
+  const count = outputCount(outputs);
+  const made = Array.from({ length: rows }, () => ({ logits: new Float64Array(count), labels: new Array<number>() }));
+  for (let output = 0; output < count; output++) {
+    let end = 0;
+    for (const [at, size] of histograms.subarray(2 * output * binCount, 2 * (output + 1) * binCount).entries())
+      for (const row of made.slice(end, (end += size))) {
+        row.logits[output] = ((at % binCount) + 0.5 - binCount / 2) * binWidth;
+        if (at >= binCount) row.labels.push(output);
+      }
+  }
+  const { positive } = outputs;
+  const targetOf = (labels: readonly number[]): Targeted => ({
+    target: positive === null ? { kind: 'labels', labels } : classTarget(labels.length > 0 ? positive : 1 - positive),
+  });
+  return [made.map(({ logits }) => toClasses(outputs, logits)), made.map(({ labels }) => targetOf(labels))] as const;
+}
+
+/** Returns a decision for the logits of each blend. A softmax needs none, because its blend has fitted the temperature. */
+export function* fitDecisions(
+  heldOut: HeldOut,
+  blends: readonly Blend[],
+  { fitDecision, heldOutRows }: Pick<Evaluator, 'fitDecision'> & { readonly heldOutRows: number },
+): Fit<readonly (Decision | null)[]> {
+  const { outputs } = heldOut;
+  if (isSoftmax(outputs)) return blends.map(() => ({ schema: 1, rows: heldOutRows, scale: 1, finding: null }));
+  const next = reader((yield* ask('histogram', heldOut, blends)).narrow);
+  return blends.map(() => {
+    const histograms = next(outputCount(outputs) * 2 * binCount);
+    const rows = histograms.subarray(0, 2 * binCount).reduce((total, size) => total + size, 0);
+    const isPlausible = histograms.every((size) => size >= 0) && rows * outputCount(outputs) <= maxLogits;
+    return isPlausible ? fitDecision(...rowsOf(outputs, histograms, rows)) : null;
+  });
+}

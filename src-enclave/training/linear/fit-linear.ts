@@ -1,0 +1,223 @@
+// The linear stage of a classifier: the head, NB-weighted words and character n-grams, their blend, and its calibration. It is fitted against
+// sums only, so `train`, a simulation and a study get the same model from the same rows. docs/accuracy.md describes the recipe.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { NamedTensors } from '../../base/named-tensors.ts';
+import type { TermWeights, WordHead } from '../../model/heads/word-head.ts';
+import type { Decision } from '../../protocol/results/decision.ts';
+import type { LinearPart } from '../../protocol/wire/linear-sums.ts';
+import type { Evaluator } from '../evaluation/evaluation.ts';
+import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
+import { fitParts, type FittedPart, type FittedParts, type RowCounts } from './fit-parts.ts';
+import { mixOfCounts, priorShare } from './label-prior.ts';
+import { isSoftmax, toClasses, toOutputs, type Outputs } from './outputs.ts';
+import type { Fit } from './sums.ts';
+
+/** A word model by itself, with the decision for its logits. */
+export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
+
+/** Everything that `predict` needs. The logits of `words` are added to the adapter's, and `decision` is fitted to that sum. */
+export type CompleteModel = {
+  readonly adapter: NamedTensors;
+  readonly words: WordHead | null;
+  readonly decision: Decision | null;
+};
+
+/** What is known about the model that is kept, as plain data that a server can store. */
+export type ModelFacts = {
+  readonly positive: number | null;
+  readonly counts: RowCounts;
+  /** For each output, the factor that calibrates the model's logit. */
+  readonly scales: readonly number[];
+  /** The mean loss of a held-out row. */
+  readonly loss: number;
+  /** True if more than the head was trained. */
+  readonly isTuned: boolean;
+  /** False if the model is no better than the label prior. */
+  readonly hasLearned: boolean;
+  /** True if the linear model leaves much to learn, and there are enough rows for fine-tuning to learn it. */
+  readonly isUnsolved: boolean;
+};
+
+export type KeptModel = { readonly model: CompleteModel; readonly facts: ModelFacts };
+
+export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
+  readonly isMultiLabel: boolean;
+  /** The names of the head's weight and bias among the adapter's tensors. */
+  readonly headTensors: readonly string[];
+};
+
+/** A held-out loss above this share of the label prior's shows that a model has only memorised its rows. */
+const worthless = 0.95;
+/** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
+const costOfWords = 2;
+/** A task is unsolved if the linear model leaves more than this share of the label prior's loss. */
+const unsolved = { lossShare: 0.5, minRows: 200 };
+const minRowsForDecision = 10;
+
+const noTerms = { terms: new Float32Array(0), idf: new Float32Array(0), weight: new Float32Array(0) };
+
+export function priorOf(outputs: Outputs, { labels, rows }: RowCounts) {
+  const { prior, loss } = mixOfCounts(labels, rows, outputs.isMultiLabel);
+  return { prior: toOutputs(outputs, prior), loss };
+}
+
+/** Multiplies each output's column of a matrix [rows, outputs], and returns it by class. */
+const scaled = (outputs: Outputs, matrix: ArrayLike<number>, factors: ArrayLike<number>): Float32Array =>
+  toClasses(
+    outputs,
+    Float64Array.from(matrix, (value, at) => value * (factors[at % factors.length] ?? 0)),
+  );
+
+/** Converts fitted word models to one word head. @param factors For each part, the weight of its logits by output. */
+export function asWordHead(
+  outputs: Outputs,
+  parts: readonly FittedPart[],
+  factors: readonly ArrayLike<number>[] = parts.map(() => [1]),
+): WordHead {
+  const bias = new Float32Array(outputs.classes);
+  const [words = noTerms, chars = noTerms] = parts.map(({ vocabulary, weights }, at): TermWeights => {
+    const { terms, idf } = expectDefined(vocabulary, 'vocabulary');
+    const all = scaled(outputs, weights, expectDefined(factors[at], 'factors'));
+    bias.set(all.subarray(-bias.length).map((value, label) => value + (bias[label] ?? 0)));
+    return { terms, idf, weight: all.slice(0, -bias.length) };
+  });
+  return { ...words, bias, chars };
+}
+
+/** Returns a fitted head as the model stores it: weights [classes, width], then the bias. */
+export function headOf(outputs: Outputs, { weights }: FittedPart): Float32Array {
+  const { classes } = outputs;
+  const byFeature = toClasses(outputs, weights);
+  const width = byFeature.length / classes - 1;
+  return byFeature.map((value, at) =>
+    at < width * classes ? (byFeature[(at % width) * classes + Math.floor(at / width)] ?? 0) : value,
+  );
+}
+
+/** Returns a copy of the adapter in which `change` has replaced the values of the head's weight (rank 2) and bias (rank 1). */
+export function withHead(
+  adapter: NamedTensors,
+  { headTensors }: LinearTask,
+  change: (values: Float32Array, isBias: boolean) => Float32Array,
+): NamedTensors {
+  return new Map(
+    [...adapter].map(([name, { shape, values }]) => [
+      name,
+      { shape, values: headTensors.includes(name) ? change(values, shape.length === 1) : values.slice() },
+    ]),
+  );
+}
+
+export const plus = (values: Float32Array, more: ArrayLike<number>): Float32Array =>
+  values.map((value, at) => value + (more[at] ?? 0));
+
+/**
+ * A saved model has the weight 1 on the adapter's logits, because pooling over windows is not linear; the blend's scale goes into the
+ * decision instead. Its logits hold `priorShare` of the label prior.
+ */
+export function unblend({ outputs, prior }: HeldOut, blend: Blend) {
+  const count = prior.length;
+  const scales = blend.slice(0, count);
+  const offsets = blend.slice(-count).map((offset, at) => offset - (1 - priorShare) * (prior[at] ?? 0));
+  const relative = (values: Float64Array): Float64Array => values.map((value, at) => value / (scales[at] ?? 1));
+  return {
+    scales: [...scales],
+    factorsOf: (part: number) => relative(blend.subarray(part * count, (part + 1) * count)),
+    shift: toClasses(outputs, relative(offsets)),
+    /** The saved model's logits, times `scales`. */
+    calibrated: Float64Array.from([...blend.subarray(0, -count), ...offsets]),
+  };
+}
+
+/** Converts a decision for calibrated logits to one for the saved model's. */
+export function withScales(decision: Decision | null | undefined, scales: readonly number[]): Decision | null {
+  if (!decision || decision.rows < minRowsForDecision) return null;
+  const labels = decision.labels?.map((label, at) => ({ ...label, scale: label.scale * (scales[at] ?? 1) }));
+  return labels ? { ...decision, labels } : { ...decision, scale: decision.scale * (scales[0] ?? 1) };
+}
+
+function outOfFold({ outputs, counts, parts }: FittedParts) {
+  const { prior, loss } = priorOf(outputs, counts);
+  const tensors = parts.flatMap((part) => part.tensors);
+  const heldOut: HeldOut = { outputs, prior, scoredBy: parts.map(({ name }) => name), tensors };
+  /** Returns the blend that averages these parts and adds the given share of the prior. */
+  const meanOf = (names: readonly LinearPart[], share: number): Blend =>
+    Float64Array.from([
+      ...parts.flatMap(({ name }) => Array.from(prior, () => (names.includes(name) ? 1 / names.length : 0))),
+      ...prior.map((value) => share * value),
+    ]);
+  return { heldOut, meanOf, priorLoss: counts.rows * loss };
+}
+
+const partsOptions = ({ labels, isMultiLabel }: Omit<LinearTask, 'headTensors'>) => ({
+  labels,
+  classes: labels.length,
+  isMultiLabel,
+});
+
+/** Fits plain TF-IDF of words and logistic regression, for runs that have no linear stage. */
+export function* fitBaseline(task: Omit<LinearTask, 'headTensors'>): Fit<Baseline> {
+  const hasFolds = task.isMultiLabel || task.labels.length === 2;
+  const fitted = yield* fitParts({ ...partsOptions(task), parts: ['baseline'], width: 0, hasFolds });
+  const { heldOut, meanOf } = outOfFold(fitted);
+  const deciding = { ...task, heldOutRows: fitted.counts.rows };
+  const [decision = null] = hasFolds ? yield* fitDecisions(heldOut, [meanOf(['baseline'], 0)], deciding) : [];
+  return { words: asWordHead(fitted.outputs, fitted.parts), decision };
+}
+
+export type LinearStage = KeptModel & {
+  /** Null if no words were counted. */
+  readonly baseline: Baseline | null;
+  /** The adapter that fine-tuning starts from: the model's own, unless its head has learned nothing. */
+  readonly start: NamedTensors;
+};
+
+export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
+  const [, width = 0] = task.headTensors.map((name) => initial.get(name)?.shape).find((one) => one?.length === 2) ?? [];
+  const blended: readonly LinearPart[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
+  const parts: readonly LinearPart[] = countsWords ? [...blended, 'baseline'] : blended;
+  const fitted = yield* fitParts({ ...partsOptions(task), parts, width, hasFolds: true });
+  const { outputs, counts } = fitted;
+  const { heldOut, meanOf, priorLoss } = outOfFold(fitted);
+
+  const priors = [meanOf(['head'], 1), meanOf(blended, 1)].map((centre) => ({ centre, precision: 0.2 }));
+  const [headOnly, all] = yield* fitBlends(heldOut, priors);
+  if (!headOnly || !all) throw new TypeError('a blend is missing');
+  const hasWords = countsWords && all.loss + costOfWords < headOnly.loss;
+  const best = hasWords ? all : headOnly;
+  const [alone, together] = [unblend(heldOut, headOnly.blend), unblend(heldOut, best.blend)];
+  const toDecide = [together.calibrated, ...(countsWords ? [meanOf(['baseline'], 0)] : [])];
+  const [decision, ofBaseline = null] = yield* fitDecisions(heldOut, toDecide, { ...task, heldOutRows: counts.rows });
+
+  // The adapter has the bias that is best without words, for programs that load it with PEFT alone.
+  const head = headOf(outputs, expectDefined(fitted.parts[0], 'head'));
+  const adapter = withHead(initial, task, ({ length }, isBias) =>
+    isBias ? plus(head.slice(-length), alone.shift) : head.slice(0, length),
+  );
+  const words = hasWords ? asWordHead(outputs, fitted.parts.slice(1, 3), [1, 2].map(together.factorsOf)) : null;
+  const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
+  const { positive } = outputs;
+  const isUnsolved = best.loss > unsolved.lossShare * priorLoss && counts.rows >= unsolved.minRows;
+  const hasLearned = best.loss < worthless * priorLoss;
+  return {
+    model: {
+      adapter,
+      words: words && { ...words, bias: plus(words.bias, restOfShift) },
+      decision: withScales(decision, together.scales),
+    },
+    facts: {
+      positive,
+      counts,
+      scales: together.scales,
+      loss: best.loss / counts.rows,
+      isTuned: false,
+      hasLearned,
+      isUnsolved,
+    },
+    baseline: countsWords
+      ? { words: asWordHead(outputs, fitted.parts.slice(3)), decision: isSoftmax(outputs) ? null : ofBaseline }
+      : null,
+    start: headOnly.loss < worthless * priorLoss ? adapter : initial,
+  };
+}

@@ -1,0 +1,218 @@
+// Fits the linear models by logistic regression with balanced labels and an L2 penalty, on summed gradients. All models and their
+// cross-validation folds advance together, so that one sum serves a step of each.
+
+import { expectDefined } from '../../base/expect.ts';
+import type { NamedTensor } from '../../base/named-tensors.ts';
+import { findingLabel } from '../../protocol/results/decision.ts';
+import { minTermPeople, type LinearPart } from '../../protocol/wire/linear-sums.ts';
+import { fitRatios, fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
+import { balancedWeights } from './label-prior.ts';
+import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
+import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
+import { folds, sum, vectorOf, wideUnits, type Fit } from './sums.ts';
+
+/** `penalty` multiplies half the squared weights, beside a loss that is summed over rows. Each evaluation is one sum. */
+export const settings = {
+  head: { penalty: 0.3, maxEvaluations: 24 },
+  words: { penalty: 0.05, maxEvaluations: 10 },
+  chars: { penalty: 0.05, maxEvaluations: 10 },
+  baseline: { penalty: 0.05, maxEvaluations: 24 },
+};
+
+export type PartsOptions = LabelSpace & {
+  readonly parts: readonly LinearPart[];
+  /** The length of the encoder's vectors, or 0 without a head. */
+  readonly width: number;
+  /** The names of the classes. With two classes they help to decide which one is the finding. */
+  readonly labels?: readonly string[];
+  /** The number of people who must have a term. The default suits a model that is saved. */
+  readonly minPeople?: number;
+  readonly hasFolds: boolean;
+};
+
+/** Totals over the training rows of all sites. `labels` has the rows of each class. */
+export type RowCounts = {
+  readonly rows: number;
+  readonly windows: number;
+  readonly validationRows: number;
+  readonly labels: readonly number[];
+};
+
+export type FittedPart = {
+  readonly name: LinearPart;
+  /** Null for the head. */
+  readonly vocabulary: KindVocabulary | null;
+  /** The model of all rows, with the shape [features + 1, outputs]. Its logits are those of balanced labels. */
+  readonly weights: Float32Array;
+  /** What a site needs to score its rows out of fold. */
+  readonly tensors: readonly (readonly [string, NamedTensor])[];
+};
+
+export type FittedParts = {
+  readonly outputs: Outputs;
+  readonly counts: RowCounts;
+  readonly parts: readonly FittedPart[];
+};
+
+/** A model is searched on rescaled features. Sites see only its weights on the plain ones, and so need neither means nor ratios. */
+type Rescaling = {
+  readonly toWeights: (point: Float64Array, model: number) => Float64Array;
+  /** Converts the gradient by the plain weights, in place. */
+  readonly toGradient: (gradient: Float64Array, model: number) => Float64Array;
+};
+
+type Part = Rescaling &
+  Pick<FittedPart, 'name' | 'vocabulary'> & { readonly width: number; readonly units: NamedTensor };
+
+/** Centres the vectors and gives them the length 1 on average, so that one penalty suits every encoder. */
+function standardised(mean: Float64Array, spread: number, count: number): Rescaling {
+  const bias = mean.length * count;
+  return {
+    toWeights: (point) => {
+      const weights = point.slice();
+      for (let at = 0; at < bias; at++) {
+        const weight = (weights[at] = (point[at] ?? 0) / spread);
+        weights[bias + (at % count)] =
+          (weights[bias + (at % count)] ?? 0) - weight * (mean[Math.floor(at / count)] ?? 0);
+      }
+      return weights;
+    },
+    toGradient: (gradient) => {
+      for (let at = 0; at < bias; at++)
+        gradient[at] =
+          ((gradient[at] ?? 0) - (mean[Math.floor(at / count)] ?? 0) * (gradient[bias + (at % count)] ?? 0)) / spread;
+      return gradient;
+    },
+  };
+}
+
+/** Without ratios the features stay as they are. */
+function weighted(ratios: readonly Float32Array[] | undefined): Rescaling {
+  const scale = (values: Float64Array, model: number): Float64Array => {
+    const own = ratios?.[model] ?? new Float32Array(0);
+    for (let at = 0; at < own.length; at++) values[at] = (values[at] ?? 0) * (own[at] ?? 0);
+    return values;
+  };
+  return { toWeights: (point, model) => scale(point.slice(), model), toGradient: scale };
+}
+
+function labelWeightsOf(outputs: Outputs, { rows, labels }: RowCounts): Float32Array {
+  if (isSoftmax(outputs)) return Float32Array.from([...labels.map(() => 0), ...balancedWeights(labels)]);
+  const cases = outputs.positive === null ? labels : [labels[outputs.positive] ?? 0];
+  const shares = cases.map((count) => Math.min(rows - 0.5, Math.max(0.5, count)) / rows);
+  return Float32Array.from([...shares.map((share) => 0.5 / (1 - share)), ...shares.map((share) => 0.5 / share)]);
+}
+
+function* describeParts(options: PartsOptions, models: number) {
+  const { classes, isMultiLabel, width, labels: names = [], minPeople = minTermPeople } = options;
+  const next = reader((yield* sum({ kind: 'counts' }, [], { wide: 5 + classes + width })).wide);
+  const [rows = 0, people = 0, windows = 0, validationRows = 0, squares = 0] = next(5);
+  const counts = { rows: Math.max(1, rows), windows, validationRows, labels: [...next(classes)] };
+  const positive = classes === 2 && !isMultiLabel ? findingLabel(names, counts.labels) : null;
+  const outputs = { classes, isMultiLabel, positive };
+  const count = outputCount(outputs);
+
+  const mean = next(width).map((total) => total / wideUnits / Math.max(1, windows));
+  const meanSquare = squares / 256 / Math.max(1, windows);
+  const variance = mean.reduce((rest, value) => rest - value * value, meanSquare);
+  const head = standardised(mean, Math.sqrt(Math.max(variance, 1e-6 * meanSquare, 1e-12)), count);
+
+  const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part);
+  const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind !== 'head');
+  const vocabularies = yield* fitVocabularies(kinds, { people, minPeople, outputs: count });
+  const weighed = vocabularies.filter(({ kind }) => options.parts.includes(kind));
+  const ratios = yield* fitRatios(weighed, outputs, { ...counts, models });
+
+  // No row adds more than its weight times its length to a gradient, and the weights add up to the number of rows.
+  const unitsFor = (length: number) => vectorOf(Float32Array.of(2 ** 30 / counts.rows / Math.max(1, length)));
+  const parts = options.parts.map((name): Part => {
+    if (name === 'head') return { name, vocabulary: null, width, units: unitsFor(Math.sqrt(meanSquare)), ...head };
+    const vocabulary = expectDefined(vocabularies[kinds.indexOf(name === 'chars' ? name : 'words')], 'vocabulary');
+    const own = name === 'baseline' ? undefined : ratios[weighed.indexOf(vocabulary)];
+    return { name, vocabulary, width: vocabulary.terms.length, units: unitsFor(1), ...weighted(own) };
+  });
+  return { outputs, counts, parts };
+}
+
+/** Interleaves the models of a part into one matrix [features + 1, models × outputs]. */
+function matrixOf(part: Part, points: readonly Float64Array[], count: number): NamedTensor {
+  const columns = points.length * count;
+  const values = new Float32Array((part.width + 1) * columns);
+  for (const [model, point] of points.entries()) {
+    const weights = part.toWeights(point, model);
+    for (let feature = 0, at = 0; feature <= part.width; feature++)
+      for (let output = 0; output < count; output++)
+        values[feature * columns + model * count + output] = weights[at++] ?? 0;
+  }
+  return { shape: [part.width + 1, columns], values };
+}
+
+function gradientOf(matrix: Int32Array, part: Part, model: number, count: number): Float64Array {
+  const [columns, units = 1] = [matrix.length / (part.width + 1), part.units.values[0]];
+  const gradient = new Float64Array((part.width + 1) * count);
+  for (let feature = 0, at = 0; feature <= part.width; feature++)
+    for (let output = 0; output < count; output++)
+      gradient[at++] = (matrix[feature * columns + model * count + output] ?? 0) / units;
+  return part.toGradient(gradient, model);
+}
+
+function withPenalty({ value, gradient }: Evaluation, point: Float64Array, penalty: number, count: number): Evaluation {
+  let squares = 0;
+  for (let at = 0; at < point.length - count; at++) {
+    const weight = point[at] ?? 0;
+    squares += weight * weight;
+    gradient[at] = (gradient[at] ?? 0) + penalty * weight;
+  }
+  return { value: value + (penalty / 2) * squares, gradient };
+}
+
+export function* fitParts(options: PartsOptions): Fit<FittedParts> {
+  const models = options.hasFolds ? folds + 1 : 1;
+  const { outputs, counts, parts } = yield* describeParts(options, models);
+  const count = outputCount(outputs);
+  const labelWeights = vectorOf(labelWeightsOf(outputs, counts));
+  const ofPart = <Item>(all: readonly Item[], part: Part): readonly Item[] =>
+    all.slice(parts.indexOf(part) * models, (parts.indexOf(part) + 1) * models);
+  const tensorsOf = (part: Part, points: readonly Float64Array[]): FittedPart['tensors'] => [
+    ...(part.vocabulary?.tensors ?? []),
+    [`${part.name}/weights`, matrixOf(part, points, count)],
+  ];
+
+  function* evaluate(positions: readonly Position[]): Fit<readonly (Evaluation | null)[]> {
+    const open = parts.filter((part) => ofPart(positions, part).some(({ isOpen }) => isOpen));
+    const pointsOf = (part: Part) => ofPart(positions, part).map(({ point }) => point);
+    const sizeOf = ({ width }: Part): number => (width + 1) * models * count;
+    const { wide, narrow } = yield* sum(
+      { kind: 'gradient', positive: outputs.positive, parts: open.map(({ name }) => name) },
+      [
+        ['labelWeights', labelWeights],
+        ...open.flatMap((part) => [...tensorsOf(part, pointsOf(part)), [`${part.name}/units`, part.units] as const]),
+      ],
+      { wide: open.length * models, narrow: open.reduce((total, part) => total + sizeOf(part), 0) },
+    );
+    const [nextLosses, nextMatrix] = [reader(wide), reader(narrow)];
+    return parts.flatMap((part) => {
+      if (!open.includes(part)) return pointsOf(part).map(() => null);
+      const [losses, matrix] = [nextLosses(models), nextMatrix(sizeOf(part))];
+      // A softmax spreads a difference of logits over two weights, which halves its penalty.
+      const penalty = settings[part.name].penalty * (isSoftmax(outputs) ? 2 : 1);
+      return pointsOf(part).map((point, model) => {
+        const plain = { value: (losses[model] ?? 0) / wideUnits, gradient: gradientOf(matrix, part, model, count) };
+        return withPenalty(plain, point, penalty, count);
+      });
+    });
+  }
+
+  const searches = parts.flatMap(({ name, width }) =>
+    Array.from({ length: models }, () =>
+      minimise(new Float64Array((width + 1) * count), settings[name].maxEvaluations),
+    ),
+  );
+  const points = yield* inLockstep(searches, evaluate);
+  const fitted = parts.map((part): FittedPart => {
+    const own = ofPart(points, part);
+    const { name, vocabulary } = part;
+    return { name, vocabulary, weights: matrixOf(part, own.slice(0, 1), count).values, tensors: tensorsOf(part, own) };
+  });
+  return { outputs, counts, parts: fitted };
+}

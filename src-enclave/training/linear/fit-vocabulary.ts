@@ -1,0 +1,153 @@
+// Chooses the vocabulary from summed document frequencies, and weighs its terms by their log-count ratios (NB weighting: Wang and
+// Manning 2012, "Baselines and Bigrams").
+
+import type { NamedTensor } from '../../base/named-tensors.ts';
+import { termKinds, type TermKind, type Vocabulary } from '../../model/heads/word-head.ts';
+import { outputCount, type Outputs } from './outputs.ts';
+import { binCount, bucketCount, folds, sum, termsInBucket, vectorOf, wideUnits, type Fit } from './sums.ts';
+
+/** The commonest terms are kept, up to these numbers of terms and of weights. */
+const limits = {
+  words: { terms: 30_000, weights: 200_000 },
+  chars: { terms: 40_000, weights: 600_000 },
+} as const;
+/** More buckets than terms are looked into, because rare terms that share a bucket add up. */
+const bucketsPerTerm = 1.5;
+
+const maxTerms = (kind: TermKind, outputs: number): number =>
+  Math.min(limits[kind].terms, Math.floor(limits[kind].weights / outputs));
+
+/** Returns an upper bound for the size of any sum of the linear stage, and of the word heads that it publishes. */
+export function maxSumBytes({ outputs, width, words }: { outputs: number; width: number; words: boolean }): number {
+  // Two classes have one output and so more terms; the bound covers both.
+  const [ofWords = 0, ofChars = 0] = termKinds.map((kind) => (words ? maxTerms(kind, Math.max(1, outputs - 1)) : 0));
+  const terms = ofWords + ofChars;
+  const sizes = [
+    words ? Math.max(termKinds.length * bucketCount, Math.ceil(bucketsPerTerm * terms) * termsInBucket) : 0,
+    (terms + 2) * (folds * (outputs + 1) + 2),
+    (terms + ofWords + width + 16) * (folds + 1) * outputs + 2 * terms,
+    2 * 2 * binCount * outputs + 2 * width,
+  ];
+  return Uint32Array.BYTES_PER_ELEMENT * Math.max(...sizes);
+}
+
+export type KindVocabulary = Vocabulary & {
+  readonly kind: TermKind;
+  /** The same objects go with every question, so that they are sent once. */
+  readonly tensors: readonly (readonly [string, NamedTensor])[];
+};
+
+/** Returns the indices of the counts that reach `min`. The minimum rises until at most `max` are left, so no tie is broken by position. */
+function commonest(counts: Int32Array, min: number, max: number): { readonly places: number[]; readonly min: number } {
+  const reached = counts.filter((count) => count >= min).sort();
+  const raised = reached.length > max ? (reached[reached.length - 1 - max] ?? 0) + 1 : min;
+  const places: number[] = [];
+  for (let at = 0; at < counts.length; at++) if ((counts[at] ?? 0) >= raised) places.push(at);
+  return { places, min: raised };
+}
+
+/** Cuts consecutive pieces off an array. */
+export function reader<Values extends Int32Array | Float64Array>(values: Values): (length: number) => Values {
+  let end = 0;
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- subarray returns the type of its receiver
+  return (length) => values.subarray(end, (end += length)) as Values;
+}
+
+type VocabularyOptions = { readonly people: number; readonly minPeople: number; readonly outputs: number };
+
+export function* fitVocabularies(
+  asked: readonly TermKind[],
+  { people, minPeople, outputs }: VocabularyOptions,
+): Fit<readonly KindVocabulary[]> {
+  const kinds = [...asked];
+  if (kinds.length === 0) return [];
+  const byBucket = reader((yield* sum({ kind: 'buckets', kinds }, [], { narrow: kinds.length * bucketCount })).narrow);
+  const buckets = kinds.map((kind) => ({
+    kind,
+    ...commonest(byBucket(bucketCount), minPeople, Math.floor(bucketsPerTerm * maxTerms(kind, outputs))),
+  }));
+  const inBuckets = yield* sum(
+    { kind: 'terms', kinds },
+    buckets.map(({ kind, places }) => [`${kind}/buckets`, vectorOf(new Float32Array(places))]),
+    { narrow: buckets.reduce((total, { places }) => total + places.length * termsInBucket, 0) },
+  );
+  const byTerm = reader(inBuckets.narrow);
+  const kept = buckets.map(({ kind, places, min }) => {
+    const counts = byTerm(places.length * termsInBucket);
+    const terms = commonest(counts, min, maxTerms(kind, outputs)).places.map((at) => ({
+      disguised: (places[Math.floor(at / termsInBucket)] ?? 0) + (at % termsInBucket) * bucketCount,
+      people: counts[at] ?? 0,
+    }));
+    return { kind, terms };
+  });
+  const revealed = yield* sum(
+    { kind: 'reveal', kinds },
+    kept.map(({ kind, terms }) => [`${kind}/kept`, vectorOf(Float32Array.from(terms, (term) => term.disguised))]),
+    { wide: kept.reduce((total, { terms }) => total + terms.length, 1) },
+  );
+  const next = reader(revealed.wide);
+  const [sites = 1] = next(1);
+  return kept.map(({ kind, terms: found }) => {
+    const hashes = next(found.length);
+    const sorted = found
+      .map((term, at) => ({ ...term, hash: Math.round((hashes[at] ?? 0) / sites) }))
+      .sort((a, b) => a.hash - b.hash);
+    const terms = Float32Array.from(sorted, ({ hash }) => hash);
+    const idf = Float32Array.from(sorted, (term) => 1 + Math.log((1 + people) / (1 + term.people)));
+    const tensors = [[`${kind}/terms`, vectorOf(terms)] as const, [`${kind}/idf`, vectorOf(idf)] as const];
+    return { kind, terms, idf, tensors };
+  });
+}
+
+/**
+ * Returns the ratios [terms, outputs] of one model. Only terms that are commoner with a label count for it, and a row keeps the
+ * length 1 on average.
+ * @param counts Rows by [terms + 1, fold, outputs + 1]. The last term is in every row, and the last output counts all rows.
+ * @param heldOut The fold that the model leaves out, or −1.
+ */
+function ratiosOf(counts: Int32Array, meanSquares: Float64Array, outputs: number, heldOut: number): Float32Array {
+  const width = meanSquares.length;
+  const rowsWith = (term: number, output: number): number => {
+    let rows = 0;
+    for (let fold = 0; fold < folds; fold++)
+      if (fold !== heldOut) rows += counts[(term * folds + fold) * (outputs + 1) + output] ?? 0;
+    return rows;
+  };
+  const rows = rowsWith(width, outputs);
+  const ratios = new Float32Array(width * outputs);
+  for (let output = 0; output < outputs; output++) {
+    const cases = rowsWith(width, output);
+    const own = meanSquares.map((_, term) => {
+      const [hits, all] = [rowsWith(term, output), rowsWith(term, outputs)];
+      // Both rates are smoothed toward the term's share of all rows, as if one more row had it.
+      const smoothing = (rows + 1) / (all + 0.5);
+      const ratio = (hits + 1) / (cases + smoothing) / ((all - hits + 1) / (rows - cases + smoothing));
+      return Math.max(0, Math.log(ratio));
+    });
+    const length = Math.sqrt(own.reduce((total, ratio, term) => total + ratio ** 2 * (meanSquares[term] ?? 0), 1e-9));
+    for (const [term, ratio] of own.entries()) ratios[term * outputs + output] = ratio / length;
+  }
+  return ratios;
+}
+
+/** Returns the ratios of each vocabulary for each model. They depend on the labels, so every fold has its own. */
+export function* fitRatios(
+  vocabularies: readonly KindVocabulary[],
+  outputs: Outputs,
+  { rows, models }: { readonly rows: number; readonly models: number },
+): Fit<readonly (readonly Float32Array[])[]> {
+  if (vocabularies.length === 0) return [];
+  const count = outputCount(outputs);
+  const sizeOf = (terms: number): number => (terms + 1) * folds * (count + 1);
+  const widths = vocabularies.map(({ terms }) => terms.length);
+  const { wide, narrow } = yield* sum(
+    { kind: 'ratios', kinds: vocabularies.map(({ kind }) => kind), positive: outputs.positive },
+    vocabularies.flatMap(({ tensors }) => tensors),
+    { wide: widths.reduce((a, b) => a + b, 0), narrow: widths.reduce((total, width) => total + sizeOf(width), 0) },
+  );
+  const [nextSquares, nextCounts] = [reader(wide), reader(narrow)];
+  return widths.map((width) => {
+    const [meanSquares, counts] = [nextSquares(width).map((all) => all / wideUnits / rows), nextCounts(sizeOf(width))];
+    return Array.from({ length: models }, (_, model) => ratiosOf(counts, meanSquares, count, model - 1));
+  });
+}

@@ -1,0 +1,73 @@
+// A site's part in choosing the vocabulary. Terms are counted in redacted text only. In a study they are disguised by a permutation whose
+// key the server lacks, so that the server cannot look up a rare word; only the terms of the final vocabulary are revealed to it.
+
+import { createCipheriv, createHmac } from 'node:crypto';
+import { countTerms, termBits, termKinds, type TermKind } from '../../model/heads/word-head.ts';
+import { bucketCount, termsInBucket } from './sums.ts';
+
+const halfBits = termBits / 2;
+const halfMask = 2 ** halfBits - 1;
+const feistelRounds = 10;
+
+type Permutation = { readonly disguise: (term: number) => number; readonly reveal: (disguised: number) => number };
+
+/** A balanced Feistel network whose round functions are tables of AES-CTR output (Luby and Rackoff 1988). */
+export function keyedPermutation(key: Uint8Array | null): Permutation {
+  if (key === null) return { disguise: (term) => term, reveal: (term) => term };
+  const own = createHmac('sha256', key).update('cloister/1 terms').digest();
+  const tables = createCipheriv('aes-256-ctr', own, new Uint8Array(16)).update(
+    new Uint8Array(2 * (feistelRounds << halfBits)),
+  );
+  const through = (rounds: readonly number[]) => (term: number) => {
+    let [left, right] = [term >>> halfBits, term & halfMask];
+    for (const round of rounds)
+      [left, right] = [right, left ^ (tables.readUInt16LE(2 * ((round << halfBits) + right)) & halfMask)];
+    return (right << halfBits) | left;
+  };
+  const rounds = Array.from({ length: feistelRounds }, (_, round) => round);
+  return { disguise: through(rounds), reveal: through(rounds.toReversed()) };
+}
+
+export class SiteTerms {
+  readonly #permutation: Permutation;
+  /** For each kind, the number of people who have each term. */
+  readonly #people: Readonly<Record<TermKind, Map<number, number>>> = { words: new Map(), chars: new Map() };
+
+  constructor(key: Uint8Array | null) {
+    this.#permutation = keyedPermutation(key);
+  }
+
+  /** @param rows The texts of each row of one person. */
+  addPerson(rows: readonly (readonly string[])[], kinds: readonly TermKind[] = termKinds): void {
+    for (const kind of kinds) {
+      const people = this.#people[kind];
+      for (const term of new Set(rows.flatMap((texts) => [...countTerms(kind, texts).keys()])))
+        people.set(term, (people.get(term) ?? 0) + 1);
+    }
+  }
+
+  byBucket(kind: TermKind): Int32Array {
+    const counts = new Int32Array(bucketCount);
+    for (const [term, people] of this.#people[kind]) {
+      const bucket = this.#permutation.disguise(term) % bucketCount;
+      counts[bucket] = (counts[bucket] ?? 0) + people;
+    }
+    return counts;
+  }
+
+  /** Returns counts of the shape [buckets, termsInBucket]. */
+  inBuckets(kind: TermKind, buckets: Float32Array): Int32Array {
+    const places = new Map(Array.from(buckets, (bucket, place) => [bucket, place]));
+    const counts = new Int32Array(buckets.length * termsInBucket);
+    for (const [term, people] of this.#people[kind]) {
+      const disguised = this.#permutation.disguise(term);
+      const place = places.get(disguised % bucketCount);
+      if (place !== undefined) counts[place * termsInBucket + Math.floor(disguised / bucketCount)] = people;
+    }
+    return counts;
+  }
+
+  reveal(disguised: Float32Array): readonly number[] {
+    return Array.from(disguised, this.#permutation.reveal);
+  }
+}

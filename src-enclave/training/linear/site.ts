@@ -1,0 +1,322 @@
+// One site's rows, as the linear stage sees them: the site answers each question with its part of the sum. An answer depends on the
+// question alone, so a question can be asked again after a crash. What is remembered between questions only saves time.
+
+import { setImmediate as turn } from 'node:timers/promises';
+import { crc32 } from 'node:zlib';
+import { assertNever, expectDefined } from '../../base/expect.ts';
+import { Failure, throwIfCancelled } from '../../base/failure.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import { wordHeadOf } from '../../model/adapters/word-file.ts';
+import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
+import type { LinearPart, LinearQuery } from '../../protocol/wire/linear-sums.ts';
+import type { EncodedText } from '../batching/encode.ts';
+import { windowCount } from '../batching/windows.ts';
+import { countLabels } from '../collapse-detection.ts';
+import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
+import { addRowGradient, blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
+import type { PartWeights, ScoredRow } from './site-gradients.ts';
+import { SiteTerms } from './site-terms.ts';
+import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
+
+export type ProgressOptions = {
+  readonly signal?: AbortSignal | undefined;
+  /** Called regularly while long work goes on. */
+  readonly onSign?: (() => void) | undefined;
+};
+
+type Texts = readonly EncodedText[];
+
+export type Encoder = {
+  readonly width: number;
+  /** Returns the frozen model's vectors of each text, with the shape [windows, width]. */
+  readonly vectors: (texts: Texts, progress: ProgressOptions) => Promise<readonly Float32Array[]>;
+  /** Returns each text's logits under an adapter. It is needed only if there are validation rows. */
+  readonly logits?: (
+    adapter: NamedTensors,
+    texts: Texts,
+    progress: ProgressOptions,
+  ) => Promise<readonly Float64Array[]>;
+};
+
+export type SiteOptions = LabelSpace & {
+  readonly train: Texts;
+  readonly validation?: Texts;
+  /** Left out if only word models are fitted. */
+  readonly encoder?: Encoder;
+  /** The secret of all hospitals that disguises terms. A single site needs none. */
+  readonly termKey?: Uint8Array;
+  /** Skips redaction. Only for models that are never saved or sent. */
+  readonly keepsIdentifiers?: boolean;
+};
+
+type Scoring = Extract<LinearQuery, { scoredBy: unknown }>;
+
+const rowsBetweenPauses = 64;
+
+/** A row's fold follows from its person, or else from its tokens, so it is the same at whichever site the row is. */
+const foldOf = ({ person, ids }: EncodedText): number => crc32(person ?? Int32Array.from(ids)) % folds;
+/** A row of no known person counts as a person of its own. */
+const byPerson = (texts: Texts): readonly Texts[] => [...groupBy(texts, (text) => text.person ?? text).values()];
+const sourceOf = ({ source }: EncodedText): readonly string[] => expectDefined(source, 'source text');
+
+const malformed = (): Failure =>
+  new Failure('message-invalid', 'The server asked for a sum that does not fit this study. Nothing was sent.');
+
+function tensorIn(tensors: NamedTensors, name: string, length?: number): NamedTensor {
+  const tensor = tensors.get(name);
+  if (tensor === undefined || tensor.values.length !== (length ?? tensor.values.length)) throw malformed();
+  return tensor;
+}
+
+function joined(parts: readonly ArrayLike<number>[]): Float64Array {
+  const all = new Float64Array(parts.reduce((total, { length }) => total + length, 0));
+  let end = 0;
+  for (const part of parts) all.set(part, (end += part.length) - part.length);
+  return all;
+}
+
+export class LinearSite {
+  readonly #options: SiteOptions;
+  readonly #folds: readonly number[];
+  readonly #cache = new Map<string, { readonly inputs: readonly unknown[]; readonly value: unknown }>();
+  #progress: ProgressOptions = {};
+
+  constructor(options: SiteOptions) {
+    this.#options = options;
+    this.#folds = options.train.map(foldOf);
+  }
+
+  /** Runs a fit on this site's rows alone. @throws Failure cancelled. */
+  async run<Result>(fit: Fit<Result>, progress: ProgressOptions = {}): Promise<Result> {
+    let next = fit.next();
+    while (next.done !== true) next = fit.next(await this.contribute(next.value, progress));
+    return next.value;
+  }
+
+  /**
+   * @param takes Selects the validation rows that count, by their index.
+   * @throws Failure message-invalid for tensors that do not fit the query; cancelled.
+   */
+  async contribute(question: Question, progress: ProgressOptions, takes?: readonly boolean[]): Promise<Uint32Array> {
+    this.#progress = progress;
+    return encodeSums(await this.#sums(question, takes));
+  }
+
+  async #sums({ query, tensors }: Question, takes: readonly boolean[] | undefined): Promise<Sums> {
+    const given = (kind: TermKind, name: string): Float32Array => tensorIn(tensors, `${kind}/${name}`).values;
+    switch (query.kind) {
+      case 'counts':
+        return await this.#counts();
+      case 'buckets': {
+        const terms = await this.#terms(query.kinds);
+        return { narrow: query.kinds.map((kind) => terms.byBucket(kind)) };
+      }
+      case 'terms': {
+        const terms = await this.#terms(query.kinds);
+        const counts = query.kinds.map((kind) => terms.inBuckets(kind, given(kind, 'buckets')));
+        return { narrow: counts };
+      }
+      case 'reveal': {
+        const terms = new SiteTerms(this.#options.termKey ?? null);
+        this.#cache.delete('terms');
+        // The leading 1 counts the sites, all of which send the same hashes.
+        return { wide: [[1], ...query.kinds.map((kind) => terms.reveal(given(kind, 'kept')))] };
+      }
+      case 'ratios':
+        return await this.#ratios(query, tensors);
+      case 'gradient':
+        return await this.#gradients(query, tensors);
+      case 'blend':
+      case 'histogram':
+        return await this.#ofBlends(query, tensors, takes);
+      default:
+        return assertNever(query);
+    }
+  }
+
+  async #counts(): Promise<Sums> {
+    const { train, validation = [], classes, encoder } = this.#options;
+    const width = encoder?.width ?? 0;
+    const [sums, totals] = [new Float64Array(width), { windows: 0, squares: 0 }];
+    for (const vectors of (await encoder?.vectors(train, this.#progress)) ?? []) {
+      totals.windows += vectors.length / width;
+      // Squares are counted in whole units of a row, which keeps models with long vectors within range.
+      totals.squares += Math.round(256 * vectors.reduce((total, value) => total + value * value, 0));
+      for (let at = 0; at < vectors.length; at++) sums[at % width] = (sums[at % width] ?? 0) + toWide(vectors[at] ?? 0);
+    }
+    const windows = encoder ? totals.windows : windowCount(train);
+    const rows = [train.length, byPerson(train).length, windows, validation.length, totals.squares];
+    return { wide: [rows, countLabels(train, classes), sums] };
+  }
+
+  #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
+    return this.#remembered('terms', kinds, async () => {
+      const { train, termKey = null, keepsIdentifiers = false } = this.#options;
+      // The identifier check takes long to load, so it is loaded only here.
+      const redaction = keepsIdentifiers ? null : await import('../../data/identifiers/default-masked.ts');
+      const terms = new SiteTerms(termKey);
+      await this.#each(byPerson(train), (own) => {
+        const rows = own.map(sourceOf);
+        terms.addPerson(redaction ? rows.map((texts) => texts.map(redaction.withoutIdentifiers)) : rows, kinds);
+      });
+      return terms;
+    });
+  }
+
+  /** For each kind: the summed squares of each term's TF-IDF, and rows by [term, fold, outputs + 1], where the last entry counts all. */
+  async #ratios({ kinds, positive }: Extract<LinearQuery, { kind: 'ratios' }>, tensors: NamedTensors): Promise<Sums> {
+    const outputs = this.#outputs(positive);
+    const size = outputCount(outputs) + 1;
+    const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
+    for (const kind of kinds) {
+      const { rows, width } = await this.#features(kind, tensors);
+      // One more term, which every row has, gives the totals.
+      const [squares, counts] = [new Float64Array(width), new Int32Array((width + 1) * folds * size)];
+      await this.#each(this.#options.train, (text, row) => {
+        const { places, values } = expectDefined(rows[row]?.[0], 'features');
+        const columns = [...targetsOf(outputs, text), size - 1].map((at) => (this.#folds[row] ?? 0) * size + at);
+        for (const [at, place] of [...places, width].entries()) {
+          if (place < width) squares[place] = (squares[place] ?? 0) + toWide((values[at] ?? 0) ** 2);
+          for (const column of columns)
+            counts[place * folds * size + column] = (counts[place * folds * size + column] ?? 0) + 1;
+        }
+      });
+      wide.push(squares);
+      narrow.push(counts);
+    }
+    return { wide, narrow };
+  }
+
+  async #gradients(query: Extract<LinearQuery, { kind: 'gradient' }>, tensors: NamedTensors): Promise<Sums> {
+    const outputs = this.#outputs(query.positive);
+    const count = outputCount(outputs);
+    const labelWeights = tensorIn(tensors, 'labelWeights', 2 * count).values;
+    const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
+    for (const part of query.parts) {
+      const { rows, weights } = await this.#model(part, tensors, count);
+      const [units = 0] = tensorIn(tensors, `${part}/units`, 1).values;
+      const [losses, gradient] = [new Float64Array(weights.columns / count), new Float64Array(weights.matrix.length)];
+      await this.#each(this.#options.train, (text, row) => {
+        const own = { targets: targetsOf(outputs, text), fold: this.#folds[row] ?? 0 };
+        addRowGradient(outputs, own, rows[row] ?? [], weights, { labelWeights, units, losses, gradient });
+      });
+      wide.push(losses);
+      narrow.push(gradient);
+    }
+    return { wide, narrow };
+  }
+
+  async #ofBlends(query: Scoring, tensors: NamedTensors, takes: readonly boolean[] | undefined): Promise<Sums> {
+    const outputs = this.#outputs(query.positive);
+    const { values, shape } = tensorIn(tensors, 'coefficients');
+    const size = ((query.scoredBy?.length ?? 2) + 1) * outputCount(outputs);
+    if (shape[1] !== size) throw malformed();
+    const inputs = [
+      query.positive,
+      String(query.scoredBy),
+      ...[...tensors].flatMap(([name, one]) => (name === 'coefficients' ? [] : one)),
+    ];
+    const all = await this.#remembered('scores', inputs, () =>
+      query.scoredBy === null
+        ? this.#scoreValidation(outputs, tensors)
+        : this.#scoreOutOfFold(outputs, query.scoredBy, tensors),
+    );
+    const rows = takes && query.scoredBy === null ? all.filter((_, row) => takes[row]) : all;
+    const blends = Array.from({ length: values.length / size }, (_, at) => values.subarray(at * size, (at + 1) * size));
+    return query.kind === 'blend'
+      ? { wide: blends.map((blend) => blendSums(outputs, rows, blend)) }
+      : { narrow: blends.map((blend) => histogramSums(outputs, rows, blend)) };
+  }
+
+  async #scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {
+    const count = outputCount(outputs);
+    const models = await Promise.all(parts.map((part) => this.#model(part, tensors, count)));
+    if (models.some(({ weights }) => weights.columns !== (folds + 1) * count)) throw malformed();
+    return await this.#each(this.#options.train, (text, row): ScoredRow => {
+      const start = ((this.#folds[row] ?? 0) + 1) * count;
+      const logits = models.map(({ rows, weights }) =>
+        pooledLogits(rows[row] ?? [], weights).logits.subarray(start, start + count),
+      );
+      return { targets: targetsOf(outputs, text), scores: joined([...logits, new Float64Array(count).fill(1)]) };
+    });
+  }
+
+  async #scoreValidation(outputs: Outputs, tensors: NamedTensors) {
+    const { validation = [], classes, encoder } = this.#options;
+    const count = outputCount(outputs);
+    // The sums over the training rows are over, so their features are freed.
+    this.#cache.clear();
+    const words = wordHeadOf(underPrefix('words', tensors), classes);
+    const logits = await encoder?.logits?.(underPrefix('adapter', tensors), validation, this.#progress);
+    return await this.#each(validation, (text, row): ScoredRow => {
+      const ofWords = words ? toOutputs(outputs, wordLogits(words, sourceOf(text))) : new Float64Array(count);
+      const ofModel = toOutputs(outputs, expectDefined(logits?.[row], 'logits'));
+      return { targets: targetsOf(outputs, text), scores: joined([ofModel, ofWords, new Float64Array(count).fill(1)]) };
+    });
+  }
+
+  async #model(part: LinearPart, tensors: NamedTensors, count: number) {
+    const { rows, width } = await this.#features(part === 'baseline' ? 'words' : part, tensors);
+    const { values: matrix } = tensorIn(tensors, `${part}/weights`);
+    const weights: PartWeights = { matrix, columns: matrix.length / (width + 1) };
+    if (weights.columns !== count && weights.columns !== (folds + 1) * count) throw malformed();
+    return { rows, weights };
+  }
+
+  /** Returns the windows of each training row as features. */
+  async #features(
+    kind: TermKind | 'head',
+    tensors: NamedTensors,
+  ): Promise<{ readonly rows: readonly (readonly SparseRow[])[]; readonly width: number }> {
+    const { train, encoder } = this.#options;
+    if (kind === 'head') {
+      const { width, vectors } = expectDefined(encoder, 'encoder');
+      const places = Uint16Array.from({ length: width }, (_, place) => place);
+      const windowsIn = (all: Float32Array): SparseRow[] =>
+        Array.from({ length: all.length / width }, (_, at) => ({
+          places,
+          values: all.subarray(at * width, (at + 1) * width),
+        }));
+      const rows = await this.#remembered(kind, [], async () => (await vectors(train, this.#progress)).map(windowsIn));
+      return { rows, width };
+    }
+    const terms = tensorIn(tensors, `${kind}/terms`).values;
+    const idf = tensorIn(tensors, `${kind}/idf`, terms.length).values;
+    const rows = await this.#remembered(kind, [terms, idf], () =>
+      this.#each(train, (text) => [tfIdf({ terms, idf }, countTerms(kind, sourceOf(text)))]),
+    );
+    return { rows, width: terms.length };
+  }
+
+  #outputs(positive: number | null): Outputs {
+    const { classes, isMultiLabel } = this.#options;
+    if ((positive !== null) !== (classes === 2 && !isMultiLabel)) throw malformed();
+    return { classes, isMultiLabel, positive };
+  }
+
+  /** Computes a value again only if one of its inputs is another object than last time. */
+  async #remembered<Value>(name: string, inputs: readonly unknown[], compute: () => Promise<Value>): Promise<Value> {
+    const known = this.#cache.get(name);
+    if (known?.inputs.length === inputs.length && known.inputs.every((input, at) => input === inputs[at]))
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- each name is used with one type
+      return known.value as Value;
+    const value = await compute();
+    this.#cache.set(name, { inputs, value });
+    return value;
+  }
+
+  /** Maps the items, and lets other work run in between. */
+  async #each<Item, Result>(items: readonly Item[], work: (item: Item, index: number) => Result): Promise<Result[]> {
+    const results: Result[] = [];
+    for (const [index, item] of items.entries()) {
+      if (index % rowsBetweenPauses === 0) {
+        await turn();
+        throwIfCancelled(this.#progress.signal);
+        this.#progress.onSign?.();
+      }
+      results.push(work(item, index));
+    }
+    return results;
+  }
+}

@@ -1,0 +1,61 @@
+// A study through the commands that its people use: `study`, `serve`, `join` and `office follow`, each in a process of its own.
+
+import { spawn, type ChildProcess } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { z } from 'zod';
+import { officeViewSchema } from '../../src-enclave/protocol/study/office.ts';
+import { builtProgram } from './built-programs.ts';
+import { startServer } from './federation/server-process.ts';
+import { simulatedPolicy } from './federation/study-on-disk.ts';
+
+const resultSchema = z.object({ view: officeViewSchema, saved: z.array(z.string()) });
+
+export type RealStudy = {
+  /** All paths are relative to it, and `store` in it is the commands' data folder. */
+  readonly folder: string;
+  readonly study: readonly string[];
+  /** The flags of `join` for each hospital. */
+  readonly hospitals: Readonly<Record<string, readonly string[]>>;
+  /** Called with each hospital's process. If it is killed, the hospital joins again. */
+  readonly onJoin?: (hospital: string, child: ChildProcess) => void;
+};
+
+/** Returns the office's view at the end, and the folders of the rounds that it saved. */
+export async function runRealStudy({ folder, study, hospitals, onJoin }: RealStudy) {
+  const stop = new AbortController();
+  const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'store') }, signal: stop.signal };
+  async function run(args: readonly string[], onStart?: (child: ChildProcess) => void): Promise<unknown> {
+    const child = spawn(process.execPath, [builtProgram('cloister'), ...args, '--json'], place);
+    const ended = new Promise<number | null>((resolve) => child.on('exit', resolve).on('error', resolve));
+    let printed = '';
+    child.stdout.setEncoding('utf8').on('data', (chunk: string) => (printed += chunk));
+    onStart?.(child);
+    const [errors, code] = await Promise.all([text(child.stderr), ended]);
+    if (code === null && !stop.signal.aborted) return await run(args, onStart);
+    if (code !== 0) throw new Error(`${args.join(' ')} failed: ${errors}${printed.slice(-1000)}`);
+    return JSON.parse(printed.trim().split('\n').at(-1) ?? '');
+  }
+
+  const names = Object.keys(hospitals);
+  const about = `--title Study --office Office --purpose Test --hospitals ${names.join()} --simulated`.split(' ');
+  const { termsHash } = z.object({ termsHash: z.string() }).parse(await run(['study', 'study', ...about, ...study]));
+  const policyFile = join(folder, 'policy.json');
+  writeFileSync(policyFile, simulatedPolicy);
+  const server = await startServer({ study: join(folder, 'study'), policyFile, state: join(folder, 'state') });
+  try {
+    const where = `--study study --policy policy.json --server ws://127.0.0.1:${server.port}`.split(' ');
+    for (const name of names) await run(['invite', ...where, '--hospital', name, '--out', `${name}.cloister-study`]);
+    const joined = Object.entries(hospitals).map(([name, flags]) =>
+      run(['join', `${name}.cloister-study`, '--approve', termsHash, '--state', name, ...flags], (child) =>
+        onJoin?.(name, child),
+      ),
+    );
+    const [followed] = await Promise.all([run(['office', 'follow', 'study']), ...joined]);
+    return resultSchema.parse(followed);
+  } finally {
+    stop.abort();
+    await server.end('SIGKILL');
+  }
+}

@@ -1,0 +1,24 @@
+// Word models that are fitted on made-up texts, for tests of what reads or exports them.
+
+import type { WordHead } from '../../src-enclave/model/heads/word-head.ts';
+import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { asWordHead } from '../../src-enclave/training/linear/fit-linear.ts';
+import { fitParts } from '../../src-enclave/training/linear/fit-parts.ts';
+import { LinearSite } from '../../src-enclave/training/linear/site.ts';
+
+/** The row's number stands in for its tokens, which decide its fold. */
+export const labelledText = (text: string, label: number, row: number): EncodedText => ({
+  ids: [row],
+  typeIds: [],
+  source: [text],
+  target: classTarget(label),
+});
+
+/** Fits NB-weighted words and character n-grams for two classes. */
+export async function fittedWordHead(train: readonly EncodedText[]): Promise<WordHead> {
+  const space = { classes: 2, isMultiLabel: false };
+  const fit = fitParts({ ...space, parts: ['words', 'chars'], width: 0, hasFolds: false });
+  const { outputs, parts } = await new LinearSite({ ...space, train }).run(fit);
+  return asWordHead(outputs, parts);
+}
