@@ -1,18 +1,23 @@
 // The table of docs/accuracy.md: trains on public sets through the command line, and prints each result beside counting words.
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
-// Each of the settings is a command with its flags; `train` alone is the defaults. --with is added to all of them. --rows trains on so many
+// Each of the settings is a command with its flags; `train` alone is the defaults. `study` deals the rows to four non-IID hospitals and
+// runs `serve` and `join` with secure aggregation. --with is added to all of them. --rows trains on so many
 // rows, other ones for each seed, in place of a set's training part; --test tests on at most so many.
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { createRandom } from '../../src-enclave/base/random.ts';
+import { partitionDirichlet } from '../../src-enclave/data/partition.ts';
+import { validationShare } from '../../src-enclave/local/linear-sums.ts';
+import { runRealStudy } from '../support/real-study.ts';
+import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
 import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
 
 const { positionals, values } = parseArgs({
@@ -101,18 +106,44 @@ function kindsOfAnswers(): Data {
   };
 }
 
-/** Whether a case report of CodiEsp has a code for cancer, in the parts of its makers. */
-function cancer(): Data {
-  const file = join(expectDefined(dataFolder, 'folder'), 'codiesp-en.jsonl');
-  const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
-  const parts = lines.map((line) => z.object({ part: z.string() }).parse(JSON.parse(line)).part);
-  const of = (wanted: string): number[] => [...parts.keys()].filter((row) => parts[row] === wanted);
+const reportSchema = z.object({ part: z.string(), text: z.string(), label: z.string(), labels: z.array(z.string()) });
+
+/** Sixteen diagnoses that 2.5 to 4.6% of CodiEsp's reports have. */
+const rareCodes = 'A15 B19 C64 E66 E78 F10 F32 G40 I25 I48 I82 J18 J90 K56 N17 R13'.split(' ');
+
+/** CodiEsp in the parts of its makers: whether a report has a code for cancer, or which of the rare codes it has. */
+function codiEsp(language: 'en' | 'es', codes: readonly string[] | null): Data {
+  const lines = readFileSync(join(expectDefined(dataFolder, 'folder'), `codiesp-${language}.jsonl`), 'utf8');
+  const reports = lines
+    .trimEnd()
+    .split('\n')
+    .map((line) => reportSchema.parse(JSON.parse(line)));
+  const file = join(scratch, `codiesp-${language}.jsonl`);
+  const rows = reports.map(({ text, label, labels }) => ({
+    text,
+    label: codes?.filter((code) => labels.some((own) => own.toUpperCase().startsWith(code))) ?? label,
+  }));
+  writeFileSync(file, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
+  const of = (wanted: string): number[] => [...reports.keys()].filter((row) => reports[row]?.part === wanted);
   const split = { train: of('train'), extra: [], val: of('validation'), test: of('test') };
   return {
     file,
-    flags: '--task classification --text text --label label',
-    split: { ...split, labels: ['no cancer', 'cancer'] },
+    flags: `--task ${codes ? 'multi-label' : 'classification'} --text text --label label`,
+    split: { ...split, labels: [...(codes ?? ['no cancer', 'cancer'])] },
   };
+}
+
+/** The sample letters. Seed 1 has the sample's own split, and every other seed draws parts of the same sizes. */
+function letters(seed: number): Data {
+  const sample = join(import.meta.dirname, '../../assets/samples/sample-letters');
+  const own = splitSchema
+    .pick({ train: true, val: true, test: true })
+    .parse(JSON.parse(readFileSync(`${sample}.split.json`, 'utf8')));
+  const all = [...own.train, ...own.val, ...own.test];
+  const rows = seed === 1 ? all : createRandom(seed, 'letters').shuffle(all);
+  const [train, val, test] = [rows.splice(0, own.train.length), rows.splice(0, own.val.length), rows];
+  const flags = '--task classification --text letter --label thrombosis';
+  return { file: `${sample}.csv`, flags, split: { train, extra: [], val, test, labels: ['no', 'yes'] } };
 }
 
 /** All sentences without an adverse effect, and so few with one that they are 4 %; each seed has others. */
@@ -131,7 +162,10 @@ function rare(seed: number): Data {
 }
 
 const tasks: Readonly<Record<string, (seed: number) => Data>> = {
-  cancer,
+  letters,
+  cancer: () => codiEsp('en', null),
+  codes: () => codiEsp('en', rareCodes),
+  'codes-es': () => codiEsp('es', rareCodes),
   rare,
   ade: () => stored('ade', '--task classification --text sentence --label adverse'),
   symptoms: () => stored('symptoms', '--task classification --text symptoms --label condition'),
@@ -152,9 +186,49 @@ async function run(args: readonly string[]): Promise<RunResult> {
   return expectDefined(result, `result of ${args.join(' ')}`);
 }
 
+const hospitals = ['ash', 'birch', 'cedar', 'dahlia'];
+
+/** Deals the training rows as `simulate` does by default, with label skew (Dirichlet, α = 0.5). Held-out rows are dealt in turn. */
+async function study(given: readonly string[], { file, flags, split }: Data, seed: number) {
+  const folder = mkdtempSync(join(scratch, 'study-'));
+  const [, task = '', ...columns] = words(flags);
+  const column = columns.at(-1) ?? '';
+  const content = readFileSync(file, 'utf8');
+  const rows = z
+    .array(z.record(z.string(), z.unknown()))
+    .parse(
+      file.endsWith('.csv')
+        ? parse(content, { columns: true })
+        : JSON.parse(`[${content.trimEnd().replaceAll('\n', ',')}]`),
+    );
+  // A row with several labels counts for its first one.
+  const labels = split.train.map((row) => split.labels.indexOf(String([rows[row]?.[column]].flat()[0])) + 1);
+  const dealt = partitionDirichlet(labels, hospitals.length, 0.5, createRandom(seed, 'partition'), 8);
+  const joining = hospitals.map((name, at) => {
+    const [val, test] = [split.val, split.test].map((all) => validationShare(all, at, hospitals.length));
+    const train = dealt[at]?.map((place) => split.train[place]);
+    writeFileSync(join(folder, `${name}.json`), JSON.stringify({ train, val, test, labels: split.labels }));
+    return [name, ['--data', resolve(file), '--split', `${name}.json`, ...columns]] as const;
+  });
+  const terms = `--task ${task} --together steps --secure-aggregation --results pooled --seed ${seed}`;
+  const startMs = performance.now();
+  const { view } = await runRealStudy({
+    folder,
+    study: [...words(terms), '--labels', split.labels.join(), ...given],
+    hospitals: Object.fromEntries(joining),
+  });
+  const { model, baseline } = view.counts?.[0]?.pooled ?? {};
+  return { model, baseline, seconds: (performance.now() - startMs) / 1000 };
+}
+
+async function here(args: readonly string[]) {
+  const { federated, test, seconds } = await run(args);
+  return { model: federated ?? test, baseline: (federated ?? test)?.baseline, seconds };
+}
+
 const percent = (share: number | undefined): string => (share === undefined ? '' : (100 * share).toFixed(1));
 
-function figures(metrics: Metrics['baseline'] | Metrics): readonly string[] {
+function figures(metrics: Metrics['baseline'] | Metrics | Pooled['model'] | undefined): readonly string[] {
   return [
     percent(metrics?.accuracy),
     percent(metrics?.macroF1),
@@ -184,9 +258,12 @@ for (const task of values.tasks.split(','))
     for (const settings of values.settings.split(';')) {
       const out = join(mkdtempSync(join(scratch, 'run-')), 'run');
       const data = ['--data', file, '--split', splitFile, ...words(flags), ...words(values.with)];
-      const result = await run([...words(settings), ...data, '--seed', String(seed), '--out', out]);
-      const metrics = result.federated ?? result.test;
-      print([task, settings, seed, ...figures(metrics), ...figures(metrics?.baseline), result.seconds.toFixed(0)]);
+      const [command = '', ...given] = words(settings);
+      const { model, baseline, seconds } =
+        command === 'study'
+          ? await study([...given, ...words(values.with)], { file, flags, split: { ...split, train, val, test } }, seed)
+          : await here([command, ...given, ...data, '--seed', String(seed), '--out', out]);
+      print([task, settings, seed, ...figures(model), ...figures(baseline), seconds.toFixed(0)]);
     }
   }
 rmSync(scratch, { recursive: true, force: true });
