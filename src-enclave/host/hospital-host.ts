@@ -33,7 +33,7 @@ const ownProgram = fileURLToPath(ownModule(import.meta.url, '../client/hospital/
  * For glibc, which else keeps what a training step has freed: large blocks go back to the system at once. Several hospitals
  * on one computer then need half of the memory (docs/decisions/0009). Huge pages make asking for them anew cheap.
  */
-const allocatorSettings = {
+export const allocatorSettings = {
   MALLOC_MMAP_THRESHOLD_: '1048576',
   MALLOC_TRIM_THRESHOLD_: '4194304',
   GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1',

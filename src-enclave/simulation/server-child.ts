@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { ownModule, smallYoungHeap, sourceOptions } from '../base/source-program.ts';
 import { jsonOrNull } from '../base/json.ts';
+import { allocatorSettings } from '../host/hospital-host.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 
 const program = fileURLToPath(ownModule(import.meta.url, '../cli/main.ts', 'cloister'));
@@ -46,7 +47,7 @@ export async function startServerChild(study: SimulatedStudy, socket: string): P
       'simulated',
     ],
     // Ctrl-C reaches the whole group: the server ends when it is told to. Its log is not of interest here.
-    { stdio: ['ignore', 'pipe', 'ignore', 'ipc'], detached: true },
+    { stdio: ['ignore', 'pipe', 'ignore', 'ipc'], detached: true, env: { ...process.env, ...allocatorSettings } },
   );
   const ended = new Promise<void>((resolve) => {
     child.on('exit', () => resolve());
