@@ -4,6 +4,7 @@
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { bytesOfStates } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
+import { learnAsBefore } from '../training/head-first/earlier/learn.ts';
 import { learnHeadFirst, type Learned, type Tune } from '../training/head-first/head-first.ts';
 import { withPasses, type TrainingNumbers } from '../training/recipe.ts';
 import { Trainer } from '../training/trainer.ts';
@@ -97,15 +98,18 @@ export async function* learnInOnePlace(
     yield* context.emit({ kind: 'evaluation', ...place, ...evaluation });
     if (!isFinal) yield* reportLinearModel(context, model, evaluation.metrics, 'validation');
   };
-  return yield* learnHeadFirst({
-    ...toLearn,
-    frozen: expectDefined(frozen ?? undefined, 'frozen model'),
-    evaluator,
-    countsWords: plan.training.headFirst?.words === true,
-    canExtend: plan.training.headFirst?.canExtend === true && !isTuningAsked,
-    tune: isHeadAll && !isTuningAsked ? null : tune,
-    onLinear,
-    signal,
-    onSign,
-  });
+  return yield* learnHeadFirst(
+    {
+      ...toLearn,
+      frozen: expectDefined(frozen ?? undefined, 'frozen model'),
+      evaluator,
+      countsWords: plan.training.headFirst?.words === true,
+      canExtend: plan.training.headFirst?.canExtend === true && !isTuningAsked,
+      tune: isHeadAll && !isTuningAsked ? null : tune,
+      onLinear,
+      signal,
+      onSign,
+    },
+    context.options.linearStage ? undefined : learnAsBefore,
+  );
 }

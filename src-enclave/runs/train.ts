@@ -7,6 +7,7 @@ import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
 import { HiddenStates } from '../server/hidden-states.ts';
+import { earlierWordsWarning } from '../model/adapters/word-file.ts';
 import { cutLimits } from '../training/activations/cut-parts.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import type { Learned, Tune } from '../training/head-first/head-first.ts';
@@ -129,6 +130,7 @@ async function* learn(
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
   const learned = yield* learnInOnePlace(context, { ...texts, tune, isTuningAsked, isOwn: true });
   yield* context.emit({ kind: 'status', message: whatIsKept(learned) });
+  for (const message of earlierWordsWarning(learned.words)) yield* context.emit({ kind: 'status', message });
   return learned;
 }
 

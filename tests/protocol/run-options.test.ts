@@ -100,6 +100,7 @@ describe('defaults', () => {
       readsWhole: true,
       headFirst: true,
       words: true,
+      linearStage: true,
       keepsPeople: true,
       maskStyle: 'words',
       out: null,

@@ -78,6 +78,8 @@ type OfTraining = {
   readonly readsWhole: boolean;
   /** The head is fitted before the adapter is trained. False where somebody chose a learning rate, and for runs of versions that did not. */
   readonly headFirst: boolean;
+  /** False for runs of versions that fitted the head and the words in another way (training/head-first/earlier). */
+  readonly linearStage: boolean;
   /** All rows of a person are trained on, or none. False for runs of versions that drew row by row. */
   readonly keepsPeople: boolean;
   /** Under DP-SGD (data/by-hash.ts). Absent in runs of versions that shuffled. */
@@ -142,6 +144,7 @@ export function resolveRunOptions(
     readsWhole: true,
     // A head that is fitted first reads the model as it was published.
     headFirst: !hasRates && choices.from === null,
+    linearStage: true,
     keepsPeople: true,
     maskStyle: 'words' as const,
     // An accelerator multiplies integers.

@@ -261,6 +261,7 @@ export async function readRunOptions(
     frozenLayers: null,
     readsWhole: false,
     headFirst: false,
+    linearStage: false,
     keepsPeople: false,
     maskStyle: 'padded',
     meanings: null,

@@ -39,7 +39,7 @@ export type Tune<Event> = (
   isExtended?: boolean,
 ) => AsyncGenerator<Event, Float32Array, void>;
 
-type ToLearn<Event> = ProgressOptions & {
+export type ToLearn<Event> = ProgressOptions & {
   readonly frozen: FrozenModel;
   readonly evaluator: Evaluator;
   readonly train: readonly EncodedText[];
@@ -70,7 +70,7 @@ export function asLearned(
   return { parameters, words, decision, baseline, logits };
 }
 
-async function* learn<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
+async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
   const { frozen, evaluator, train, validation, tune, onLinear } = toLearn;
   const { layout, headParameterNames } = frozen.session.definition;
   const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder });
@@ -91,7 +91,10 @@ async function* learn<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Lea
 }
 
 /** @throws Failure cancelled, and what `tune` throws. */
-export async function* learnHeadFirst<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
+export async function* learnHeadFirst<Event>(
+  toLearn: ToLearn<Event>,
+  learn = learnWithLinearStage<Event>,
+): AsyncGenerator<Event, Learned, void> {
   const { train, validation, tune } = toLearn;
   if (tune === null || validation.length > 0 || train.length < standInFolds) return yield* learn(toLearn);
   const folds = foldsOf(train, standInFolds);
