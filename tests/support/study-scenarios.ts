@@ -18,6 +18,7 @@ import {
   sendingStudy,
   studyProgress,
   studyView,
+  wordCountingStudy,
 } from './study-views.ts';
 
 const withStudies = (...studies: StudyView[]): AppState => {
@@ -169,6 +170,7 @@ export const studyScenarios: readonly Scenario[] = [
   ...countScenarios,
   { name: 'study-compared', place: `#/studies/${id}`, state: () => withStudies(comparedStudy()) },
   { name: 'study-invited-noise', place: `#/studies/${id}`, state: () => withStudies(noisyStudy()) },
+  { name: 'study-invited-words', place: `#/studies/${id}`, state: () => withStudies(wordCountingStudy()) },
   { name: 'study-sending', place: `#/studies/${id}`, state: () => withStudies(sendingStudy()) },
   {
     name: 'models-of-studies',

@@ -244,6 +244,21 @@ export function noisyStudy(): StudyView {
   };
 }
 
+/** An invitation to a study in steps whose linear stage counts words. */
+export function wordCountingStudy(): StudyView {
+  const study = invitedStudy();
+  const steps = {
+    leastRows: 4,
+    passes: 3,
+    fitted: [],
+    rates: {},
+    restarts: 2,
+    head: { steps: 60, rate: 0.02, penalty: 0.1, tensors: ['classifier.weight'] },
+    linear: { words: true, maxBytes: 4_000_000 },
+  };
+  return { ...study, terms: { ...study.terms, steps } };
+}
+
 /** One that splits the model, while its hidden states go up. */
 export function sendingStudy(): StudyView {
   const study = hardwareStudy();
