@@ -111,7 +111,10 @@ const reportSchema = z.object({ part: z.string(), text: z.string(), label: z.str
 /** Sixteen diagnoses that 2.5 to 4.6% of CodiEsp's reports have. */
 const rareCodes = 'A15 B19 C64 E66 E78 F10 F32 G40 I25 I48 I82 J18 J90 K56 N17 R13'.split(' ');
 
-/** CodiEsp in the parts of its makers: whether a report has a code for cancer, or which of the rare codes it has. */
+/** The first letters of the codes that at least 20 training reports have. */
+const chapters = 'A B C D E F G H I J K L M N Q R S T W Z'.split(' ');
+
+/** CodiEsp in the parts of its makers: whether a report has a code for cancer, or which of the given codes it has. */
 function codiEsp(language: 'en' | 'es', codes: readonly string[] | null): Data {
   const lines = readFileSync(join(expectDefined(dataFolder, 'folder'), `codiesp-${language}.jsonl`), 'utf8');
   const reports = lines
@@ -165,6 +168,7 @@ const tasks: Readonly<Record<string, (seed: number) => Data>> = {
   letters,
   cancer: () => codiEsp('en', null),
   codes: () => codiEsp('en', rareCodes),
+  chapters: () => codiEsp('en', chapters),
   'codes-es': () => codiEsp('es', rareCodes),
   rare,
   ade: () => stored('ade', '--task classification --text sentence --label adverse'),
@@ -230,7 +234,7 @@ const percent = (share: number | undefined): string => (share === undefined ? ''
 
 function figures(metrics: Metrics['baseline'] | Metrics | Pooled['model'] | undefined): readonly string[] {
   return [
-    percent(metrics?.accuracy),
+    percent(metrics && 'microF1' in metrics ? metrics.microF1 : metrics?.accuracy),
     percent(metrics?.macroF1),
     percent(metrics?.finding?.f1),
     metrics?.auroc?.toFixed(3) ?? '',
@@ -239,7 +243,7 @@ function figures(metrics: Metrics['baseline'] | Metrics | Pooled['model'] | unde
 
 const words = (text: string): readonly string[] => text.split(' ').filter((word) => word !== '');
 const print = (cells: readonly (string | number)[]): boolean => process.stdout.write(`| ${cells.join(' | ')} |\n`);
-const measures = ['accuracy %', 'macro-F1 %', 'F1 of the finding %', 'AUROC'];
+const measures = ['accuracy or micro-F1 %', 'macro-F1 %', 'F1 of the finding %', 'AUROC'];
 const head = ['task', 'settings', 'seed', ...measures, ...measures.map((name) => `words: ${name}`), 'seconds'];
 print(head);
 print(head.map(() => '---'));
