@@ -300,6 +300,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     if (event.kind !== 'contributed' || terms.steps === undefined)
       return describeHospitalEvent(event, split !== undefined);
     const passes = passesIn(heard, event.round);
+    if (passes === 0) return `Round ${event.round}: took part in the sums of the linear stage.`;
     return `Round ${event.round}: sent gradients${passes === null ? '' : `, in ${describePasses(passes)}`}.`;
   };
   const show = (event: HospitalEvent, atMs: number): void => {
