@@ -4,6 +4,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { createRandom } from '../../src-enclave/base/random.ts';
 import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import { countTerms, plusWords, termCounts, wordLogits, wordsOf } from '../../src-enclave/model/heads/word-head.ts';
 import { classOf, classTarget } from '../../src-enclave/model/objectives/objective.ts';
@@ -15,7 +16,7 @@ import { foldsOf } from '../../src-enclave/training/evaluation/folds.ts';
 import { canImprove, chooseModel } from '../../src-enclave/training/linear/choose-model.ts';
 import { asWordHead, fitLinearStage, type KeptModel } from '../../src-enclave/training/linear/fit-linear.ts';
 import { fitParts } from '../../src-enclave/training/linear/fit-parts.ts';
-import { maxSumBytes } from '../../src-enclave/training/linear/fit-vocabulary.ts';
+import { fitVocabularies, maxSumBytes } from '../../src-enclave/training/linear/fit-vocabulary.ts';
 import { packModel, unpackModel } from '../../src-enclave/training/linear/published-model.ts';
 import { keyedPermutation } from '../../src-enclave/training/linear/site-terms.ts';
 import { LinearSite } from '../../src-enclave/training/linear/site.ts';
@@ -145,6 +146,26 @@ it('calls a task unsolved if the linear model leaves most of the loss, and there
     (await siteOf(shapes.binary, linearRows(shapes.binary, rows, 0, named)).run(stageOf(shapes.binary))).facts
       .isUnsolved;
   expect([await isUnsolved(240, 0), await isUnsolved(240, 1), await isUnsolved(100, 0)]).toEqual([true, false, false]);
+});
+
+it('finds the same vocabulary under every disguise, also if there are more terms than it may hold', async () => {
+  const random = createRandom(1, 'terms');
+  const wordOf = () => `w${Math.floor(20_000 * random.uniform() ** 3)}x`;
+  const train = Array.from({ length: 100 }, (_, row) => ({
+    ...expectDefined(linearRows(shapes.binary, 1, row)[0], 'row'),
+    source: [Array.from({ length: 500 }, wordOf).join(' ')],
+  }));
+  const people = new Map<number, number>();
+  for (const { source } of train)
+    for (const term of countTerms('words', source).keys()) people.set(term, (people.get(term) ?? 0) + 1);
+  // So many outputs leave room for 400 words.
+  const firstLeftOut = expectDefined([...people.values()].toSorted((a, b) => b - a)[400], 'count');
+  const expected = [...people].flatMap(([term, count]) => (count > firstLeftOut ? term : [])).toSorted((a, b) => a - b);
+  for (const key of ['one', 'another']) {
+    const site = new LinearSite({ ...shapes.binary, train, termKey: Buffer.from(key), keepsIdentifiers: true });
+    const [words] = await site.run(fitVocabularies(['words'], { people: 100, minPeople: 2, outputs: 500 }));
+    expect([...(words?.terms ?? [])]).toEqual(expected);
+  }
 });
 
 it('leaves out words that say nothing about the labels', async () => {

@@ -11,7 +11,7 @@ const limits = {
   words: { terms: 30_000, weights: 200_000 },
   chars: { terms: 40_000, weights: 600_000 },
 } as const;
-/** More buckets than terms are looked into, because rare terms that share a bucket add up. */
+/** One sum looks into more buckets than there are terms, because rare terms that share a bucket add up. */
 const bucketsPerTerm = 1.5;
 
 const maxTerms = (kind: TermKind, outputs: number): number =>
@@ -37,13 +37,25 @@ export type KindVocabulary = Vocabulary & {
   readonly tensors: readonly (readonly [string, NamedTensor])[];
 };
 
-/** Returns the indices of the counts that reach `min`. The minimum rises until at most `max` are left, so no tie is broken by position. */
-function commonest(counts: Int32Array, min: number, max: number): { readonly places: number[]; readonly min: number } {
-  const reached = counts.filter((count) => count >= min).sort();
-  const raised = reached.length > max ? (reached[reached.length - 1 - max] ?? 0) + 1 : min;
-  const places: number[] = [];
-  for (let at = 0; at < counts.length; at++) if ((counts[at] ?? 0) >= raised) places.push(at);
-  return { places, min: raised };
+type FoundTerm = { readonly disguised: number; readonly people: number };
+
+/** The search for the commonest terms of one kind. `buckets` are those that may still hold one, the fullest first. */
+type TermSearch = {
+  readonly kind: TermKind;
+  readonly max: number;
+  /** The people in each bucket. */
+  readonly counts: Int32Array;
+  min: number;
+  buckets: number[];
+  terms: FoundTerm[];
+};
+
+/** Raises the minimum until at most `max` terms are left, so that no tie is broken by a term's disguise. */
+function keepCommonest(search: TermSearch): void {
+  const firstLeftOut = search.terms.toSorted((a, b) => b.people - a.people)[search.max];
+  if (firstLeftOut) search.min = firstLeftOut.people + 1;
+  search.terms = search.terms.filter(({ people }) => people >= search.min);
+  search.buckets = search.buckets.filter((bucket) => (search.counts[bucket] ?? 0) >= search.min);
 }
 
 /** Cuts consecutive pieces off an array. */
@@ -55,31 +67,44 @@ export function reader<Values extends Int32Array | Float64Array>(values: Values)
 
 type VocabularyOptions = { readonly people: number; readonly minPeople: number; readonly outputs: number };
 
+/** Looks into buckets until none is left that could hold a term of the vocabulary. The result does not depend on the disguise. */
+function* findTerms(kinds: TermKind[], { minPeople, outputs }: VocabularyOptions): Fit<readonly TermSearch[]> {
+  const next = reader((yield* sum({ kind: 'buckets', kinds }, [], { narrow: kinds.length * bucketCount })).narrow);
+  const searches = kinds.map((kind) => {
+    const counts = next(bucketCount);
+    const buckets = [...counts.keys()].filter((bucket) => (counts[bucket] ?? 0) >= minPeople);
+    buckets.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
+    return { kind, max: maxTerms(kind, outputs), min: minPeople, buckets, terms: new Array<FoundTerm>(), counts };
+  });
+  while (searches.some(({ buckets }) => buckets.length > 0)) {
+    const asked = searches.map((search) => ({
+      search,
+      buckets: search.buckets.splice(0, Math.floor(bucketsPerTerm * search.max)),
+    }));
+    const { narrow } = yield* sum(
+      { kind: 'terms', kinds },
+      asked.map(({ search, buckets }) => [`${search.kind}/buckets`, vectorOf(new Float32Array(buckets))]),
+      { narrow: asked.reduce((total, { buckets }) => total + buckets.length * termsInBucket, 0) },
+    );
+    const nextBucket = reader(narrow);
+    for (const { search, buckets } of asked) {
+      for (const bucket of buckets)
+        nextBucket(termsInBucket).forEach((people, at) => {
+          if (people >= search.min) search.terms.push({ disguised: bucket + at * bucketCount, people });
+        });
+      keepCommonest(search);
+    }
+  }
+  return searches;
+}
+
 export function* fitVocabularies(
   asked: readonly TermKind[],
-  { people, minPeople, outputs }: VocabularyOptions,
+  options: VocabularyOptions,
 ): Fit<readonly KindVocabulary[]> {
-  const kinds = [...asked];
+  const [kinds, { people }] = [[...asked], options];
   if (kinds.length === 0) return [];
-  const byBucket = reader((yield* sum({ kind: 'buckets', kinds }, [], { narrow: kinds.length * bucketCount })).narrow);
-  const buckets = kinds.map((kind) => ({
-    kind,
-    ...commonest(byBucket(bucketCount), minPeople, Math.floor(bucketsPerTerm * maxTerms(kind, outputs))),
-  }));
-  const inBuckets = yield* sum(
-    { kind: 'terms', kinds },
-    buckets.map(({ kind, places }) => [`${kind}/buckets`, vectorOf(new Float32Array(places))]),
-    { narrow: buckets.reduce((total, { places }) => total + places.length * termsInBucket, 0) },
-  );
-  const byTerm = reader(inBuckets.narrow);
-  const kept = buckets.map(({ kind, places, min }) => {
-    const counts = byTerm(places.length * termsInBucket);
-    const terms = commonest(counts, min, maxTerms(kind, outputs)).places.map((at) => ({
-      disguised: (places[Math.floor(at / termsInBucket)] ?? 0) + (at % termsInBucket) * bucketCount,
-      people: counts[at] ?? 0,
-    }));
-    return { kind, terms };
-  });
+  const kept = yield* findTerms(kinds, options);
   const revealed = yield* sum(
     { kind: 'reveal', kinds },
     kept.map(({ kind, terms }) => [`${kind}/kept`, vectorOf(Float32Array.from(terms, (term) => term.disguised))]),
