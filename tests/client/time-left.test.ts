@@ -43,8 +43,8 @@ describe('the time that a run has left', () => {
     left.apply({ ...started, plan: { ...started.plan, training } }, 0);
     for (const doneBytes of [0, 10, 20])
       left.apply({ kind: 'states', hospital: null, doneBytes, totalBytes: 100 }, 1000 * doneBytes);
-    expect(left.ends?.soonestMs).toBeGreaterThan(100_000);
-    expect(left.ends?.soonestMs).toBeLessThan(120_000);
+    // Reading takes 100 s. The linear stage adds 0.3 of the time that the training rows, four fifths of all, take to read.
+    expect(left.ends?.soonestMs).toBeCloseTo(124_000, -2);
     expect(left.ends?.latestMs).toBeGreaterThan(300_000);
   });
 
