@@ -31,7 +31,7 @@ import { beginAgain, watchTraining } from './watch-training.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 import { withResolved } from '../recipe/stored.ts';
-import { askedFrozenLayers } from '../recipe/recipe.ts';
+import { askedFrozenLayers, type Recipe } from '../recipe/recipe.ts';
 
 const name = 'train';
 
@@ -40,12 +40,13 @@ type Rows = { readonly texts: readonly EncodedText[]; readonly session: ModelSes
 /** The whole training; from its beginning, more gently, as often as it learns nothing and may begin again. */
 async function* trainToEnd(
   context: RunContext,
-  options: TrainOptions,
+  recipe: Recipe,
+  patience: number,
   { texts, session }: Rows,
   { start, labelOffsets }: { readonly start: Float32Array; readonly labelOffsets: Float32Array | null },
 ): AsyncGenerator<RunEvent, Trainer, void> {
   const { state, prepared } = context;
-  const { plan, recipe } = prepared;
+  const { plan } = prepared;
   const maxRestarts = recipe.restarts ?? 0;
   const steps = recipe.epochs * Trainer.stepsPerEpoch(texts.length, recipe.batch);
   const noise = plannedNoise(plan, name, context.folder.path);
@@ -73,7 +74,7 @@ async function* trainToEnd(
         gentler,
         { initial: start },
         (step) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step }),
-        watchTraining(context, options),
+        watchTraining(context, { batch: recipe.batch, patience }),
       );
       if (state.watch.restarts === restarts) return trainer;
     } catch (error) {
@@ -85,12 +86,12 @@ async function* trainToEnd(
 }
 
 /** With `--frozen-layers` or `--cut`, what the layers in front make of the rows lies sealed on the disk meanwhile, where memory does not hold it. */
-function watchedTuning(context: RunContext, planned: TrainOptions): Tune<RunEvent> {
+function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
   return async function* (texts, start, labelOffsets, isExtended) {
-    const { definition, executor, session, plan } = context.prepared;
-    const options = withPasses(planned, plan.data.task, texts.length, isExtended);
-    if (options.epochs > planned.epochs && context.state.progress === null) {
-      const message = `The linear model leaves much to learn, so fine-tuning takes ${options.epochs} epochs.`;
+    const { definition, executor, session, plan, recipe: planned } = context.prepared;
+    const recipe = withPasses(planned, plan.data.task, texts.length, isExtended);
+    if (recipe.epochs > planned.epochs && context.state.progress === null) {
+      const message = `The linear model leaves much to learn, so fine-tuning takes ${recipe.epochs} epochs.`;
       yield* context.emit({ kind: 'status', message });
     }
     const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
@@ -102,7 +103,7 @@ function watchedTuning(context: RunContext, planned: TrainOptions): Tune<RunEven
         const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
         rows = { texts: computed.texts, session: new ModelSession(definition, executor, computed.states) };
       }
-      const trainer = yield* trainToEnd(context, options, rows, { start, labelOffsets });
+      const trainer = yield* trainToEnd(context, recipe, options.patience, rows, { start, labelOffsets });
       return context.state.best ?? trainer.parameters;
     } finally {
       await cache.remove(name);

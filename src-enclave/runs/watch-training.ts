@@ -26,7 +26,7 @@ export async function* beginAgain(context: RunContext, what: string): AsyncGener
   yield* context.emit({ kind: 'warning', code: 'begun-again', message: `${what} ${beginsAgain}` });
 }
 
-export function watchTraining(context: RunContext, options: TrainOptions): AfterStep {
+export function watchTraining(context: RunContext, options: Pick<TrainOptions, 'batch' | 'patience'>): AfterStep {
   const { state, prepared } = context;
   const { texts, plan } = prepared;
   // Null: a run of an older version, which goes on as it began.

@@ -32,18 +32,15 @@ export const maxGradientNorm = 1;
  */
 const maxPassesOverLongTexts = 6;
 
-/** Returns the passes over long texts that the linear stage has not solved. */
-export function extendedPasses(task: Task, rows: number, batch: number): number {
-  return Math.min(maxPassesOverLongTexts, Math.ceil(specOf(task).defaults.enoughSteps / Math.ceil(rows / batch)));
-}
-
+/** Returns the numbers to train with after the linear stage. `isExtended` is true for long texts that it has not solved. */
 export function withPasses<Numbers extends TrainingNumbers>(
   numbers: Numbers,
   task: Task,
   rows: number,
   isExtended = false,
 ): Numbers {
-  return isExtended ? { ...numbers, epochs: extendedPasses(task, rows, numbers.batch) } : numbers;
+  const enough = Math.ceil(specOf(task).defaults.enoughSteps / Math.ceil(rows / numbers.batch));
+  return isExtended ? { ...numbers, epochs: Math.min(maxPassesOverLongTexts, enough) } : numbers;
 }
 
 /** With few rows, batches are halved before there are more passes, and again when those do not suffice. */

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { createRandom } from '../../src-enclave/base/random.ts';
 import type { GivenFlags } from '../../src-enclave/cli/asked.ts';
 import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { planStudy } from '../../src-enclave/cli/study-choices.ts';
@@ -12,6 +13,7 @@ import { planSchema, type RunPlan } from '../../src-enclave/protocol/results/run
 import { steppingOf } from '../../src-enclave/recipe/schedule.ts';
 import { passesOf, type Recipe } from '../../src-enclave/recipe/recipe.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
+import { train } from '../../src-enclave/runs/train.ts';
 import { createStudy } from '../../src-enclave/studies/create-study.ts';
 import { differencesFrom } from '../../src-enclave/studies/like-run.ts';
 import { cliHere } from '../support/cli-here.ts';
@@ -107,6 +109,21 @@ it.each([
     expect(own?.passes).toBe(passes);
   },
 );
+
+it('train takes the extended passes over long texts that the linear stage leaves unsolved', async () => {
+  // The labels have nothing to do with the texts, and each text has two windows.
+  const random = createRandom(1, 'labels');
+  const rows = Array.from({ length: 260 }, (_, row) => `${`case ${row} `.repeat(100)},${random.integer(2)}`);
+  writeFileSync(join(root, 'unsolved.csv'), ['text,label', ...rows].join('\n'));
+  const flags = { ...rowsIn('unsolved.csv'), out: join(root, 'unsolved'), batch: '16', split: '80/10/10' };
+  const options = { ...parseTrainOptions(flags, machine()), engine: 'onnx', arithmetic: 'float32' } as const;
+  let steps = 0;
+  for await (const event of train(options, new AbortController().signal)) {
+    if (event.kind === 'step') ({ steps } = event);
+    if (steps > 0) break;
+  }
+  expect(steps).toBe(6 * (208 / 16));
+});
 
 it('plans the head’s steps of the built-in model as a study does, also in 8-bit arithmetic', async () => {
   const flags = { maxTokens: '16', together: 'steps' };

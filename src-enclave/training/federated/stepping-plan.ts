@@ -3,7 +3,7 @@
 
 import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
 import { fewestRowsInSum } from '../../protocol/wire/masked-steps.ts';
-import { extendedPasses, trainingRecipe, warmupFraction } from '../recipe.ts';
+import { trainingRecipe, warmupFraction, withPasses } from '../recipe.ts';
 
 /** A gradient of one or two rows would give them away (docs/security.md). */
 export const leastRows = 4;
@@ -64,9 +64,8 @@ export function steppingPlan({
         { batch: isMasked ? Math.max(given, leastBatch) : given, epochs: passes, ...rates },
         { rows, task, open, isLong: known.isLong, leastBatch },
       );
-      const { batch } = recipe;
       const isExtended = known.isLong && known.isUnsolved === true && open.includes('epochs');
-      const epochs = isExtended ? extendedPasses(task, rows, batch) : recipe.epochs;
+      const { batch, epochs } = withPasses(recipe, task, rows, isExtended);
       const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
       return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
     },

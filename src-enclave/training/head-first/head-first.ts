@@ -30,7 +30,7 @@ export type Learned = {
 
 /**
  * Trains adapter and head from `start`. `labelOffsets` are added to the logits in the loss.
- * @param isExtended True if the texts get `extendedPasses` instead of the planned ones.
+ * @param isExtended True if the texts get more passes than were planned; `withPasses` says how many.
  */
 export type Tune<Event> = (
   texts: readonly EncodedText[],
