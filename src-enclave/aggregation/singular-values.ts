@@ -3,6 +3,7 @@
 // (Hestenes 1958). Sums, products and square roots only, in a fixed order: the same bits on every machine.
 
 import { expectDefined } from '../base/expect.ts';
+import { dot } from '../base/sums.ts';
 
 export type Columns = readonly Float64Array[];
 
@@ -98,10 +99,4 @@ function combine(basis: Columns, factors: Float64Array): Float64Array {
 function addScaled(target: Float64Array, source: Float64Array, factor: number): void {
   for (let index = 0; index < target.length; index++)
     target[index] = (target[index] ?? 0) + factor * (source[index] ?? 0);
-}
-
-function dot(left: Float64Array, right: Float64Array): number {
-  let sum = 0;
-  for (let index = 0; index < left.length; index++) sum += (left[index] ?? 0) * (right[index] ?? 0);
-  return sum;
 }

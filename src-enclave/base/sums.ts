@@ -5,3 +5,9 @@ export const sumBy = <T>(all: readonly T[], of: (one: T, index: number) => numbe
 export const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 /** NaN of none. */
 export const meanOf = (values: readonly number[]): number => sumOf(values) / values.length;
+
+export function dot(left: ArrayLike<number>, right: ArrayLike<number>): number {
+  let sum = 0;
+  for (let at = 0; at < left.length; at++) sum += (left[at] ?? 0) * (right[at] ?? 0);
+  return sum;
+}

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
-import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
 import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import type { TermWeights, WordHead } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
@@ -25,15 +25,14 @@ export const earlierWordsWarning = (words: WordHead | null): readonly string[] =
   words?.chars === null ? [whatWordsReveal(words).replaceAll(/[*`]/g, '')] : [];
 
 const charPrefix = 'char_';
-const vector = (values: Float32Array): NamedTensor => ({ shape: [values.length], values });
 
 export function wordTensors({ bias, chars, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [
-    [`${prefix}terms`, vector(terms)],
-    [`${prefix}idf`, vector(idf)],
+    [`${prefix}terms`, vectorOf(terms)],
+    [`${prefix}idf`, vectorOf(idf)],
     [`${prefix}weight`, { shape: [terms.length, bias.length], values: weight }],
   ];
-  return new Map([...entries('', words), ['bias', vector(bias)], ...(chars ? entries(charPrefix, chars) : [])]);
+  return new Map([...entries('', words), ['bias', vectorOf(bias)], ...(chars ? entries(charPrefix, chars) : [])]);
 }
 
 /** Returns null if a tensor is missing or does not fit the number of classes. */

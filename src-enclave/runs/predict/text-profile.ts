@@ -7,6 +7,7 @@ import { basename, join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { orFail } from '../../base/failure.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
+import { dot } from '../../base/sums.ts';
 import {
   profileDimensions,
   textProfileSchema,
@@ -42,9 +43,6 @@ function mixed(value: number): number {
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
   return second ^ (second >>> 16);
 }
-
-const dot = (a: readonly number[], b: readonly number[]): number =>
-  a.reduce((sum, value, index) => sum + value * (b[index] ?? 0), 0);
 
 /** Of a question with its answer, only the question counts. */
 export function addText(sums: TextSums, text: EncodedText): void {

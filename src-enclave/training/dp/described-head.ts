@@ -3,6 +3,7 @@
 // a patient's text, so this uses none of the privacy budget. The result is an ordinary head: docs/adapter-format.md.
 
 import { expectDefined } from '../../base/expect.ts';
+import { dot } from '../../base/sums.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import { classesOf } from '../../model/model-definition.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
@@ -50,7 +51,6 @@ const logitsPerSpread = 30;
 const thresholdInSpreads = 1 / 3;
 const maxPassageTokens = 256;
 
-const dot = (a: Float64Array, b: Float64Array): number => a.reduce((sum, value, at) => sum + value * (b[at] ?? 0), 0);
 const minus = (a: Float64Array, b: Float64Array): Float64Array => a.map((value, at) => value - (b[at] ?? 0));
 
 function meanOf(vectors: readonly Float64Array[]): Float64Array {

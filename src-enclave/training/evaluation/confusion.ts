@@ -1,7 +1,7 @@
 // Counts of true against predicted labels, and the figures that follow from them alone.
 // Conventions are scikit-learn's with zero_division 0.
 
-import { sumOf } from '../../base/sums.ts';
+import { dot, sumOf } from '../../base/sums.ts';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 
 /** `counts[truth][predicted]`. */
@@ -57,8 +57,6 @@ export function macroF1OfOccurring(counts: ConfusionCounts): number {
 /** Matthews correlation coefficient for any number of classes (Gorodkin 2004); 0 where undefined. */
 export function matthewsCorrelation(counts: ConfusionCounts): number {
   const { truths, guesses, total, correct } = marginsOf(counts);
-  const dot = (left: readonly number[], right: readonly number[]): number =>
-    sumOf(left.map((value, label) => value * at(right, label)));
   const spread = Math.sqrt((total ** 2 - dot(guesses, guesses)) * (total ** 2 - dot(truths, truths)));
   return spread === 0 ? 0 : (correct * total - dot(truths, guesses)) / spread;
 }

@@ -24,7 +24,7 @@ export type CompleteModel = {
 };
 
 /** What is known about the model that is kept, as plain data that a server can store. */
-export type ModelFacts = {
+export type KeptFacts = {
   readonly positive: number | null;
   readonly counts: RowCounts;
   /** For each output, the factor that calibrates the model's logit. */
@@ -39,7 +39,7 @@ export type ModelFacts = {
   readonly isUnsolved: boolean;
 };
 
-export type KeptModel = { readonly model: CompleteModel; readonly facts: ModelFacts };
+export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFacts };
 
 export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
   readonly isMultiLabel: boolean;

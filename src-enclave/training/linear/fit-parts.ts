@@ -2,14 +2,14 @@
 // cross-validation folds advance together, so that one sum serves a step of each.
 
 import { expectDefined } from '../../base/expect.ts';
-import type { NamedTensor } from '../../base/named-tensors.ts';
+import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
 import { findingLabel } from '../../protocol/results/decision.ts';
 import { minTermPeople, type LinearPart } from '../../protocol/wire/linear-sums.ts';
 import { fitRatios, fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { balancedWeights } from './label-prior.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
-import { folds, sum, vectorOf, wideUnits, type Fit } from './sums.ts';
+import { folds, sum, wideUnits, type Fit } from './sums.ts';
 
 /** `penalty` multiplies half the squared weights, beside a loss that is summed over rows. Each evaluation is one sum. */
 export const settings = {

@@ -1,10 +1,10 @@
 // Chooses the vocabulary from summed document frequencies, and weighs its terms by their log-count ratios (NB weighting: Wang and
 // Manning 2012, "Baselines and Bigrams").
 
-import type { NamedTensor } from '../../base/named-tensors.ts';
+import { vectorOf, type NamedTensor } from '../../base/named-tensors.ts';
 import { termKinds, type TermKind, type Vocabulary } from '../../model/heads/word-head.ts';
 import { outputCount, type Outputs } from './outputs.ts';
-import { binCount, bucketCount, folds, sum, termsInBucket, vectorOf, wideUnits, type Fit } from './sums.ts';
+import { binCount, bucketCount, folds, sum, termsInBucket, wideUnits, type Fit } from './sums.ts';
 
 /** The commonest terms are kept, up to these numbers of terms and of weights. */
 const limits = {

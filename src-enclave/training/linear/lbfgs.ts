@@ -1,6 +1,8 @@
 // L-BFGS with a backtracking line search (Nocedal and Wright, Numerical Optimization, 2nd edition, algorithms 7.4 and 3.1). A search is
 // a generator that yields the points to evaluate, so that the objective can be a sum over hospitals.
 
+import { dot } from '../../base/sums.ts';
+
 export type Evaluation = { readonly value: number; readonly gradient: Float64Array };
 
 /** Yields points, receives their evaluations, and returns the best point. */
@@ -12,12 +14,6 @@ const minGain = 1e-4;
 
 /** The history is float32, because a fit holds that of eighteen large searches at once. */
 type Step = { readonly moved: Float32Array; readonly changed: Float32Array; readonly curvature: number };
-
-function dot(a: ArrayLike<number>, b: ArrayLike<number>): number {
-  let sum = 0;
-  for (let at = 0; at < a.length; at++) sum += (a[at] ?? 0) * (b[at] ?? 0);
-  return sum;
-}
 
 function addTimes(into: Float64Array, factor: number, values: ArrayLike<number>): Float64Array {
   for (let at = 0; at < into.length; at++) into[at] = (into[at] ?? 0) + factor * (values[at] ?? 0);

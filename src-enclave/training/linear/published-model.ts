@@ -4,11 +4,11 @@
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
 import { jsonOrNull } from '../../base/json.ts';
-import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
 import { wordHeadOf, wordTensors } from '../../model/adapters/word-file.ts';
 import { decisionSchema } from '../../protocol/results/decision.ts';
 import type { Baseline, CompleteModel } from './fit-linear.ts';
-import { underPrefix, vectorOf, withPrefix } from './sums.ts';
+import { underPrefix, withPrefix } from './sums.ts';
 
 export type PublishedModel = CompleteModel & {
   readonly baseline: Baseline | null;

@@ -57,8 +57,6 @@ export function* sum(
   };
 }
 
-export const vectorOf = (values: Float32Array): NamedTensor => ({ shape: [values.length], values });
-
 export const withPrefix = (prefix: string, tensors: NamedTensors): [string, NamedTensor][] =>
   [...tensors].map(([name, tensor]) => [`${prefix}/${name}`, tensor]);
 
