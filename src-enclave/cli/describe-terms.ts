@@ -4,7 +4,10 @@ import type { InvitationBody, StudyTerms } from '../protocol/study/study.ts';
 import { termRows } from '../protocol/study/term-rows.ts';
 import { inWords, sentence } from '../protocol/words/sentence.ts';
 
-export function describeTerms(terms: StudyTerms, reader?: InvitationBody): readonly string[] {
+export function describeTerms(
+  terms: StudyTerms,
+  reader?: Pick<InvitationBody, 'hospital' | 'validates'>,
+): readonly string[] {
   const { recipe, steps } = terms;
   const canAsk = steps === undefined && recipe.split === undefined;
   const asking = canAsk ? `. You can ask for ${recipe.privacy ? 'more' : 'it'} with --epsilon` : '';

@@ -99,7 +99,7 @@ export async function takePart(
 }
 
 type Egress = {
-  readonly take: (counted: CountedBytes) => void;
+  readonly take: (counted: CountedBytes) => Promise<void>;
   /** Resolves once all of it is in the log. @throws what kept it from there. */
   readonly written: () => Promise<void>;
 };
@@ -109,9 +109,10 @@ function writeEgress(study: string, log: AuditLog, stop: () => void): Egress {
   const egress = new EgressLog(study, log);
   let written: Promise<void> = Promise.resolve();
   return {
-    take: (counted) => {
+    take: async (counted) => {
       written = written.then(async () => await egress.take(counted));
       written.catch(stop);
+      await written;
     },
     written: async () => await written,
   };

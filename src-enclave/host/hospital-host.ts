@@ -2,8 +2,10 @@
 // record, key or adapter.
 
 import { fileURLToPath } from 'node:url';
+import { expectDefined } from '../base/expect.ts';
 import { asError, Failure, failureCodes } from '../base/failure.ts';
 import { ownModule } from '../base/source-program.ts';
+import type { CountedBytes } from '../ledger/egress.ts';
 import { RemoteFailure } from '../protocol/contracts/contract.ts';
 import {
   fromEnclaveSchema,
@@ -48,9 +50,6 @@ export type DataKeeper = {
   readonly expectPermitted: (learning: Learning | null) => void | Promise<void>;
 };
 
-/** Since the process started. `enclave` and `relay` differ only when one of the two does not say what it does. */
-export type CountedBytes = { readonly enclave: SealedBytes; readonly relay: SealedBytes; readonly received: number };
-
 export type HospitalProcessOptions = {
   /** What to do; or a study that was agreed to in the app, which the process reads itself. */
   readonly job: HospitalJob | LeavingJob | AskingJob | OfficeJob | StudyStart;
@@ -69,8 +68,11 @@ export type HospitalProcessOptions = {
   readonly onConnect?: () => void;
   /** Bytes of sealed messages, to and from the server; `use` is the enclave's word for those that leave. */
   readonly onBytes?: (up: number, down: number, use: SealedClass | null) => void;
-  /** The two counts of what left, the enclave's and this relay's: with each contribution, after each round and at the end. */
-  readonly onCounted?: (counted: CountedBytes) => void;
+  /**
+   * Takes the enclave's and this relay's counts of what has left since the process started: with each contribution, after each round and
+   * at the end. If they come with disclosures, those are not sent unless it resolves.
+   */
+  readonly onCounted?: (counted: CountedBytes) => Promise<void>;
   readonly onOutput?: (line: string) => void;
   readonly openRelay?: typeof openRelay;
   /** Address of the proxy to the server; empty for none. Left out: what the environment names. */
@@ -165,11 +167,13 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
     relays.set(link, open(server, listener, proxy));
   };
 
+  const data = (): DataKeeper => expectDefined(options.data, 'registered dataset');
+  const counted = (enclave: SealedBytes): CountedBytes => ({ enclave, relay: relayed, received });
+
   /** Says no in the words of the failure. */
-  const answered = async (answer: (data: DataKeeper) => Promise<ToEnclave>): Promise<void> => {
+  const answered = async (answer: () => Promise<ToEnclave>): Promise<void> => {
     try {
-      if (options.data === undefined) throw new TypeError('no registered dataset is open here');
-      post(await answer(options.data));
+      post(await answer());
     } catch (error) {
       const isKnown = error instanceof Failure || error instanceof RemoteFailure;
       const message = isKnown ? error.message : 'The data of this hospital cannot be opened. Start again.';
@@ -218,25 +222,25 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
         endTurn = null;
         return;
       case 'data-wanted':
-        return await answered(async (data) => ({
+        return await answered(async () => ({
           kind: 'data-granted',
-          sealed: await data.grantTo(message.publicKey),
+          sealed: await data().grantTo(message.publicKey),
         }));
       case 'round-wanted':
-        return await answered(async (data) => {
-          await data.expectPermitted(message.learning);
+        return await answered(async () => {
+          await data().expectPermitted(message.learning);
           return { kind: 'round-permitted' };
         });
       case 'engine-asked':
         return await computed(message.call, message.request);
-      case 'counted':
-        options.onCounted?.({
-          enclave: message.sent,
-          relay: relayed,
-          received,
-          ...(message.counts && { counts: message.counts }),
+      case 'disclosing':
+        return await answered(async () => {
+          await options.onCounted?.({ ...counted(message.sent), disclosures: message.disclosures });
+          return { kind: 'round-permitted' };
         });
-        return;
+      case 'counted':
+        // Whoever takes the counts stops the process if they cannot be logged.
+        return await options.onCounted?.(counted(message.sent)).catch(() => {});
       case 'event':
         return onEvent(message.event, message.atMs);
       case 'answered':

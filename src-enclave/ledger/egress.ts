@@ -1,11 +1,12 @@
 // What left this computer, in the audit log: bytes by what they were for, as the enclave counted them and as the relay did.
-// An entry holds what came since the one before it, so that sums over entries are sums over time.
+// Each disclosure gets an entry of its own before it is sent. An entry of bytes holds what came since the one before it, so that sums over entries are sums over time.
 
 import { Failure } from '../base/failure.ts';
 import { createInTurn } from '../base/in-turn.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { StudyEgress } from '../protocol/datasets/data-view.ts';
-import { noBytes, sealedClasses, type SealedBytes, type SentCounts } from '../protocol/study/hospital-events.ts';
+import type { LoggedDisclosure } from '../protocol/study/disclosures.ts';
+import { noBytes, sealedClasses, type SealedBytes } from '../protocol/study/hospital-events.ts';
 import type { AuditLog } from './audit-log.ts';
 import { readEntries, type AuditEntry } from './read-chain.ts';
 
@@ -36,13 +37,33 @@ export function egressEvent(study: string, now: CountedBytes, before: CountedByt
   };
 }
 
+const sentAs = { clear: 'by-name', 'secure-sum': 'masked', sealed: 'sealed' } as const;
+
+function disclosureEvent(study: string, disclosure: LoggedDisclosure): AuditEvent {
+  const { kind, protection, readers, minContributors, coveredByEpsilon, round, topic } = disclosure;
+  return {
+    action: topic === undefined ? 'contribution.sent' : 'counts.sent',
+    role: 'system',
+    outcome: 'done',
+    study,
+    ids: {
+      ...(topic && { topic }),
+      sent: sentAs[protection],
+      disclosure: kind,
+      readers: readers.join('.'),
+      epsilon: coveredByEpsilon ? 'covered' : 'not-covered',
+    },
+    counts: { ...(round > 0 && { round }), minContributors },
+  };
+}
+
 /** `received`: as the relay handed it on; what is in it, it cannot tell. */
 export type CountedBytes = {
   readonly enclave: SealedBytes;
   readonly relay: SealedBytes;
   readonly received: number;
-  /** Of the study's counts, which leave just now. */
-  readonly counts?: SentCounts | undefined;
+  /** What is about to be sent. */
+  readonly disclosures?: readonly LoggedDisclosure[] | undefined;
 };
 
 /** What one process of a study sends, entry by entry. */
@@ -64,10 +85,7 @@ export class EgressLog {
       const event = egressEvent(this.#study, counted, this.#before);
       if (event !== null) await this.#log.append(event);
       this.#before = counted;
-      const { counts } = counted;
-      if (counts === undefined) return;
-      const ids = { topic: counts.topic, sent: counts.isMasked ? 'masked' : 'by-name' };
-      await this.#log.append({ action: 'counts.sent', role: 'system', outcome: 'done', study: this.#study, ids });
+      for (const one of counted.disclosures ?? []) await this.#log.append(disclosureEvent(this.#study, one));
     });
   }
 }

@@ -73,10 +73,7 @@ export function linearSums<Event>(
         const termKey = Buffer.from(membership.shared, 'base64');
         site = new LinearSite({ ...labelSpace, train, validation, encoder, termKey });
       }
-      const words = await site.contribute(question, { signal }, takes);
-      // Reading can take long, so permission is checked again before the contribution leaves.
-      await surroundings.expectPermitted();
-      return words;
+      return await site.contribute(question, { signal }, takes);
     },
   };
 }

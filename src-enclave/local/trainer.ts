@@ -50,8 +50,11 @@ type StepHost<Event> = {
   readonly journal: SharedNoise['journal'];
   /** Given if the terms have a linear stage. */
   readonly linear: LinearHost<Event> | undefined;
-  /** Called before every step and sum, with null if there is no differential privacy. It throws if the step is not permitted. */
-  readonly charge: (spent: Learning | null) => Promise<void>;
+  /**
+   * A virtual hospital has no disclosure gate, so it is charged here before every step and sum. The argument is null without differential
+   * privacy. It throws if the step is not permitted.
+   */
+  readonly charge?: (spent: Learning | null) => Promise<void>;
   /** Called before the gradient is sent. `examples` is the number of rows or answer tokens behind it. */
   readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
 };
@@ -66,11 +69,12 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
     rows: texts.length,
     masking: maskingOf(site, { membership: host.membership, noise: noise && { ...noise, journal: host.journal } }),
     ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
-    linear: host.linear && linearSums(site, host.linear, { ...host, expectPermitted: () => host.charge(null) }),
+    linear:
+      host.linear && linearSums(site, host.linear, { ...host, expectPermitted: async () => await host.charge?.(null) }),
     answer: async function* (question, signal) {
       const { round, step, steps, before, ahead, part, rate } = question;
       const startMs = performance.now();
-      await host.charge(noise && privacySpent(noise, stepsCharged(noise, part)));
+      await host.charge?.(noise && privacySpent(noise, stepsCharged(noise, part)));
       const batch = Math.max(question.batch, minBatch);
       const { answer, told } = await gradients.answer(host.session(), { ...question, batch }, signal);
       const learningRate = rate * numbers.learningRate;

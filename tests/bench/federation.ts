@@ -28,6 +28,7 @@ import { studyFiles } from '../../src-enclave/protocol/study/study.ts';
 import { encodeTensorFrame } from '../../src-enclave/protocol/wire/tensor-frame.ts';
 import { socketPipe } from '../../src-enclave/server/socket-pipe.ts';
 import { writeStudy } from '../../src-enclave/studies/create-study.ts';
+import { openGate } from '../support/federation/open-gate.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { connected } from '../channel/parties.ts';
@@ -186,8 +187,10 @@ async function manySites(count: number): Promise<void> {
         trained.set(round, moved);
         return { adapter: moved, examples: index + 1, loss: 1 };
       };
+      const { invitation } = readInvitation(Buffer.from(text));
       const node = new HospitalConnection<never>({
-        invitation: readInvitation(Buffer.from(text)).invitation,
+        invitation,
+        gate: openGate(invitation),
         device: generateKeyPairSync('ed25519'),
         clock: systemClock,
         openPad: null,

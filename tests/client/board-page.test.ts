@@ -41,11 +41,13 @@ function page(change: Partial<StudyTerms>, told: readonly HospitalEvent[] = [], 
 }
 
 it('says gradients where gradients left, and who could read them', () => {
-  expect(page({ steps })).toContain('They were gradients of 4 or more rows each');
-  expect(page({ steps }, [], 'de')).toContain('Gradienten aus jeweils mindestens 4 Zeilen');
-  expect(page({})).toContain('They were adapters');
-  expect(page({ flower })).toContain('Whoever runs that server could read them.');
-  expect(page({ flower })).not.toContain('all sealed');
+  expect(page({ steps })).toMatch(/a gradient .* of 4 or more of your rows.* All of this can be read by the server\./i);
+  expect(page({ steps }, [], 'de')).toContain('aus 4 oder mehr Ihrer Zeilen');
+  expect(page({})).toContain('the adapter that you trained');
+  expect(page({})).not.toContain('validation set');
+  expect(page({ flower })).toMatch(
+    /for a Flower server[^]*loss and accuracy on it\. All of this can be read by the server\./,
+  );
 });
 
 it('says rows where noise hid rows', () => {

@@ -52,6 +52,7 @@ async function trained(more: Partial<StudyRecipe> = {}) {
       return await Promise.resolve({ pipe: client, clockSkewMs: null });
     },
     emit: (event: HospitalEvent) => void events.push(event),
+    log: async () => {},
     signal: new AbortController().signal,
   };
   const job = { ...study.job('ash', study.invite('ash', 'ws://memory:1')), evaluatesShared: true };

@@ -22,7 +22,6 @@ it('gives no gradient of fewer rows than the terms promise, whatever the server 
       },
       { terms: { ...sampleTerms(), steps: plan }, hospital: 'ash' },
       { path: '', sums: memoryJournal(), linear: memoryJournal() },
-      null,
     );
     const place = { round: 1, step: 1, steps: 1, before: 0, ahead: 0, part: 0, rate: 1 };
     const values = splitParameters(definition.layout, someParameters(definition));

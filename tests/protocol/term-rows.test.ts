@@ -17,20 +17,24 @@ const termsWith = (more: Partial<StudyTerms>, recipe: Partial<StudyTerms['recipe
 });
 
 it.each([
-  [termsWith({}), /Leaves {4}each round: the adapter .* and the mean loss$/m],
-  [termsWith({}, { privacy }), /with noise that hides each person[^]*ε 8, δ 0\.00001/],
+  [termsWith({}), /Leaves {4}each round: the mean loss .* the adapter .*\. All of this can be read by the server\. /],
+  [termsWith({}, { privacy }), /the adapter .* ε covers it[^]*ε 8, δ 0\.00001/],
   [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*a step waits 10\smin/],
   // 16 passes, of which two restarts repeat a third each and a longer last round adds one.
   [termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }), /planned: 3\nPasses {4}Up to 32 where/],
-  [termsWith({ steps, aggregation: masks }), /all of it masked[^]*secure aggregation/],
-  [termsWith({}, { split }), /up to layer 2[^]*as int8, with noise of 0\.5/],
+  [termsWith({ steps, aggregation: masks }), /a gradient .* the server sees only the total of 3 or more hospitals/],
+  [termsWith({}, { split }), /at layer 2[^]*as int8, with noise of 0\.5/],
   [
     termsWith({}, { split, privacy }),
-    /each of your texts up to[^]*the server adds noise once[^]*not hold against the server/,
+    /each of your training texts.* ε does not cover it[^]*the server adds noise once[^]*not hold against the server/,
   ],
   [
     termsWith({ steps, aggregation: masks, hospitals: ['a', 'b', 'c', 'd'] }, { privacy, adapter: 'head' }),
     /two hospitals .* ε is about 19\nCost +Expect about \d+ points[^]*needs about 140 people in all/,
+  ],
+  [
+    termsWith({ steps: { ...steps, head: { steps: 30, rate: 1, penalty: 0, tensors: [] } } }, { task: 'multi-label' }),
+    /gradient of the head shows how many of its rows have each label\. If only one row has a label/,
   ],
   [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*none against whoever runs the server/],
   [

@@ -13,6 +13,7 @@ import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
 import { decodeCountFrame } from '../../src-enclave/protocol/wire/count-messages.ts';
 import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
 import { countsOfRows, madeUpRows } from '../support/counted-rows.ts';
+import { openGate } from '../support/federation/open-gate.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { invitationFor, newDevice, office, officeKey, openToyServer, studySecret, toyTerms } from './toy-study.ts';
@@ -65,6 +66,7 @@ function study(counts: CountTerms) {
     const link = { invitation, connect, device: newDevice(), clock: systemClock, openPad: null, lastPolicyVersion: 0 };
     const running = new HospitalConnection<CountEvent, unknown>({
       ...link,
+      gate: openGate(invitation),
       reattestEveryMs: 3_600_000,
       takePart: (transport, signal) => takeCountPart(part, watched(transport), signal),
     }).run(stop.signal);

@@ -23,6 +23,7 @@ import {
 import type { InvitationBody, StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import { simulatedProvider } from '../../src-enclave/server/evidence/simulated.ts';
 import { StudyServer, type StudyServerOptions } from '../../src-enclave/server/study-server.ts';
+import { openGate } from '../support/federation/open-gate.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { toyAdapter } from '../federation/toy-federation.ts';
@@ -108,6 +109,7 @@ function toyLink(
   return {
     invitation,
     device,
+    gate: openGate(invitation),
     clock,
     connect: async () => {
       const { client, server: end } = memoryTransport();

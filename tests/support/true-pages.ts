@@ -1,5 +1,7 @@
 // As true-sentences.ts, of the other pages: what left, stored data, a withdrawal, and the page for colleagues.
 
+import { describeDisclosures } from '../../src-enclave/protocol/study/disclosures.ts';
+import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
 import type {
   AppInfo,
   Dataset,
@@ -166,7 +168,10 @@ export function sentencesOfStudyPage(
     `${progress.rounds.at(-1)?.hospitals} hospitals trained together in ${progress.rounds.length} of ${terms.rounds} rounds.`,
     `Rounds that learned from this hospital’s rows: ${progress.rounds.length}; passes over them: ${progress.rounds.length * recipe.epochs}.`,
     `${agreement.fileName}: ${count(agreement.trainRows)} rows to learn from, ${count(agreement.testRows)} to test with, which it never learned from.`,
-    `${bytes(relayTotal)} left this computer, all sealed for the study’s server. 0 bytes of them were rows.`,
+    `${bytes(relayTotal)} left this computer, encrypted for the study’s server. No rows were sent. The approved terms allow only the following:`,
+    ...describeDisclosures(terms, { hasNoise: false }).map(
+      ({ says }) => `${inWords(says).replace(/^./, (first) => first.toUpperCase())}.`,
+    ),
     `${model.name} ${model.sha256}`,
     `LoRA rank ${recipe.rank}; the base model stayed as it was`,
     `${recipe.maxTokens} tokens; longer ones lose their end`,

@@ -6,10 +6,10 @@ import { parseJsonBytes } from '../../base/json.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { Learning } from '../../protocol/dp/dp-plan.ts';
 import { datasetGrantSchema } from '../../protocol/datasets/dataset.ts';
-import type { FromEnclave, ToEnclave } from '../../protocol/study/hospital-events.ts';
+import type { LoggedDisclosure } from '../../protocol/study/disclosures.ts';
+import { type SealedBytes, type FromEnclave, type ToEnclave } from '../../protocol/study/hospital-events.ts';
 import { loadGranted } from '../../registry/stored-rows.ts';
 import { openGrantRequest } from '../../storage/key-grant.ts';
-import type { RunRound } from '../../local/trainer.ts';
 
 export type DataQuestions = {
   /** @throws Failure not-permitted, dataset-damaged, dataset-missing, data-empty. */
@@ -51,25 +51,15 @@ export class DataPort implements DataQuestions {
     await this.#ask({ kind: 'round-wanted', learning });
   };
 
+  /** Resolves once the disclosures are in the audit log. `sent` is what the process has sent so far. */
+  async logDisclosures(disclosures: readonly LoggedDisclosure[], sent: SealedBytes): Promise<void> {
+    await this.#ask({ kind: 'disclosing', sent, disclosures });
+  }
+
   async #ask(question: FromEnclave): Promise<Answer> {
     return await new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
       this.#post(question);
     });
   }
-}
-
-/**
- * Nothing is learned or sent in a round that is not permitted.
- * @param data Null: the rows are no registered dataset's.
- */
-export function whilePermitted<Event>(data: DataQuestions | null, runRound: RunRound<Event>): RunRound<Event> {
-  if (data === null) return runRound;
-  return async function* (round, signal) {
-    await data.expectPermitted(round.spent);
-    const trained = yield* runRound(round, signal);
-    // A round may take hours.
-    await data.expectPermitted(round.spent);
-    return trained;
-  };
 }

@@ -20,6 +20,7 @@ import { hasOffsets, hasPair, writes, hasLabelSets } from '../../protocol/tasks/
 import { softmax } from '../../tasks/single-label/decision.ts';
 import { encodeExamples } from '../../tasks/index.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
+import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { hospitalLink, toldOfLink } from './hospital-link.ts';
@@ -30,7 +31,7 @@ import { readSplitMessage } from './split-part.ts';
 /** @throws Failure option-invalid, server-failed, and whatever else a person must decide; the signal's reason when stopped. */
 export async function askServer(
   job: AskingJob,
-  { connect, emit, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'signal'>,
+  { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
   tell: (answer: ServerAnswer) => void,
 ): Promise<void> {
   expectPrimitives();
@@ -48,6 +49,7 @@ export async function askServer(
       let told = 0;
       const connection = new HospitalConnection<never, void>({
         ...hospitalLink(invitation, job, folder, connect),
+        gate: gateWithoutRows(invitation, log),
         takePart: async function* (transport, ended) {
           yield* [];
           const front = frontModel(model.session(), model.executor(), split.cut, initial, asking(transport, tell));

@@ -21,6 +21,8 @@ import { directBytesOf, PartialTransfers, Slots, stallMs, TransferTransport } fr
 import type { Transport } from '../../channel/transport.ts';
 import type { Conversation, ParticipantEvent } from '../../federation/participant.ts';
 import { waitNoteSchema, type InvitationBody, type ProgressNote, type WaitNote } from '../../protocol/study/study.ts';
+import type { DisclosureGate } from './disclosure-gate.ts';
+import { clear } from './message-contents.ts';
 import { isOfNetwork, type Connected } from './relay-pipe.ts';
 import { serverCheck, ServerRefused, type SeenEvidence } from './server-check.ts';
 
@@ -34,6 +36,8 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   readonly device: { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
   /** What is said once both sides have proved themselves; from its start again after a lost connection. */
   readonly takePart: Conversation<Event, Result>;
+  /** Everything that `takePart` sends passes through it. */
+  readonly gate: DisclosureGate;
   readonly connect: Connect;
   /** Opens this side of the study's pad book; null where it uses the keystream. */
   readonly openPad: (() => Promise<PadBook>) | null;
@@ -142,9 +146,13 @@ export class HospitalConnection<Event, Result = NamedTensors> {
   }
 
   /** Tells the server how far the training is, where there is a connection. */
-  tellProgress(note: ProgressNote): void {
-    this.#note?.(note);
+  async tellProgress(note: ProgressNote): Promise<void> {
+    // The number of steps shows the number of rows.
+    await this.#options.gate.report(clear('row-count'), () => this.#note?.(note));
   }
+
+  readonly #takePart: Conversation<Event, Result> = (transport, signal, suite) =>
+    this.#options.takePart(this.#options.gate.guard(transport), signal, suite);
 
   /** Asks the server to prove itself again now, where there is a connection. */
   checkServer(): void {
@@ -156,14 +164,14 @@ export class HospitalConnection<Event, Result = NamedTensors> {
    * @throws Failure for what a person must decide; the signal's reason when aborted.
    */
   async *run(signal: AbortSignal): AsyncGenerator<HospitalConnectionEvent<Event>, Result, void> {
-    const { clock, invitation, connected, takePart } = this.#options;
+    const { clock, invitation, connected } = this.#options;
     let sinceMs: number | null = null;
     let attempts = 0;
     let refusals = 0;
     for (;;) {
       yield { kind: 'connecting', server: invitation.server };
       try {
-        const session = connected?.(takePart, signal) ?? this.#connected(signal);
+        const session = connected?.(this.#takePart, signal) ?? this.#connected(signal);
         for (;;) {
           const next = await session.next();
           if (next.done === true) return next.value;
@@ -259,7 +267,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         transport.note(Buffer.from(JSON.stringify(note))).catch(() => {});
       };
       try {
-        return yield* this.#options.takePart(transport, signal, session.suite);
+        return yield* this.#takePart(transport, signal, session.suite);
       } finally {
         this.#note = null;
         this.#checkNow = null;

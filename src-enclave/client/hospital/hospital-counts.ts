@@ -11,21 +11,21 @@ import { fewestOwnRows, type CountTopic } from '../../protocol/study/count-terms
 import type { CountView } from '../../protocol/study/counts.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { labelledCount } from '../../training/batching/collate.ts';
-import type { DataQuestions } from './data-questions.ts';
+import type { DisclosureGate } from './disclosure-gate.ts';
+import { countContent, type Content } from './message-contents.ts';
 import type { Opened } from './while-open.ts';
 
 type Told = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 
 export class HospitalCounts {
   readonly #opened: Opened;
-  readonly #data: DataQuestions | null;
+  readonly #gate: DisclosureGate;
   /** What the server said last, in this process or an earlier one. */
   readonly #heard = new Map<CountTopic, CountView>();
 
-  /** @param data Null: the rows are no registered dataset's. */
-  constructor(opened: Opened, data: DataQuestions | null) {
+  constructor(opened: Opened, gate: DisclosureGate) {
     this.#opened = opened;
-    this.#data = data;
+    this.#gate = gate;
   }
 
   hear(event: HospitalEvent): void {
@@ -72,14 +72,16 @@ export class HospitalCounts {
       allowsOwn: job.showsOwn === true && hasEnoughRows,
       journal: await openJournal(folder.path, `counts-${topic}`),
       objection: async (isNamed: boolean) =>
-        isNamed && !hasEnoughRows ? `Figures by its name need ${fewestOwnRows} test rows.` : await this.#refusal(),
+        isNamed && !hasEnoughRows
+          ? `Figures by its name need ${fewestOwnRows} test rows.`
+          : await this.#refusal(countContent(topic, isNamed)),
     };
   }
 
   /** Exact counts are what a privacy budget forbids. */
-  async #refusal(): Promise<string | null> {
+  async #refusal(content: Content): Promise<string | null> {
     try {
-      await this.#data?.expectPermitted(null);
+      await this.#gate.expectAllowed(content);
       return null;
     } catch (error) {
       if (error instanceof Failure && error.code === 'not-permitted') return error.message;

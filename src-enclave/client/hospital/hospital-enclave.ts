@@ -13,7 +13,6 @@ import { Participant, type Conversation, type ParticipantEvent, type Train } fro
 import { summingOf } from '../../federation/sum-part.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, StudyRecipe } from '../../protocol/study/study.ts';
@@ -26,13 +25,14 @@ import type { ModelSession } from '../../training/model-session.ts';
 import { numberPeople } from '../../training/activations/cut-parts.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { CutFolder, cutKeyOf } from './cut-folder.ts';
-import { whilePermitted, type DataQuestions } from './data-questions.ts';
+import { DisclosureGate, type GateOptions } from './disclosure-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { hospitalSite, learningOfServer, privacyHere } from './hospital-site.ts';
+import { privacySpentBy, hospitalSite, privacyHere } from './hospital-site.ts';
+import { clear } from './message-contents.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
@@ -46,6 +46,8 @@ export type HospitalSurroundings = Keepers & {
   /** Resolves to what ends the turn. */
   readonly takeTurn: () => Promise<() => void>;
   readonly emit: (event: HospitalEvent, atMs: number) => void;
+  /** Writes disclosures to the audit log. */
+  readonly log: GateOptions['log'];
   readonly onCheckServer?: (check: () => void) => void;
   readonly signal: AbortSignal;
 };
@@ -69,6 +71,7 @@ class HospitalRun {
   readonly #invitation: InvitationBody;
   readonly #status: HospitalStatusFile;
   readonly #result: HospitalResult;
+  readonly #gate: DisclosureGate;
   readonly #counts: HospitalCounts;
   /** The last round whose result was told: a server tells it again to whoever comes back. */
   #lastPublished = 0;
@@ -84,7 +87,17 @@ class HospitalRun {
     this.#model = model;
     this.#status = new HospitalStatusFile(folder.path, invitation);
     this.#result = new HospitalResult(opened, surroundings);
-    this.#counts = new HospitalCounts(opened, this.#data);
+    this.#gate = new DisclosureGate({
+      terms: invitation.terms,
+      hospital: invitation.hospital,
+      validates: invitation.validates,
+      hasNoise: privacyHere(invitation.terms, job) !== null,
+      showsOwn: job.showsOwn === true,
+      expectPermitted: job.data.dataset === null ? null : surroundings.data.expectPermitted,
+      privacySpent: privacySpentBy({ invitation, job, model, folder: folder.path }),
+      log: surroundings.log,
+    });
+    this.#counts = new HospitalCounts(opened, this.#gate);
   }
 
   async run(): Promise<void> {
@@ -122,11 +135,10 @@ class HospitalRun {
   async #converse<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
     const { connect, signal, onCheckServer } = this.#surroundings;
     const { terms } = this.#invitation;
-    // Measured without noise.
-    const tellsMetrics = privacyHere(terms, this.#job) === null;
     const link = hospitalLink(this.#invitation, this.#job, this.#folder, connect);
     const connection = new HospitalConnection<LocalEvent, Result>({
       ...link,
+      gate: this.#gate,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
       // A validator waits for the model, not for each step.
       ...(!this.#invitation.validates && { onWaiting: (note) => this.#show({ kind: 'waiting', ...note }, Date.now()) }),
@@ -139,10 +151,11 @@ class HospitalRun {
         const next = await running.next();
         if (next.done === true) return next.value;
         for await (const event of this.#told(next.value)) {
-          // The server knows how far a step is that it asked for. Under masks, the number of steps would tell the rows.
-          if (event.kind === 'step' && terms.steps === undefined && !isSecure(terms.aggregation))
-            connection.tellProgress({ round: event.round, step: event.step, steps: event.steps });
-          if (event.kind === 'evaluation' && event.isShared && tellsMetrics) link.tellJudged?.(event.metrics);
+          // In synchronous training, the server knows the step that it asked for.
+          if (event.kind === 'step' && terms.steps === undefined)
+            await connection.tellProgress({ round: event.round, step: event.step, steps: event.steps });
+          if (event.kind === 'evaluation' && event.isShared)
+            await this.#gate.report(clear('validation-metrics'), () => link.tellJudged?.(event.metrics));
           await this.#emit(event);
         }
       }
@@ -166,11 +179,6 @@ class HospitalRun {
       if (message !== null) await this.#emit({ kind: 'status', message });
   }
 
-  /** Null: the rows are no registered dataset's, and nobody has to be asked. */
-  get #data(): DataQuestions | null {
-    return this.#job.data.dataset === null ? null : this.#surroundings.data;
-  }
-
   #inRounds(
     transport: Transport,
     signal: AbortSignal,
@@ -185,9 +193,7 @@ class HospitalRun {
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret }),
       train:
-        terms.steps === undefined
-          ? this.#trainingAlone()
-          : stepAnswers(this.#model, this.#invitation, this.#folder, this.#data),
+        terms.steps === undefined ? this.#trainingAlone() : stepAnswers(this.#model, this.#invitation, this.#folder),
     });
     return participant.run(signal);
   }
@@ -214,7 +220,7 @@ class HospitalRun {
         after: (round, session, parameters) => this.#tryOwn(round, session, parameters),
       },
     );
-    return roundTrainer(site, definition.layout, whilePermitted(this.#data, runRound));
+    return roundTrainer(site, definition.layout, runRound);
   }
 
   async *#withHiddenStates(
@@ -224,9 +230,9 @@ class HospitalRun {
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const { terms } = this.#invitation;
     const { train, validation, inputsSha256 } = this.#model;
-    const learning = learningOfServer(this.#invitation);
+    const hasNoise = terms.recipe.privacy !== undefined;
     // In a simulation every hospital has the same held-out rows, and the run itself measures on them. Under noise each does.
-    const texts = { trained: train, heldOut: this.#job.evaluatesShared && learning === null ? validation : [] };
+    const texts = { trained: train, heldOut: this.#job.evaluatesShared && !hasNoise ? validation : [] };
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const key = cutKeyOf(this.#folder.device.privateKey, hash);
@@ -238,19 +244,18 @@ class HospitalRun {
     }
     const prepare = async function* (this: HospitalRun): AsyncGenerator<SplitEvent, CutFolder, void> {
       const folder = await CutFolder.open(path, key, madeFor);
-      await this.#data?.expectPermitted(learning);
+      await this.#gate.expectAllowed(clear('hidden-states'));
       const endTurn = await this.#surroundings.takeTurn();
       try {
         const session = this.#model.session();
         const parameters = await this.#model.initial();
-        const options = { ...split, batchSize: terms.recipe.batch, ...(learning && { people: numberPeople(train) }) };
+        const options = { ...split, batchSize: terms.recipe.batch, ...(hasNoise && { people: numberPeople(train) }) };
         for await (const progress of folder.fill(session, texts, parameters, options, signal))
           yield { kind: 'states', doing: 'compute', ...progress };
       } finally {
         await this.#model.releaseEngine();
         endTurn();
       }
-      await this.#data?.expectPermitted(learning);
       return folder;
     };
     return yield* takeSplitPart(

@@ -10,6 +10,7 @@ import { leaving } from '../../federation/leaving.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { LeavingJob } from '../../protocol/study/hospital-job.ts';
 import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
+import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { hospitalLink, toldOfLink } from './hospital-link.ts';
@@ -21,7 +22,7 @@ import { leaveValidation } from '../../federation/counts/count-part.ts';
 /** @throws Failure for whatever a person must decide; the signal's reason when stopped. */
 export async function tellLeaving(
   job: LeavingJob,
-  { connect, emit, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'signal'>,
+  { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
 ): Promise<void> {
   expectPrimitives();
   const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
@@ -43,6 +44,7 @@ export async function tellLeaving(
     await removeParts(states);
     const connection = new HospitalConnection<never, void>({
       ...hospitalLink(invitation, job, folder, connect),
+      gate: gateWithoutRows(invitation, log),
       // Nobody has to approve software in order to leave it.
       expectApproved: async () => {},
       takePart: job.takesBack === true ? (transport, ended) => takeBack(transport, termsHash, ended) : leave,

@@ -25,7 +25,7 @@ export function hospitalLink(
   }: Pick<LeavingJob, 'padFolder' | 'reattestEveryMs'> & Partial<Pick<LeavingJob, 'server'>>,
   folder: HospitalFolder,
   connect: Connect,
-): Omit<HospitalConnectionOptions<never, never>, 'takePart' | 'connected'> & OverFlower {
+): Omit<HospitalConnectionOptions<never, never>, 'takePart' | 'gate' | 'connected'> & OverFlower {
   const isPadded = invitation.terms.channel === 'pad';
   if (isPadded && padFolder === null)
     throw new Failure('pad-unusable', 'This study sends under a pad book. Give the folder of your side with --pad.');

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { Arrivals } from '../../base/arrivals.ts';
 import { asError, Failure, isAbort } from '../../base/failure.ts';
+import type { LoggedDisclosure } from '../../protocol/study/disclosures.ts';
 import {
   askingJobSchema,
   hospitalJobSchema,
@@ -11,7 +12,7 @@ import {
   officeJobSchema,
   studyStartSchema,
 } from '../../protocol/study/hospital-job.ts';
-import type { FromEnclave, HospitalEvent, SentCounts } from '../../protocol/study/hospital-events.ts';
+import type { FromEnclave, HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { OfficeOrder } from '../../protocol/study/office.ts';
 import { confineHospital } from '../confined.ts';
 import { endOnBug, watchForBugs } from '../end-on-bugs.ts';
@@ -75,8 +76,8 @@ relay.onOther((message) => {
   }
 });
 
-function tellSent(counts?: SentCounts): void {
-  post({ kind: 'counted', sent: relay.sent, counts });
+function tellSent(): void {
+  post({ kind: 'counted', sent: relay.sent });
 }
 
 async function takeTurn(hasTurns: boolean): Promise<() => void> {
@@ -106,8 +107,8 @@ async function begin(given: unknown): Promise<void> {
         post({ kind: 'event', event, atMs });
         // A process that is killed says nothing of what it has sent since.
         if (event.kind === 'published' || event.kind === 'contributed') tellSent();
-        if (event.kind === 'counts-sent' && atMs >= performance.timeOrigin) tellSent(event);
       },
+      log: async (disclosures: readonly LoggedDisclosure[]) => await data.logDisclosures(disclosures, relay.sent),
       signal: stop.signal,
     };
     if ('isOffice' in job)

@@ -3,6 +3,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
+import { stepsCharged } from '../../federation/masked-part.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import { planNoise } from '../../privacy/plan-noise.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
@@ -14,7 +15,8 @@ import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { privacySpent } from '../../local/site-noise.ts';
-import type { Site } from '../../local/trainer.ts';
+import { stepsPerRound, type Site } from '../../local/trainer.ts';
+import type { Question } from './message-contents.ts';
 
 type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital'>;
@@ -49,7 +51,7 @@ export function privacyHere(
 }
 
 /** All that the server of a split study is going to learn from what a hospital sends; null without noise. */
-export function learningOfServer({ terms: { recipe }, hospital }: Training['invitation']): Learning | null {
+function learningOfServer({ terms: { recipe }, hospital }: Training['invitation']): Learning | null {
   const { privacy, dpSgd } = recipe;
   if (privacy === undefined || dpSgd === undefined) return null;
   const noise = planNoise(dpSgd, privacy.epsilon, privacy.delta);
@@ -73,4 +75,18 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
   const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
   const federation = { hospitals, minimumHospitals, rounds, aggregation };
   return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
+}
+
+/** Returns a function that gives the privacy spent once a question of the server is answered, or null without differential privacy. */
+export function privacySpentBy(training: Training): (question: Question | null) => Learning | null {
+  const { invitation } = training;
+  if (invitation.terms.recipe.split) return () => learningOfServer(invitation);
+  let site: Site | null = null;
+  return (question) => {
+    site ??= hospitalSite(training);
+    const { noise, rounds } = site;
+    if (noise === null) return null;
+    if (question?.kind === 'step') return privacySpent(noise, stepsCharged(noise, question.part));
+    return privacySpent(noise, Math.min(question?.round ?? 0, rounds) * stepsPerRound(site));
+  };
 }

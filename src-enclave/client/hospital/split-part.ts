@@ -9,7 +9,12 @@ import { adapterHash } from '../../federation/adapter-hash.ts';
 import type { ParticipantEvent } from '../../federation/participant.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../../federation/tensor-checks.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import { decodeSplitMessage, encodeSplitMessage, type SplitMessage } from '../../protocol/wire/split-messages.ts';
+import {
+  noStatesKey,
+  decodeSplitMessage,
+  encodeSplitMessage,
+  type SplitMessage,
+} from '../../protocol/wire/split-messages.ts';
 import { FrameError } from '../../protocol/wire/tensor-frame.ts';
 import type { CutFolder } from './cut-folder.ts';
 
@@ -106,8 +111,7 @@ export async function* takeBack(
   termsHash: string,
   signal?: AbortSignal,
 ): AsyncGenerator<ParticipantEvent<never>, void, void> {
-  const key = Buffer.alloc(32).toString('base64');
-  const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key, parts: ['0'.repeat(64)] });
+  const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key: noStatesKey, parts: ['0'.repeat(64)] });
   // The last result follows the first answer, if there is one: the second answer says that nothing more comes.
   await transport.send(nothing);
   await transport.send(nothing);

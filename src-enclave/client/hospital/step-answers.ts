@@ -5,7 +5,6 @@ import { expectDefined } from '../../base/expect.ts';
 import type { Stepping } from '../../federation/step-part.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
-import type { DataQuestions } from './data-questions.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { stepTrainer } from '../../local/trainer.ts';
@@ -13,12 +12,10 @@ import { hospitalSite } from './hospital-site.ts';
 
 type StepEvent = Extract<HospitalEvent, { kind: 'step' | 'status' }>;
 
-/** @param data Null if the rows do not come from a registered dataset, so that no permission is needed. */
 export function stepAnswers(
   model: Pick<HospitalModel, 'train' | 'heldOut' | 'definition' | 'session' | 'frozen'>,
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'membership'>,
   folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear'>,
-  data: DataQuestions | null,
 ): Stepping<StepEvent> {
   const { train, heldOut, session, frozen } = model;
   const plan = expectDefined(invitation.terms.steps, 'steps');
@@ -37,7 +34,6 @@ export function stepAnswers(
       journal: folder.linear,
       status: (message) => [{ kind: 'status', message }],
     },
-    charge: async (spent) => await data?.expectPermitted(spent),
     report: (step, examples) => [
       { kind: 'step', ...step, ...(site.noise === null && { passes: examples / train.length }) },
     ],

@@ -4,14 +4,13 @@ import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
 import { withConfusion, withLabelWords } from '../../protocol/results/case-figures.ts';
 import type { StudyEgress } from '../../protocol/datasets/data-view.ts';
+import { describeDisclosures } from '../../protocol/study/disclosures.ts';
 import type { TimedEvent } from '../../protocol/study/hospital-events.ts';
 import { usualGuesses } from '../../protocol/dp/gaussian-noise.ts';
 import { hospitalName } from '../../protocol/words/hospital-names.ts';
 import { usualDelta } from '../../protocol/dp/dp-plan.ts';
 import { isReadWhole } from '../../protocol/options/reading.ts';
 import { rowsUsed } from '../../protocol/study/rows-used.ts';
-import type { StudyTerms } from '../../protocol/study/study.ts';
-import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { unconfirmedOf, type SignedCertificate } from '../../protocol/datasets/records.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import { compareWithAlone, mainMetrics, verdictOn } from '../../protocol/results/run-finding.ts';
@@ -132,16 +131,11 @@ function historyOf(events: readonly TimedEvent[]): StudyHistory {
   return history;
 }
 
-function leftOf(
-  { recipe, steps, aggregation, flower }: StudyTerms,
-  bytes: number,
-  hasNoise: boolean,
-): PageFacts['left'] {
+function leftOf(study: StudyRecord, bytes: number, hasNoise: boolean): PageFacts['left'] {
   if (bytes === 0) return null;
-  const isMasked = isSecure(aggregation);
-  const what = recipe.split !== undefined ? 'states' : steps === undefined ? 'adapters' : 'gradients';
-  const leastRows = steps === undefined || isMasked ? null : steps.leastRows;
-  return { bytes, what, leastRows, isMasked, hasNoise, isFlower: flower !== undefined };
+  const { terms, hospital, validates } = study;
+  const disclosures = describeDisclosures(terms, { hospital, validates, hasNoise }).map(({ says }) => says);
+  return { bytes, disclosures, isFlower: terms.flower !== undefined };
 }
 
 type StudySource = {
@@ -191,7 +185,7 @@ export function pageOfStudy(
       events.map(({ event }) => event),
       wanted !== null,
     ),
-    left: leftOf(terms, sent?.relayTotal ?? 0, wanted !== null),
+    left: leftOf(study, sent?.relayTotal ?? 0, wanted !== null),
     takenOut: isRegistered ? takenOutOf(certificates, run) : [],
     model: { name: model.name, sha256: model.sha256 },
     adapter: {

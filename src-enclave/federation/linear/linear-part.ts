@@ -9,7 +9,7 @@ import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { createRandom } from '../../base/random.ts';
 import { bytesOf } from '../../model/weights/float-buffer.ts';
 import { encodeFrame, type Sender } from '../../protocol/wire/federation-messages.ts';
-import type { LinearQuery, LinearTerms } from '../../protocol/wire/linear-sums.ts';
+import { isAboutWords, type LinearQuery, type LinearTerms } from '../../protocol/wire/linear-sums.ts';
 import type { Member, Membership } from '../../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../../secagg/step-masks.ts';
 import type { Question } from '../../training/linear/sums.ts';
@@ -37,11 +37,6 @@ export type LinearOptions<Event> = {
 };
 
 const isOfValidation = (query: LinearQuery): boolean => 'scoredBy' in query && query.scoredBy === null;
-
-function isAboutWords(query: LinearQuery): boolean {
-  const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
-  return 'kinds' in query || (parts ?? []).some((part) => part !== 'head');
-}
 
 export class LinearPart<Event> {
   readonly #options: LinearOptions<Event>;

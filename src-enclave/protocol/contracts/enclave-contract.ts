@@ -3,6 +3,7 @@
 // enclave never passes one back.
 
 import { z } from 'zod';
+import { loggedDisclosureSchema } from '../study/disclosures.ts';
 import {
   checkLineSchema,
   confinementSchema,
@@ -17,7 +18,7 @@ import {
 } from './app-records.ts';
 import { auditIdSchema } from '../datasets/audit-event.ts';
 import { invoke, notify } from './contract.ts';
-import { sealedBytesSchema, sentCountsSchema } from '../study/hospital-events.ts';
+import { sealedBytesSchema } from '../study/hospital-events.ts';
 import {
   auditCalls,
   datasetCalls,
@@ -305,7 +306,7 @@ export const enclaveContract = {
         process: z.int().nonnegative(),
         enclave: sealedBytesSchema,
         relay: sealedBytesSchema,
-        counts: sentCountsSchema.optional(),
+        disclosures: z.array(loggedDisclosureSchema).readonly().optional(),
         received: z.int().nonnegative(),
       }),
       z.void(),

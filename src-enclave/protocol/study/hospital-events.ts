@@ -2,6 +2,7 @@
 // records, keys or adapter values.
 
 import { z } from 'zod';
+import { loggedDisclosureSchema } from './disclosures.ts';
 import { officeNewsSchema, officeOrderSchema } from './office.ts';
 import { metricsSchema, metricsWithConfusion, statesSchema, stepNumbers } from '../results/run-events.ts';
 import { learningSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
@@ -19,10 +20,6 @@ export const serverProofSchema = z.object({
   checks: z.array(z.object({ id: z.string(), verdict: z.string() })),
 });
 export type ServerProof = z.infer<typeof serverProofSchema>;
-
-/** Counts that leave: under masks, or by the name of this hospital. */
-export const sentCountsSchema = z.object({ topic: z.enum(countTopics), isMasked: z.boolean() });
-export type SentCounts = z.infer<typeof sentCountsSchema>;
 
 export const hospitalEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connecting'), server: z.string() }),
@@ -82,7 +79,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     ...metricsWithConfusion,
   }),
   z.object({ kind: z.literal('count'), count: countViewSchema }),
-  sentCountsSchema.extend({ kind: z.literal('counts-sent') }),
+  z.object({ kind: z.literal('counts-sent'), topic: z.enum(countTopics), isMasked: z.boolean() }),
   z.object({ kind: z.literal('contributed'), round, examples: z.int().positive(), loss: z.number() }),
   z.object({
     kind: z.literal('published'),
@@ -152,9 +149,9 @@ export const toEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('stop') }),
   z.object({ kind: z.literal('order'), order: officeOrderSchema }),
   z.object({ kind: z.literal('data-granted'), sealed: z.string() }),
-  /** It may learn from its rows in the next round. */
+  /** The answer to `round-wanted` and `disclosing`: the process may go ahead. */
   z.object({ kind: z.literal('round-permitted') }),
-  /** The answer to either question: no, and why. */
+  /** The answer to any question: no, and why. */
   z.object({ kind: z.literal('data-refused'), code: z.string(), message: z.string() }),
   z.object({ kind: z.literal('engine-answered'), call: z.int(), answer: z.unknown() }),
   z.object({ kind: z.literal('engine-failed'), call: z.int(), message: z.string() }),
@@ -200,6 +197,12 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('event'), event: hospitalEventSchema, atMs: z.number() }),
   z.object({ kind: z.literal('failed'), code: z.string(), message: z.string() }),
   /** What it has handed to the relay so far, after each round and at the end: the relay's own count must be the same. */
-  z.object({ kind: z.literal('counted'), sent: sealedBytesSchema, counts: sentCountsSchema.optional() }),
+  z.object({ kind: z.literal('counted'), sent: sealedBytesSchema }),
+  /** These disclosures are about to be sent. It is a question: the process waits until they are in the audit log. */
+  z.object({
+    kind: z.literal('disclosing'),
+    sent: sealedBytesSchema,
+    disclosures: z.array(loggedDisclosureSchema).readonly(),
+  }),
 ]);
 export type FromEnclave = z.infer<typeof fromEnclaveSchema>;

@@ -11,6 +11,7 @@ import { aggregationClauses } from '../wire/aggregation-clauses.ts';
 import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
+import { describeDisclosures } from './disclosures.ts';
 import { mostHeadRows, trainsWords, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
 import { countsAlone, countTopics, fewestFor, namedFor, smallestCount } from './count-terms.ts';
 
@@ -38,6 +39,9 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
   const { hospitals, model, recipe, flower, aggregation } = terms;
   const { split } = recipe;
   const isMasked = isSecure(aggregation);
+  const disclosed = describeDisclosures(terms, { ...reader, hasNoise: privacy !== undefined }).map(
+    ({ stage, says }) => [stage, says] as const,
+  );
   const rows: Rows = [
     ['office', terms.office],
     ['purpose', terms.purpose],
@@ -54,8 +58,8 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ...labelMeanings(terms).map((said) => ['meaning', sentence('terms.meaning', said)] as const),
     ['texts', isReadWhole(recipe) ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens })],
     ...training(terms),
-    ['leaves', leaves(terms, privacy !== undefined)],
-    ...linearSums(terms),
+    ...disclosed,
+    ...linearCautions(terms),
     ...ofCounts(terms, reader),
     ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
@@ -88,6 +92,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ['office', terms.office],
     ...rows.filter(([topic]) => ofValidators.has(topic)),
     ['trains', given ? sentence('counts.terms.given', { name: given.name }) : sentence('counts.terms.youValidate')],
+    ...disclosed,
     ...ofCounts(terms, reader),
   ];
   return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
@@ -153,7 +158,7 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
     [
       'first',
       steps?.linear
-        ? linearStage(steps.linear, steps.head?.steps ?? 0)
+        ? linearStage(steps.linear)
         : steps?.head &&
           sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
             steps: steps.head.steps,
@@ -166,30 +171,20 @@ function training({ recipe, rounds, steps }: StudyTerms): Rows {
   ];
 }
 
-function linearStage({ words, isFinal }: LinearTerms, steps: number): Sentence {
+function linearStage({ words, isFinal }: LinearTerms): Sentence {
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
     sentence(isFinal ? 'terms.linear.isFinal' : 'terms.linear.thenSteps'),
-    sentence('terms.linear.abandoned', { steps, rows: mostHeadRows }),
+    sentence('terms.linear.abandoned'),
   );
 }
 
-/** Describes every sum in protocol/wire/linear-sums.ts. */
-function linearSums({ steps, aggregation, minimumHospitals: minimum }: StudyTerms): Rows {
+function linearCautions({ steps, aggregation }: StudyTerms): Rows {
   if (!steps?.linear) return [];
-  const { words, maxBytes: size } = steps.linear;
   const isClipped = aggregation !== 'fedavg' && aggregation.clip !== undefined && !isSecure(aggregation);
   return [
-    [
-      'sums',
-      sentences(
-        sentence('terms.linear.sums', { size, minimum }),
-        words && sentence('terms.linear.wordSums', { people: minTermPeople }),
-        sentence('terms.linear.dishonest'),
-        isClipped && sentence('terms.linear.unclipped'),
-      ),
-    ],
-    ['caution', words && sentence('terms.linear.wordList', { people: minTermPeople })],
+    ['caution', isClipped && sentence('terms.linear.unclipped')],
+    ['caution', steps.linear.words && sentence('terms.linear.wordList', { people: minTermPeople })],
   ];
 }
 
@@ -204,27 +199,6 @@ function morePasses(
   // A restart repeats the first round at most; an open last round is twice as long at most.
   const most = Math.ceil((planned * (rounds + restarts + (isOpen && rounds > 1 ? 1 : 0))) / rounds);
   return sentences(most > passes && sentence('terms.mostPasses', { most }), sentence('terms.ownPasses'));
-}
-
-function leaves({ recipe: { split }, steps, adapterBytes, aggregation }: StudyTerms, hasNoise: boolean): Sentence {
-  if (split)
-    return sentence('terms.leavesStates', { layer: split.cut, heldOut: !hasNoise && sentence('terms.heldOutToo') });
-  const masked = isSecure(aggregation) && sentence('terms.masked');
-  if (steps === undefined) {
-    const tellsLabels = aggregation !== 'fedavg' && aggregation.adjustsLosses;
-    const round = sentence(hasNoise ? 'terms.leavesNoisyRound' : 'terms.leavesRound', { size: adapterBytes });
-    return clauses(round, tellsLabels && sentence('terms.labelCounts'), masked);
-  }
-  // Gradients travel in half precision; under masks as 32-bit integers.
-  const gradient = { size: masked ? adapterBytes : adapterBytes / 2, rows: steps.leastRows };
-  const step = sentence(
-    hasNoise ? 'terms.leavesNoisyStep' : masked ? 'terms.leavesMaskedStep' : 'terms.leavesStep',
-    gradient,
-  );
-  return sentences(
-    clauses(steps.restarts !== undefined && sentence('terms.labelCountsFirst'), step, masked),
-    !hasNoise && sentence(masked ? 'terms.maskedGradients' : 'terms.gradients'),
-  );
 }
 
 function ofAggregation({

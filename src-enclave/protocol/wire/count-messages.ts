@@ -11,7 +11,7 @@ import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame
 const topic = z.enum(countTopics);
 const attempt = z.int().positive();
 
-const countMessageSchema = z.discriminatedUnion('kind', [
+export const countMessageSchema = z.discriminatedUnion('kind', [
   /** Hospital → server, after every reconnection. `none`: it adds nothing. `own`: also by its name, if it is asked. */
   z.strictObject({ kind: z.literal('offer'), topic, gives: z.enum(['none', 'masked', 'own']) }),
   z.strictObject({ kind: z.literal('question'), topic, attempt, question: sumQuestionSchema }),
@@ -33,6 +33,10 @@ const mark = [0xff, 0xff, 0xff, 0xff];
 
 export const isCountFrame = (frame: Uint8Array): boolean => mark.every((byte, at) => frame[at] === byte);
 
+/** Returns the tensor frame behind the mark, or null for any other frame. */
+export const countFrameBody = (frame: Uint8Array): Uint8Array | null =>
+  isCountFrame(frame) ? frame.subarray(mark.length) : null;
+
 export function encodeCountFrame(message: CountMessage, tensors: NamedTensors | null = null): Uint8Array {
   const body = encodeTensorFrame(message, tensors);
   const frame = new Uint8Array(mark.length + body.length);
@@ -45,9 +49,10 @@ export function encodeCountFrame(message: CountMessage, tensors: NamedTensors | 
 export function decodeCountFrame(
   frame: Uint8Array,
 ): { readonly message: CountMessage; readonly tensors: NamedTensors | null } | null {
-  if (!isCountFrame(frame)) return null;
+  const body = countFrameBody(frame);
+  if (body === null) return null;
   try {
-    const { message, tensors } = decodeTensorFrame(frame.subarray(mark.length));
+    const { message, tensors } = decodeTensorFrame(body);
     const parsed = countMessageSchema.safeParse(message);
     return parsed.success ? { message: parsed.data, tensors } : null;
   } catch (error) {

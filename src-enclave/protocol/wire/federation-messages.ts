@@ -46,7 +46,7 @@ export const refusalCodeSchema = z.enum([
 ]);
 export type RefusalCode = z.infer<typeof refusalCodeSchema>;
 
-const federationMessageSchema = z.discriminatedUnion('kind', [
+export const federationMessageSchema = z.discriminatedUnion('kind', [
   /**
    * Participant → coordinator, at the start and after every reconnection. `rows`: how many
    * it trains on, where hospitals train step by step, and `labels`: how many of them have each label, where the plan asks for it.

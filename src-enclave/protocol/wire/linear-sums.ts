@@ -1,5 +1,5 @@
 // The sums that the linear stage is fitted against. Each query names one sum over the rows of all sites; training/linear/site.ts
-// computes a site's part of it. The terms of a study describe all of them (term-rows.ts).
+// computes a site's part of it. The terms of a study describe all of them (protocol/study/disclosures.ts).
 
 import { z } from 'zod';
 
@@ -39,6 +39,11 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('histogram'), positive, scoredBy }),
 ]);
 export type LinearQuery = z.infer<typeof linearQuerySchema>;
+
+export function isAboutWords(query: LinearQuery): boolean {
+  const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
+  return 'kinds' in query || (parts ?? []).some((part) => part !== 'head');
+}
 
 /** The part of a study's terms, or of a run's plan, that asks for the linear stage. */
 export const linearTermsSchema = z.strictObject({

@@ -36,7 +36,10 @@ export type CutText = z.infer<typeof cutTextSchema>;
 
 const most = 64;
 
-const splitMessageSchema = z.discriminatedUnion('kind', [
+/** An offer with this key, which is all zeros, opens nothing. It makes the server delete the hospital's hidden states. */
+export const noStatesKey = `${'A'.repeat(43)}=`;
+
+export const splitMessageSchema = z.discriminatedUnion('kind', [
   /** Hospital → server: what it has. The server keeps the key in memory alone. */
   z.strictObject({
     kind: z.literal('offer'),

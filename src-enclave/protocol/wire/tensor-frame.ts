@@ -125,11 +125,7 @@ function frameOf(
   return frame;
 }
 
-/** The values are new arrays; they may hold NaN and infinities. Throws FrameError and nothing else. */
-export function decodeTensorFrame(bytes: Uint8Array): {
-  readonly message: unknown;
-  readonly tensors: NamedTensors | null;
-} {
+function splitFrame(bytes: Uint8Array): Header & { readonly payload: Uint8Array } {
   if (bytes.length > largestFrameBytes)
     throw new FrameError('too-large', `${bytes.length} bytes are more than a frame may have`);
   if (bytes.length < lengthBytes) throw new FrameError('too-short', `${bytes.length} bytes are too few for a frame`);
@@ -137,13 +133,25 @@ export function decodeTensorFrame(bytes: Uint8Array): {
   if (headerBytes > largestHeaderBytes) throw new FrameError('too-large', 'the header claims more bytes than it may');
   const payloadStart = lengthBytes + headerBytes;
   if (payloadStart > bytes.length) throw new FrameError('too-short', 'the header is longer than the frame');
-  const { message, tensors } = parseHeader(bytes.subarray(lengthBytes, payloadStart));
-  const payload = bytes.subarray(payloadStart);
-  if (tensors === null) {
-    if (payload.length > 0) throw new FrameError('payload-length', 'values follow a header that names no tensors');
-    return { message, tensors: null };
-  }
-  return { message, tensors: readTensors(tensors, payload) };
+  const header = parseHeader(bytes.subarray(lengthBytes, payloadStart));
+  if (header.tensors === null && payloadStart < bytes.length)
+    throw new FrameError('payload-length', 'values follow a header that names no tensors');
+  return { ...header, payload: bytes.subarray(payloadStart) };
+}
+
+/** Reads a frame's message without copying its values. Throws FrameError and nothing else. */
+export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown; readonly hasTensors: boolean } {
+  const { message, tensors } = splitFrame(bytes);
+  return { message, hasTensors: tensors !== null };
+}
+
+/** The values are new arrays; they may hold NaN and infinities. Throws FrameError and nothing else. */
+export function decodeTensorFrame(bytes: Uint8Array): {
+  readonly message: unknown;
+  readonly tensors: NamedTensors | null;
+} {
+  const { message, tensors, payload } = splitFrame(bytes);
+  return { message, tensors: tensors && readTensors(tensors, payload) };
 }
 
 type Header = z.infer<typeof headerSchema>;

@@ -5,6 +5,7 @@ import { isReadWhole } from '../../protocol/options/reading.ts';
 import type { Confusion, Metrics, RunPlan, Task } from '../../protocol/results/run-events.ts';
 import type { RowsUsed } from '../../protocol/study/rows-used.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
+import type { Sentence } from '../../protocol/words/sentence.ts';
 
 /** People or datasets that were taken out and had been used: counts, never who. */
 export type TakenOut = {
@@ -46,11 +47,8 @@ export type PageFacts = {
   /** What left this computer for it; null: nothing. */
   readonly left: {
     readonly bytes: number;
-    readonly what: 'adapters' | 'gradients' | 'states';
-    /** The fewest behind a gradient; null where the terms promise none. */
-    readonly leastRows: number | null;
-    readonly isMasked: boolean;
-    readonly hasNoise: boolean;
+    /** What the terms disclose, from the table of disclosures. */
+    readonly disclosures: readonly Sentence[];
     /** Its server proves nothing, and its operator reads what arrives. */
     readonly isFlower: boolean;
   } | null;

@@ -21,7 +21,7 @@ export type PageWords = {
   readonly groupColumns: readonly [string, string, string];
   readonly noGroups: string;
   readonly noMistakes: string;
-  readonly left: (facts: PageFacts) => Sentences;
+  readonly left: (facts: PageFacts) => string;
   readonly takenOut: (facts: PageFacts) => Sentences;
   readonly notProved: (facts: PageFacts) => Sentences;
   readonly terms: Readonly<

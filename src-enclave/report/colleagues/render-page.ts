@@ -7,6 +7,7 @@ import { intervalOf } from '../../protocol/results/certainty.ts';
 import { findingLines } from '../../protocol/words/finding-words.ts';
 import { mixesOf, sayCalibration, sayMix } from '../../protocol/words/mistake-words.ts';
 import { resultNumbers } from '../../protocol/words/result-numbers.ts';
+import { inWords } from '../../protocol/words/sentence.ts';
 import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
 import { figuresTable, byLabelTable } from '../sections/cases.ts';
@@ -90,6 +91,16 @@ function mistakes({ language, confusion, metrics }: PageFacts, words: PageWords)
   );
 }
 
+function whatLeft(facts: PageFacts, words: PageWords): Html {
+  const disclosures = facts.left?.disclosures.map((said) => inWords(said, facts.language)) ?? [];
+  const asSentences = disclosures.map((said) => `${said.charAt(0).toUpperCase()}${said.slice(1)}.`);
+  return section(
+    words.heads.left,
+    html`<p>${words.left(facts)}</p>
+      ${facts.left && points(asSentences)}`,
+  );
+}
+
 function modelCard(facts: PageFacts, words: PageWords): Html {
   const { terms } = words;
   const code = (hash: string | null): Cell | null => (hash === null ? null : html`<code>${hash}</code>`);
@@ -111,6 +122,8 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
 export function renderColleaguesPage(facts: PageFacts): string {
   const words = { en, de }[facts.language];
   const { heads } = words;
+  const left = whatLeft(facts, words);
+  const takenOut = section(heads.takenOut, points(words.takenOut(facts)));
   const main = html`<div class="title">
       <p class="crumbs">${words.kicker}</p>
       <h1><bdi>${facts.title}</bdi></h1>
@@ -128,9 +141,7 @@ export function renderColleaguesPage(facts: PageFacts): string {
       ${section(heads.learned, paragraphs(words.learned(facts)))} ${section(heads.data, paragraphs(words.data(facts)))}
     </div>
     ${mistakes(facts, words)}
-    <div class="pair">
-      ${section(heads.left, paragraphs(words.left(facts)))} ${section(heads.takenOut, points(words.takenOut(facts)))}
-    </div>
+    ${facts.left === null ? html`<div class="pair">${left} ${takenOut}</div>` : html`${left} ${takenOut}`}
     ${section(heads.notProved, points(words.notProved(facts)))} ${modelCard(facts, words)}`;
   return renderPage({
     title: `${facts.isSimulated ? 'SIMULATED – ' : ''}${facts.title} – Cloister`,

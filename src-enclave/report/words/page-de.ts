@@ -70,25 +70,10 @@ export const de: PageWords = {
   groupColumns: ['Gruppe', 'Richtig', '95-%-KI'],
   noGroups: 'Die Daten haben keine Spalte für Personengruppen; niemand weiß also, ob es für jede gleich gut ist.',
   noMistakes: 'Es lag bei keiner Testzeile falsch.',
-  left: ({ left }) => {
-    if (left === null) return ['Nichts hat diesen Computer verlassen.'];
-    const { what, leastRows, isMasked, hasNoise, isFlower } = left;
-    const sent = {
-      adapters: 'Es waren Adapter, Anzahlen und das, was eine Verbindung braucht.',
-      gradients: `Es waren Gradienten${leastRows === null ? '' : ` aus jeweils mindestens ${count(leastRows)} Zeilen`}, Anzahlen und das, was eine Verbindung braucht.${hasNoise ? '' : ' Aus Gradienten weniger Zeilen lässt sich Text errechnen.'}`,
-      states:
-        'Darunter sind verborgene Zustände des Modells, aus denen sich Text wiederherstellen lässt, wenn man sie öffnet.',
-    };
-    return [
-      `${bytes(left.bytes)} haben diesen Computer verlassen, ${isFlower ? 'an einen Flower-Server' : 'alle für den Server der Studie versiegelt'}. 0 Byte davon waren Zeilen.`,
-      sent[what],
-      ...(isMasked
-        ? ['Sie waren maskiert: Der Server konnte nur die Summe aller Krankenhäuser lesen.']
-        : isFlower
-          ? ['Wer diesen Server betreibt, konnte sie lesen.']
-          : []),
-    ];
-  },
+  left: ({ left }) =>
+    left === null
+      ? 'Nichts hat diesen Computer verlassen.'
+      : `${bytes(left.bytes)} haben diesen Computer verlassen, ${left.isFlower ? 'an einen Flower-Server' : 'verschlüsselt für den Server der Studie'}. Zeilen wurden nicht gesendet. Die genehmigten Bedingungen erlauben nur Folgendes:`,
   takenOut: ({ takenOut }) =>
     takenOut === null
       ? ['Die gespeicherten Daten waren gesperrt, als diese Seite entstand; hier ist es daher nicht bekannt.']

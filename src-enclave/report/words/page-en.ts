@@ -69,24 +69,10 @@ export const en: PageWords = {
   groupColumns: ['Group', 'Right', '95% interval'],
   noGroups: 'The data has no column for groups of people, so nobody knows whether it is as good for each.',
   noMistakes: 'It got no test row wrong.',
-  left: ({ left }) => {
-    if (left === null) return ['Nothing left this computer.'];
-    const { what, leastRows, isMasked, hasNoise, isFlower } = left;
-    const sent = {
-      adapters: 'They were adapters, counts and what a connection needs.',
-      gradients: `They were gradients${leastRows === null ? '' : ` of ${count(leastRows)} or more rows each`}, counts and what a connection needs.${hasNoise ? '' : ' Text can be worked out from gradients of few rows.'}`,
-      states: 'Among them are hidden states of the model, from which whoever opens them can recover text.',
-    };
-    return [
-      `${bytes(left.bytes)} left this computer, ${isFlower ? 'for a Flower server' : 'all sealed for the study’s server'}. 0 bytes of them were rows.`,
-      sent[what],
-      ...(isMasked
-        ? ['They were masked: the server could read the sum of all hospitals alone.']
-        : isFlower
-          ? ['Whoever runs that server could read them.']
-          : []),
-    ];
-  },
+  left: ({ left }) =>
+    left === null
+      ? 'Nothing left this computer.'
+      : `${bytes(left.bytes)} left this computer, ${left.isFlower ? 'for a Flower server' : 'encrypted for the study’s server'}. No rows were sent. The approved terms allow only the following:`,
   takenOut: ({ takenOut }) =>
     takenOut === null
       ? ['The stored data was locked when this page was made, so this is not known here.']

@@ -281,12 +281,14 @@ export class StudyRuns {
       ...(shell.proxyOf === null ? {} : { proxyOf: shell.proxyOf }),
       onOutput,
       onConnect: () => onConnect(host),
-      onCounted: (counted) => {
+      onCounted: async (counted) => {
         const of = { study: study.record.terms.id, process: running.processId ?? 0 };
-        this.#options.countEgress({ ...of, ...counted }).catch((error: unknown) => {
-          if (study.process !== running) return;
-          study.failure = this.#options.describe(error);
-          running.stop();
+        await this.#options.countEgress({ ...of, ...counted }).catch((error: unknown) => {
+          if (study.process === running) {
+            study.failure = this.#options.describe(error);
+            running.stop();
+          }
+          throw error;
         });
       },
       onBytes: (up, down, use) => {

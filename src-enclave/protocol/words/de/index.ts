@@ -16,6 +16,7 @@ import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
+import { disclosures } from './disclosures.ts';
 import { prompts } from './prompts.ts';
 import { recovery } from './recovery.ts';
 import { like } from './like.ts';
@@ -29,6 +30,7 @@ export const de: Texts<Catalogue> = {
   cases,
   counts,
   desktop,
+  disclosures,
   encodings,
   finding,
   importProblems,

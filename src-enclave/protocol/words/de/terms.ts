@@ -60,34 +60,11 @@ export const terms = {
     thenSteps:
       'Danach folgen die Schritte. Ihr Adapter wird nur behalten, wenn er auf den Validierungsdatensätzen der Krankenhäuser besser abschneidet',
     abandoned:
-      'Fällt ein Krankenhaus in dieser Stufe endgültig aus, werden die Summen nicht wiederholt. Der Kopf wird dann in {{steps}} Schritten über jeweils bis zu {{rows}} Ihrer Zeilen trainiert',
-    sums: 'etwa 45 Summen in der linearen Stufe und 17 nach jeder Runde mit Schritten, jeweils bis zu {{size, bytes}}, mit Secure Aggregation: Der Server sieht nur die Summe von {{minimum}} oder mehr Krankenhäusern. Summiert werden die Zahlen der Zeilen, Personen und Labels, die Vektoren des Modells, Verluste, Gradienten und Histogramme zurückgehaltener Scores nach Label. Die anderen Krankenhäuser erhalten die daraus berechneten Modelle und Labelgewichte',
-    wordSums:
-      'Die Summen zeigen auch, bei wie vielen Personen jedes Wort und Zeichen-n-Gramm außerhalb der gefundenen Identifikatoren vorkommt. Der Server sieht diese Terme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche Terme bei {{people}} oder mehr Personen vorkommen und in wie vielen Zeilen jeder davon mit jedem Label steht',
-    dishonest:
-      'Ein Server, der vom Protokoll abweicht, könnte mit diesen Summen etwas über einzelne Zeilen herausfinden, aber nicht, welches Krankenhaus sie hat',
-    unclipped: 'Der Server kann den Anteil eines Krankenhauses an diesen Summen nicht begrenzen',
+      'Fällt ein Krankenhaus in dieser Stufe endgültig aus, werden die Summen nicht wiederholt, und der Kopf wird in Schritten trainiert',
+    unclipped: 'der Server kann den Anteil eines Krankenhauses an den Summen der linearen Stufe nicht begrenzen',
     wordList:
-      'Das fertige Modell enthält die Wörter und Zeichen-n-Gramme, die bei {{people}} oder mehr Personen vorkommen, mit Gewichten, die zeigen, zu welchen Labels sie gehören. Geben Ihre Daten nicht an, zu wem eine Zeile gehört, zählt jede Zeile als eine Person',
+      'das fertige Modell enthält die Wörter und Zeichen-n-Gramme, die bei {{people}} oder mehr Personen vorkommen, mit Gewichten, die zeigen, zu welchen Labels sie gehören. Geben Ihre Daten nicht an, zu wem eine Zeile gehört, zählt jede Zeile als eine Person',
   },
-  leavesRound: 'je Runde: der Adapter ({{size, bytes}}), aus wie vielen Beispielen er lernte und der mittlere Verlust',
-  leavesNoisyRound:
-    'je Runde: der Adapter ({{size, bytes}}), mit Rauschen, das jede Person schützt, und aus wie vielen Beispielen er lernte',
-  labelCounts: 'wie viele davon jedes Label haben',
-  labelCountsFirst: 'anfangs, wie viele Ihrer Zeilen jedes Label haben, um zu sehen, ob etwas gelernt wird',
-  leavesStep:
-    'je Schritt: ein Gradient ({{size, bytes}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust',
-  leavesMaskedStep:
-    'je Schritt: ein Gradient ({{size, bytes}}) aus Ihrem Anteil an seinen Zeilen und ihr mittlerer Verlust',
-  leavesNoisyStep: 'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen, das jede Person schützt',
-  masked: 'alles maskiert: Der Server kann nur die Summe aller Krankenhäuser lesen',
-  gradients:
-    'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Die Enklave des Servers sieht Ihren, die anderen Krankenhäuser sehen, was das Mittel aller geändert hat',
-  maskedGradients:
-    'Aus Gradienten weniger Zeilen lässt sich Text errechnen: Der Server und die anderen Krankenhäuser sehen das Mittel aller. Die anderen Krankenhäuser erfahren, wie viele Zeilen Sie haben',
-  heldOutToo: ', auch aus den zurückgehaltenen',
-  leavesStates:
-    'einmal: was das Modell bis Schicht {{layer}} aus jedem Ihrer Texte macht (Zustände){{heldOut}}, seine Länge und sein Label oder seine Antwort. Aus Zuständen lässt sich Text wiederherstellen: Sie sind so schutzbedürftig wie Ihre Patientendaten',
   stays: 'jede Zeile, jede Spalte, jeder Schlüssel',
   staysSplit: 'die Datei, jede andere Spalte, jeder Schlüssel',
   channels: {

@@ -59,32 +59,11 @@ export const terms = {
     isFinal: 'Its model is the result, and no steps follow',
     thenSteps: 'The steps follow. Their adapter is kept only if it does better on the hospitals’ validation sets',
     abandoned:
-      'If a hospital drops out of the stage for good, its sums are not repeated. The head is then trained in {{steps}} steps, each over up to {{rows}} of your rows',
-    sums: 'about 45 sums in the linear stage and 17 after each round of steps, of up to {{size, bytes}} each, with secure aggregation: the server sees only the total of {{minimum}} or more hospitals. The totals are the numbers of rows, people and labels, the mean of the model’s vectors, losses, gradients, and histograms of held-out scores by label. The other hospitals receive the models and label weights that are fitted on them',
-    wordSums:
-      'The totals also show how many people have each word and character n-gram outside the identifiers that were found. The server sees these terms disguised by a key that only hospitals and the office have. It learns which terms {{people}} or more people have, and how many rows have each of those with each label',
-    dishonest:
-      'A server that departs from the protocol could use these sums to find out about single rows, but not which hospital has them',
-    unclipped: 'The server cannot clip one hospital’s part in these sums',
+      'If a hospital drops out of the stage for good, its sums are not repeated, and the head is trained in steps',
+    unclipped: 'the server cannot clip one hospital’s part in the sums of the linear stage',
     wordList:
-      'The resulting model lists the words and character n-grams that {{people}} or more people have, with weights that show which labels they go with. If your data does not say whose each row is, every row counts as one person',
+      'the resulting model lists the words and character n-grams that {{people}} or more people have, with weights that show which labels they go with. If your data does not say whose each row is, every row counts as one person',
   },
-  leavesRound: 'each round: the adapter ({{size, bytes}}), how many examples it learned from, and the mean loss',
-  leavesNoisyRound:
-    'each round: the adapter ({{size, bytes}}), with noise that hides each person, and how many examples it learned from',
-  labelCounts: 'how many of them have each label',
-  labelCountsFirst: 'at first, how many of your rows have each label, to see whether anything is learned',
-  leavesStep: 'each step: a gradient ({{size, bytes}}) that {{rows}} or more of your rows gave, and their mean loss',
-  leavesMaskedStep: 'each step: a gradient ({{size, bytes}}) of your share of its rows, and their mean loss',
-  leavesNoisyStep: 'each step: a gradient ({{size, bytes}}) with your share of the noise that hides each person',
-  masked: 'all of it masked: the server can read the sum of all hospitals alone',
-  gradients:
-    'Text can be worked out from gradients of few rows: the server’s enclave sees yours, the other hospitals what the mean of all changed',
-  maskedGradients:
-    'Text can be worked out from gradients of few rows: the server and the other hospitals see the mean of all. The other hospitals learn how many rows you have',
-  heldOutToo: ', held-out ones too,',
-  leavesStates:
-    'once: what the model makes of each of your texts{{heldOut}} up to layer {{layer}} (hidden states), its length and its label or answer. Text can be recovered from hidden states: they are worth what your records are worth',
   stays: 'every record, every column, every key',
   staysSplit: 'the file, every other column, every key',
   channels: {

@@ -1,0 +1,136 @@
+// The one gate between a hospital's process and its connection. Before a frame leaves, the gate checks that the approved terms disclose all
+// of it, that the dataset is still permitted, that nobody has withdrawn, and that the privacy budget pays for it. It then writes the
+// disclosure to the audit log. A conversation never gets a transport that is not guarded (hospital-connection.ts).
+
+import { Failure } from '../../base/failure.ts';
+import { createInTurn } from '../../base/in-turn.ts';
+import type { Transport } from '../../channel/transport.ts';
+import type { Learning } from '../../protocol/dp/dp-plan.ts';
+import {
+  disclosuresOf,
+  type Discloser,
+  type Disclosure,
+  type LoggedDisclosure,
+} from '../../protocol/study/disclosures.ts';
+import { type InvitationBody, type StudyTerms } from '../../protocol/study/study.ts';
+import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
+import { contentAskedFor, contentsOf, questionIn, type Content, type Question } from './message-contents.ts';
+
+export type GateOptions = Discloser & {
+  readonly terms: StudyTerms;
+  /**
+   * Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. The option is
+   * null if the rows are not a registered dataset, and `'no rows'` for a process that must not send anything about the dataset.
+   */
+  readonly expectPermitted: ((spent: Learning | null) => Promise<void>) | null | 'no rows';
+  /** Returns the privacy that is spent once this question is answered. A split study has no questions. */
+  readonly privacySpent?: (question: Question | null) => Learning | null;
+  /** Resolves once the entries are on disk. */
+  readonly log: (disclosures: readonly LoggedDisclosure[]) => Promise<void>;
+};
+
+const undeclared = (what: string): Failure =>
+  new Failure(
+    'contribution-refused',
+    `The approved terms do not allow this hospital to send ${what}, so it was not sent. Tell the study office.`,
+  );
+
+export class DisclosureGate {
+  readonly #options: GateOptions;
+  readonly #disclosures: readonly Disclosure[];
+  /** The log has one entry for each disclosure and round, not one for each step. */
+  readonly #logged = new Set<string>();
+  readonly #inTurn = createInTurn();
+  #question: Question | null = null;
+
+  constructor(options: GateOptions) {
+    this.#options = options;
+    const all = disclosuresOf(options.terms, options);
+    this.#disclosures = options.expectPermitted === 'no rows' ? all.filter(({ needs }) => needs === 'nothing') : all;
+  }
+
+  /** Returns a transport that sends only what passes the gate. It checks a question before the hospital begins to answer it, too. */
+  guard(transport: Transport): Transport {
+    const { terms, hasNoise } = this.#options;
+    const study = { isSplit: terms.recipe.split !== undefined, isSecure: isSecure(terms.aggregation), hasNoise };
+    this.#question = null;
+    return {
+      send: async (frame, use) => {
+        const contents = contentsOf(frame, { ...study, question: this.#question });
+        if (contents === null) throw undeclared('this kind of message');
+        await this.#inTurn(async () => {
+          await this.#expectPermitted(contents);
+          await this.#log(contents);
+        });
+        await transport.send(frame, use);
+      },
+      receive: async (signal) => {
+        const frame = await transport.receive(signal);
+        const question = study.isSplit ? null : questionIn(frame);
+        if (question === null) return frame;
+        this.#question = question;
+        await this.expectAllowed(contentAskedFor(question, study));
+        return frame;
+      },
+      close: () => transport.close(),
+    };
+  }
+
+  /**
+   * Makes the checks without sending anything, for work that should not begin in vain.
+   * @throws Failure contribution-refused if the terms do not have the disclosure; not-permitted, people-withdrawn.
+   */
+  async expectAllowed(content: Content): Promise<void> {
+    await this.#inTurn(async () => await this.#expectPermitted([content]));
+  }
+
+  /**
+   * Calls `send` for a report that travels beside the frames of a round, and drops the report if the terms do not have it. The round's
+   * permission covers it.
+   */
+  async report(content: Content, send: () => void): Promise<void> {
+    if (this.#find(content) === undefined) return;
+    await this.#inTurn(async () => await this.#log([content]));
+    send();
+  }
+
+  #find({ kind, protection }: Content): Disclosure | undefined {
+    return this.#disclosures.find((one) => one.kind === kind && one.protection === protection);
+  }
+
+  #declared(content: Content): Disclosure {
+    const disclosure = this.#find(content);
+    if (disclosure !== undefined) return disclosure;
+    throw undeclared(`“${content.kind}”${content.protection === 'clear' ? ' without secure aggregation' : ''}`);
+  }
+
+  async #expectPermitted(contents: readonly Content[]): Promise<void> {
+    const { expectPermitted, privacySpent } = this.#options;
+    const needs = new Set(contents.map((content) => this.#declared(content).needs));
+    if (typeof expectPermitted !== 'function') return;
+    if (needs.has('permission')) await expectPermitted(null);
+    if (needs.has('charge')) await expectPermitted(privacySpent?.(this.#question) ?? null);
+  }
+
+  async #log(contents: readonly Content[]): Promise<void> {
+    const entries = new Map<string, LoggedDisclosure>();
+    for (const { topic, ...content } of contents) {
+      const { kind, protection, readers, minContributors, coveredByEpsilon } = this.#declared(content);
+      const round = topic === undefined ? (this.#question?.round ?? 0) : 0;
+      const key = `${kind} ${topic ?? round}`;
+      if (kind !== 'presence' && !this.#logged.has(key))
+        entries.set(key, { kind, protection, readers, minContributors, coveredByEpsilon, round, topic });
+    }
+    if (entries.size > 0) await this.#options.log([...entries.values()]);
+    for (const key of entries.keys()) this.#logged.add(key);
+  }
+}
+
+/** Returns the gate of a process that leaves a study or asks its model. It passes nothing about the hospital's dataset. */
+export function gateWithoutRows(
+  invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>,
+  log: GateOptions['log'],
+): DisclosureGate {
+  const { terms, hospital, validates } = invitation;
+  return new DisclosureGate({ terms, hospital, validates, hasNoise: false, expectPermitted: 'no rows', log });
+}

@@ -1,0 +1,197 @@
+// Says which disclosures (protocol/study/disclosures.ts) a frame contains. Every field of every message is declared here, so a new message
+// or field does not compile until somebody has decided what it discloses. The frames themselves are read, not what their sender claims.
+
+import type { CountTopic } from '../../protocol/study/count-terms.ts';
+import type { Disclosure, DisclosureKind } from '../../protocol/study/disclosures.ts';
+import { countFrameBody, countMessageSchema, type CountMessage } from '../../protocol/wire/count-messages.ts';
+import { federationMessageSchema, type FederationMessage } from '../../protocol/wire/federation-messages.ts';
+import { isAboutWords } from '../../protocol/wire/linear-sums.ts';
+import { noStatesKey, splitMessageSchema, type SplitMessage } from '../../protocol/wire/split-messages.ts';
+import { FrameError, readFrameHeader } from '../../protocol/wire/tensor-frame.ts';
+import { areSealedRecords } from '../../storage/sealed-records.ts';
+
+export type Content = Pick<Disclosure, 'kind' | 'protection'> & { readonly topic?: CountTopic };
+
+/** A message of the server that asks the hospital to compute something from its rows. */
+export type Question = Extract<FederationMessage, { kind: 'announce' | 'step' | 'linear-question' }>;
+
+export type FrameContext = {
+  readonly isSplit: boolean;
+  readonly isSecure: boolean;
+  readonly hasNoise: boolean;
+  /** The last question on this connection. It decides what masked integers stand for. */
+  readonly question: Question | null;
+};
+
+export const clear = (kind: DisclosureKind): Content => ({ kind, protection: 'clear' });
+const summed = (kind: DisclosureKind): Content => ({ kind, protection: 'secure-sum' });
+
+/** Names, hashes, keys and numbers of rounds, which say nothing about patients. */
+const control = clear('presence');
+
+/** Returns the disclosure that the answer to a question would be. */
+export function contentAskedFor(question: Question, { isSecure }: Pick<FrameContext, 'isSecure'>): Content {
+  if (question.kind === 'announce') return isSecure ? summed('adapter') : clear('adapter');
+  if (question.kind === 'linear-question') {
+    const { query } = question;
+    return summed(query.kind === 'histogram' ? 'score-histograms' : isAboutWords(query) ? 'word-sums' : 'linear-sums');
+  }
+  const kind = question.sum?.isCount ? 'label-counts' : question.isHeadOnly ? 'head-gradient' : 'gradient';
+  return question.sum ? summed(kind) : clear(kind);
+}
+
+/** Null means that the field must not be sent. */
+type Field<Message> = Content | ((message: Message, context: FrameContext) => Content | null);
+type Fields<Message> = { readonly [Key in Exclude<keyof Message, 'kind'>]-?: Field<Message> } & {
+  readonly tensors?: Field<Message>;
+};
+type Declarations<Message extends { readonly kind: string }> = {
+  readonly [Kind in Message['kind']]: Fields<Extract<Message, { kind: Kind }>> | 'from the server';
+};
+
+/** The field answers the last question, which must be of the given kind, and has the given protection whatever the server asked for. */
+const answerTo =
+  (kind: Question['kind'], protection: Content['protection']) =>
+  (_: unknown, context: FrameContext): Content | null =>
+    context.question?.kind === kind ? { ...contentAskedFor(context.question, context), protection } : null;
+
+const sender = { participant: control, planHash: control };
+const plainGradient = answerTo('step', 'clear');
+
+const federation: Declarations<FederationMessage> = {
+  join: {
+    ...sender,
+    rows: clear('row-count'),
+    labels: clear('label-counts'),
+    // With differential privacy, the sealed number is 0. It always is for the linear stage.
+    member: (_, { hasNoise }) => (hasNoise ? control : { kind: 'row-count', protection: 'sealed' }),
+    linear: control,
+  },
+  contribute: {
+    ...sender,
+    round: control,
+    examples: clear('row-count'),
+    loss: ({ loss }) => (loss === 0 ? control : clear('training-loss')),
+    labels: clear('label-counts'),
+    tensors: clear('adapter'),
+  },
+  trained: { ...sender, round: control },
+  'sum-answer': { ...sender, round: control, attempt: control, answer: control, tensors: summed('adapter') },
+  gradient: {
+    ...sender,
+    round: control,
+    step: control,
+    examples: plainGradient,
+    loss: plainGradient,
+    tensors: plainGradient,
+  },
+  'masked-gradient': { ...sender, sum: control, tensors: answerTo('step', 'secure-sum') },
+  'linear-answer': { ...sender, sum: control, tensors: answerTo('linear-question', 'secure-sum') },
+  leave: sender,
+  farewell: sender,
+  'linear-question': 'from the server',
+  announce: 'from the server',
+  'sum-question': 'from the server',
+  step: 'from the server',
+  counted: 'from the server',
+  publish: 'from the server',
+  refuse: 'from the server',
+  finished: 'from the server',
+  notice: 'from the server',
+  left: 'from the server',
+  'too-few': 'from the server',
+};
+
+const question = clear('question-states');
+/** An offer without a key takes the hidden states back. */
+const offered = ({ key }: { readonly key: string }): Content =>
+  key === noStatesKey ? control : clear('hidden-states');
+
+const split: Declarations<SplitMessage> = {
+  offer: { planHash: control, key: offered, parts: offered },
+  withdraw: {},
+  predict: { texts: question, tensors: question },
+  write: {
+    prompts: question,
+    promptTokens: question,
+    maxNewTokens: control,
+    batch: control,
+    stopIds: control,
+    sampling: control,
+    seed: control,
+    tensors: question,
+  },
+  'go-on': { tensors: question },
+  want: 'from the server',
+  withdrawn: 'from the server',
+  step: 'from the server',
+  failed: 'from the server',
+  result: 'from the server',
+  busy: 'from the server',
+  predicted: 'from the server',
+  next: 'from the server',
+};
+
+export function countContent(topic: CountTopic, isNamed: boolean): Content {
+  if (isNamed) return { ...clear(topic === 'feasibility' ? 'feasibility-counts' : 'own-test-counts'), topic };
+  return { ...summed(topic === 'feasibility' ? 'feasibility-counts' : 'test-counts'), topic };
+}
+
+const counts: Declarations<CountMessage> = {
+  offer: { topic: control, gives: control },
+  answer: { topic: control, attempt: control, answer: control, tensors: ({ topic }) => countContent(topic, false) },
+  own: { topic: control, tensors: ({ topic }) => countContent(topic, true) },
+  'model-wanted': {},
+  leave: {},
+  question: 'from the server',
+  state: 'from the server',
+  model: 'from the server',
+};
+
+type Header = ReturnType<typeof readFrameHeader>;
+type Protocol<Message> = { readonly safeParse: (message: unknown) => { readonly data?: Message } };
+
+function headerOf(frame: Uint8Array): Header | null {
+  try {
+    return readFrameHeader(frame);
+  } catch (error) {
+    if (error instanceof FrameError) return null;
+    throw error;
+  }
+}
+
+function declaredIn<Message extends { readonly kind: string }>(
+  declarations: Declarations<Message>,
+  schema: Protocol<Message>,
+  frame: Uint8Array,
+  context: FrameContext,
+): readonly Content[] | null {
+  const header = headerOf(frame);
+  const message = schema.safeParse(header?.message).data;
+  if (header === null || message === undefined) return null;
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- The message's kind selects the fields of its own type.
+  const fields = (declarations as Record<string, Record<string, Field<Message>> | string>)[message.kind];
+  if (typeof fields !== 'object') return null;
+  const names = [...Object.keys(message).filter((name) => name !== 'kind'), ...(header.hasTensors ? ['tensors'] : [])];
+  const contents = names.map((name) => {
+    const field = fields[name];
+    return (typeof field === 'function' ? field(message, context) : field) ?? null;
+  });
+  return contents.every((content) => content !== null) ? contents : null;
+}
+
+/** Returns what a frame that the hospital is about to send contains, or null if any of it is not declared. */
+export function contentsOf(frame: Uint8Array, context: FrameContext): readonly Content[] | null {
+  const ofCounts = countFrameBody(frame);
+  if (ofCounts !== null) return declaredIn(counts, countMessageSchema, ofCounts, context);
+  if (!context.isSplit) return declaredIn(federation, federationMessageSchema, frame, context);
+  return areSealedRecords(frame) ? [clear('hidden-states')] : declaredIn(split, splitMessageSchema, frame, context);
+}
+
+/** Returns the question in a frame of the server, or null if it is something else. */
+export function questionIn(frame: Uint8Array): Question | null {
+  const message = federationMessageSchema.safeParse(headerOf(frame)?.message).data;
+  return message?.kind === 'announce' || message?.kind === 'step' || message?.kind === 'linear-question'
+    ? message
+    : null;
+}

@@ -1,0 +1,311 @@
+// The table of disclosures: everything that a hospital can send in a study, with what it reveals and who can read it. The terms, the
+// ethics board's page and the audit log are generated from this table, and the hospital's disclosure gate sends nothing that it lacks
+// (client/hospital/disclosure-gate.ts). An entry follows from the approved terms alone, never from a message of the server.
+
+import { z } from 'zod';
+import { expectDefined } from '../../base/expect.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { fewestInSum, isSecure } from '../wire/aggregation-rule.ts';
+import { minTermPeople } from '../wire/linear-sums.ts';
+import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
+import { countsAlone, countTopics, fewestFor, namedFor, smallestCount, type CountTopic } from './count-terms.ts';
+import { mostHeadRows, type StudyTerms } from './study.ts';
+
+export const disclosureKinds = [
+  'row-count',
+  'label-counts',
+  'training-loss',
+  'adapter',
+  'gradient',
+  'head-gradient',
+  'validation-metrics',
+  'hidden-states',
+  'question-states',
+  'presence',
+  'linear-sums',
+  'score-histograms',
+  'word-sums',
+  'feasibility-counts',
+  'test-counts',
+  'own-test-counts',
+] as const;
+export type DisclosureKind = (typeof disclosureKinds)[number];
+
+const parties = ['server', 'office', 'hospitals'] as const;
+/** `clear` is readable at the end of the encrypted channel. `sealed` passes through the server, which cannot open it. */
+const protections = ['clear', 'secure-sum', 'sealed'] as const;
+
+/** What the audit log records of a disclosure. `round` is 0 outside training. */
+export const loggedDisclosureSchema = z.object({
+  kind: z.enum(disclosureKinds),
+  protection: z.enum(protections),
+  readers: z.array(z.enum(parties)).readonly(),
+  minContributors: z.int().positive(),
+  coveredByEpsilon: z.boolean(),
+  round: z.int().nonnegative(),
+  topic: z.enum(countTopics).optional(),
+});
+export type LoggedDisclosure = z.infer<typeof loggedDisclosureSchema>;
+
+export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic'> & {
+  /** What is sent, and when. */
+  readonly content: Sentence;
+  /** What a reader can learn from it about patients, if the content does not make that obvious. */
+  readonly reveals?: Argument;
+  /**
+   * What it needs of a registered dataset. `permission`: the use is permitted, and the dataset has no privacy budget. `charge`: the use is
+   * permitted, and the training that it belongs to is charged to the budget.
+   */
+  readonly needs: 'nothing' | 'permission' | 'charge';
+};
+
+/** The hospital whose disclosures are listed. The study office, which reads the terms for all hospitals, leaves the name out. */
+export type Discloser = {
+  readonly hospital?: string | undefined;
+  readonly validates?: boolean | undefined;
+  /** True if it trains with differential privacy, by the terms or by its own choice. */
+  readonly hasNoise: boolean;
+  /** False if it has not agreed to show the office its own test results. */
+  readonly showsOwn?: boolean | undefined;
+};
+
+type Mode = 'rounds' | 'steps' | 'split' | 'none';
+type Study = Discloser & { readonly terms: StudyTerms; readonly mode: Mode; readonly isSecure: boolean };
+type Audience = Pick<Disclosure, 'protection' | 'readers' | 'minContributors'>;
+type Entry = Audience &
+  Pick<Disclosure, 'content' | 'reveals'> &
+  Partial<Pick<Disclosure, 'needs' | 'coveredByEpsilon'>>;
+
+const clear = (...readers: Disclosure['readers']): Audience => ({ protection: 'clear', readers, minContributors: 1 });
+
+/** A total goes to the server, and what is computed from it to everybody in the study. */
+const summed = (minContributors: number): Audience => ({ protection: 'secure-sum', readers: parties, minContributors });
+
+/** How model updates are sent. */
+const asUpdate = ({ isSecure: isSummed, terms }: Study): Audience =>
+  isSummed ? summed(Math.max(fewestInSum, terms.minimumHospitals)) : clear('server');
+
+const noised = ({ hasNoise }: Study) => hasNoise && ({ needs: 'charge', coveredByEpsilon: true } as const);
+
+const ifAbandoned = (content: Sentence): Sentence => sentence('disclosures.ifAbandoned', { content });
+
+function linearSum({ mode, terms }: Study, content: Sentence, reveals: Argument): Entry | false {
+  return (
+    mode === 'steps' && terms.steps?.linear !== undefined && { ...summed(terms.minimumHospitals), content, reveals }
+  );
+}
+
+/** Returns the topics under which the hospital's test rows are counted. */
+function testTopics({ terms, hospital, mode }: Study): readonly CountTopic[] {
+  if (terms.counts?.results === undefined) return [];
+  if (hospital !== undefined) return [mode === 'none' ? 'validation' : 'results'];
+  return (['results', 'validation'] as const).filter((topic) => namedFor(terms, topic).length > 0);
+}
+
+const isAloneIn = ({ terms, hospital }: Study, topic: CountTopic): boolean =>
+  countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? '');
+
+function testResults({ terms: { counts, recipe }, mode }: Study): Sentence {
+  const isTraining = mode !== 'none';
+  return sentence(isTraining ? 'disclosures.testCounts' : 'disclosures.validationCounts', {
+    models: [
+      sentence('disclosures.models.study'),
+      isTraining && !recipe.privacy && sentence('disclosures.models.baseline'),
+      isTraining && counts?.alone && sentence('disclosures.models.localOnly'),
+    ],
+  });
+}
+
+/** Each function returns false if the study does not have that disclosure. */
+const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> = {
+  presence: () => ({ ...clear(...parties), content: sentence('disclosures.presence'), needs: 'nothing' }),
+
+  'row-count': (study) => {
+    const { mode, hasNoise } = study;
+    const content = sentence(mode === 'rounds' ? 'disclosures.rowCountAndProgress' : 'disclosures.rowCount');
+    // With secure aggregation in rounds it is part of the adapter's sum, and in a split study the hidden states show it.
+    if (mode === 'steps' && study.isSecure)
+      return !hasNoise && { protection: 'sealed', readers: ['hospitals'], minContributors: 1, content };
+    // DP-SGD treats the size of the dataset as public.
+    const needs = hasNoise ? 'charge' : 'permission';
+    return (
+      (mode === 'rounds' || mode === 'steps') && !study.isSecure && { ...clear('server', 'office'), content, needs }
+    );
+  },
+
+  'label-counts': (study) => {
+    const { aggregation, steps } = study.terms;
+    if (study.mode === 'rounds' && aggregation !== 'fedavg' && aggregation.adjustsLosses)
+      return { ...asUpdate(study), content: sentence('disclosures.labelCountsEachRound') };
+    const hasLabels = steps?.restarts !== undefined;
+    const counted = sentence(hasLabels ? 'disclosures.labelCounts' : 'disclosures.rowTotal');
+    // The linear stage has the totals already.
+    const content = study.isSecure && steps?.linear ? ifAbandoned(counted) : counted;
+    return (
+      study.mode === 'steps' && !study.hasNoise && (hasLabels || study.isSecure) && { ...asUpdate(study), content }
+    );
+  },
+
+  'training-loss': ({ mode, hasNoise, isSecure: isSummed }) =>
+    mode === 'rounds' && !hasNoise && !isSummed && { ...clear('server'), content: sentence('disclosures.loss') },
+
+  adapter: (study) => {
+    // With secure aggregation, one sum holds everything that a round reports.
+    const code = !study.isSecure ? 'adapter' : study.hasNoise ? 'adapterWithRows' : 'adapterWithLoss';
+    return (
+      study.mode === 'rounds' && {
+        ...asUpdate(study),
+        ...noised(study),
+        content: sentence(`disclosures.${code}`, { size: study.terms.adapterBytes }),
+        reveals: study.hasNoise
+          ? study.isSecure && sentence('disclosures.rowsAreExact')
+          : sentence('disclosures.adapterReveals'),
+      }
+    );
+  },
+
+  gradient: (study) => {
+    const { adapterBytes, steps } = study.terms;
+    // Gradients travel in half precision, and as 32-bit integers with secure aggregation.
+    const size = study.isSecure ? adapterBytes : adapterBytes / 2;
+    const code = study.hasNoise ? 'noisyGradient' : study.isSecure ? 'summedGradient' : 'gradient';
+    const content = sentence(`disclosures.${code}`, { size, rows: steps?.leastRows });
+    return (
+      study.mode === 'steps' && {
+        ...asUpdate(study),
+        ...noised(study),
+        content: steps?.linear?.isFinal ? ifAbandoned(content) : content,
+        reveals: !study.hasNoise && sentence('disclosures.gradientReveals'),
+      }
+    );
+  },
+
+  'head-gradient': (study) => {
+    const { head, linear } = study.terms.steps ?? {};
+    const content = sentence('disclosures.headGradient', { steps: head?.steps, rows: mostHeadRows });
+    return (
+      study.mode === 'steps' &&
+      !study.hasNoise &&
+      head !== undefined && {
+        ...asUpdate(study),
+        content: linear ? ifAbandoned(content) : content,
+        reveals: sentence('disclosures.headGradientReveals'),
+      }
+    );
+  },
+
+  'validation-metrics': ({ mode, terms, hasNoise }) =>
+    mode === 'rounds' &&
+    terms.flower !== undefined &&
+    !hasNoise && { ...clear('server'), content: sentence('disclosures.validationMetrics') },
+
+  'hidden-states': ({ mode, terms, hasNoise }) =>
+    mode === 'split' && {
+      ...clear('server'),
+      // The server adds the noise when it trains, so ε covers its model and not what it receives.
+      needs: hasNoise ? 'charge' : 'permission',
+      content: sentence(hasNoise ? 'disclosures.statesByPerson' : 'disclosures.states', {
+        layer: terms.recipe.split?.cut,
+      }),
+      reveals: sentence('disclosures.statesReveal'),
+    },
+
+  'question-states': ({ mode, terms }) =>
+    mode === 'split' &&
+    terms.recipe.split?.keepsModel === true && {
+      ...clear('server'),
+      content: sentence('disclosures.questionStates'),
+      needs: 'nothing',
+    },
+
+  'linear-sums': (study) =>
+    linearSum(
+      study,
+      sentence('disclosures.linearSums', { size: study.terms.steps?.linear?.maxBytes }),
+      sentence('disclosures.linearSumsReveal'),
+    ),
+
+  'score-histograms': (study) =>
+    linearSum(study, sentence('disclosures.scoreHistograms'), sentence('disclosures.scoreHistogramsReveal')),
+
+  'word-sums': (study) =>
+    study.terms.steps?.linear?.words === true &&
+    linearSum(
+      study,
+      sentence('disclosures.wordSums'),
+      sentence('disclosures.wordSumsReveal', { people: minTermPeople }),
+    ),
+
+  'feasibility-counts': ({ mode, terms }) =>
+    mode !== 'none' &&
+    terms.counts?.feasibility === true && {
+      ...summed(fewestFor(terms, 'feasibility')),
+      content: sentence('disclosures.feasibility'),
+      reveals: sentence('disclosures.feasibilityReveals', { smallest: smallestCount }),
+    },
+
+  'test-counts': (study) => {
+    const topics = testTopics(study).filter((topic) => !isAloneIn(study, topic));
+    const minimum = Math.min(...topics.map((topic) => fewestFor(study.terms, topic)));
+    return topics.length > 0 && { ...summed(minimum), content: testResults(study) };
+  },
+
+  'own-test-counts': (study) => {
+    const isAlone = testTopics(study).some((topic) => isAloneIn(study, topic));
+    const isOffered = study.terms.counts?.results === 'by-hospital' && study.showsOwn !== false;
+    const content = isAlone ? testResults(study) : sentence('disclosures.ownTestCounts');
+    return (isAlone || isOffered) && { ...clear('server', 'office'), content };
+  },
+};
+
+function modeOf({ counts, recipe, steps }: StudyTerms, validates: boolean): Mode {
+  if (validates || counts?.given) return 'none';
+  return recipe.split ? 'split' : steps ? 'steps' : 'rounds';
+}
+
+/** Returns everything that the hospital can send under these terms. */
+export function disclosuresOf(terms: StudyTerms, discloser: Discloser): readonly Disclosure[] {
+  const mode = modeOf(terms, discloser.validates === true);
+  const study = { ...discloser, terms, mode, isSecure: isSecure(terms.aggregation) };
+  return disclosureKinds.flatMap((kind) => {
+    const entry = table[kind](study);
+    if (!entry) return [];
+    // A study on Flower has no study office that could connect.
+    const readers = entry.readers.filter((reader) => reader !== 'office' || terms.flower === undefined);
+    return [{ kind, needs: 'permission', coveredByEpsilon: false, ...entry, readers }];
+  });
+}
+
+function describeAudience(
+  { protection, readers, minContributors, coveredByEpsilon, kind }: Disclosure,
+  hasNoise: boolean,
+) {
+  const names = readers.map((reader) => sentence(`disclosures.readers.${reader}`));
+  return sentences(
+    sentence(`disclosures.protections.${protection}`, { readers: names, minimum: minContributors }),
+    hasNoise && kind !== 'presence' && sentence(coveredByEpsilon ? 'disclosures.covered' : 'disclosures.notCovered'),
+  );
+}
+
+/** Disclosures that are made at the same stage of a study and have the same audience. */
+export type DisclosureParagraph = { readonly stage: 'leaves' | 'sums' | 'counts'; readonly says: Sentence };
+
+function stageOf({ kind }: Disclosure): DisclosureParagraph['stage'] {
+  if (kind === 'linear-sums' || kind === 'score-histograms' || kind === 'word-sums') return 'sums';
+  return kind === 'feasibility-counts' || kind === 'test-counts' || kind === 'own-test-counts' ? 'counts' : 'leaves';
+}
+
+/** Says what is sent, who can read it, whether ε covers it and what it reveals. */
+export function describeDisclosures(terms: StudyTerms, discloser: Discloser): readonly DisclosureParagraph[] {
+  const withAudience = disclosuresOf(terms, discloser).map((disclosure) => ({
+    ...disclosure,
+    stage: stageOf(disclosure),
+    audience: describeAudience(disclosure, discloser.hasNoise),
+  }));
+  const groups = groupBy(withAudience, ({ stage, audience }) => JSON.stringify([stage, audience]));
+  return [...groups.values()].map((group) => {
+    const { stage, audience } = expectDefined(group[0], 'disclosure');
+    const contents = clauses(...group.map(({ content }) => content));
+    return { stage, says: sentences(contents, audience, ...group.map(({ reveals }) => reveals)) };
+  });
+}

@@ -1,0 +1,68 @@
+// Was ein Krankenhaus in einer Studie sendet und wer es lesen kann.
+
+export const disclosures = {
+  presence:
+    'durchgehend: der Name Ihres Krankenhauses, ob es verbunden ist, und Protokollnachrichten ohne Patientendaten',
+  rowCount: 'zu Beginn: mit wie vielen Zeilen Sie trainieren',
+  rowCountAndProgress: 'je Runde: mit wie vielen Zeilen Sie trainieren und wie weit Ihr Training ist',
+  rowTotal: 'vor dem ersten Schritt: mit wie vielen Zeilen Sie trainieren',
+  labelCounts: 'vor dem ersten Schritt: wie viele Ihrer Zeilen jedes Label haben',
+  labelCountsEachRound: 'je Runde: wie viele Ihrer Zeilen jedes Label haben',
+  loss: 'je Runde: der mittlere Verlust Ihres Trainings',
+  adapter: 'je Runde: der von Ihnen trainierte Adapter ({{size, bytes}})',
+  adapterWithRows: 'je Runde: der von Ihnen trainierte Adapter ({{size, bytes}}) und die Zahl Ihrer Zeilen',
+  adapterWithLoss:
+    'je Runde: der von Ihnen trainierte Adapter ({{size, bytes}}), die Zahl Ihrer Zeilen und der mittlere Verlust',
+  adapterReveals: 'Ein Adapter kann Informationen über die Patienten preisgeben, mit deren Daten er trainiert wurde',
+  rowsAreExact: 'Die Zahl der Zeilen ist exakt und liegt außerhalb von ε',
+  gradient: 'je Schritt: ein Gradient ({{size, bytes}}) aus {{rows}} oder mehr Ihrer Zeilen und ihr mittlerer Verlust',
+  summedGradient:
+    'je Schritt: ein Gradient ({{size, bytes}}) aus Ihrem Anteil an den Zeilen des Schritts und ihr mittlerer Verlust',
+  noisyGradient: 'je Schritt: ein Gradient ({{size, bytes}}) mit Ihrem Anteil am Rauschen',
+  gradientReveals:
+    'Aus Gradienten weniger Zeilen lassen sich Text und Labels rekonstruieren. Die anderen Krankenhäuser können den mittleren Gradienten jedes Schritts berechnen',
+  headGradient:
+    'in den ersten {{steps}} Schritten: ein Gradient des Klassifikationskopfs über bis zu {{rows}} Ihrer Zeilen',
+  ifAbandoned: 'nur wenn die lineare Stufe abgebrochen wird, {{content}}',
+  headGradientReveals:
+    'Ein Gradient des Kopfs zeigt, wie viele seiner Zeilen jedes Label haben. Hat nur eine Zeile ein Label, kann jemand, der diesen Text besitzt, sie wiedererkennen',
+  validationMetrics:
+    'je Runde: die Größe Ihres Validierungsdatensatzes sowie Verlust und Genauigkeit des gemeinsamen Modells darauf',
+  states:
+    'einmal: die Hidden States des Modells in Schicht {{layer}} für jeden Ihrer Trainings- und Validierungstexte, mit seiner Länge und seinem Label oder seiner Antwort',
+  statesByPerson:
+    'einmal: die Hidden States des Modells in Schicht {{layer}} für jeden Ihrer Trainingstexte, mit seiner Länge, seinem Label oder seiner Antwort und der Angabe, welche Texte zu einer Person gehören',
+  statesReveal:
+    'Aus Hidden States lässt sich Text wiederherstellen; sie sind daher so schutzbedürftig wie Ihre Patientendaten',
+  questionStates: 'wenn Sie das Modell fragen: die Hidden States Ihrer Frage',
+  linearSums:
+    'in der linearen Stufe und nach jeder Runde mit Schritten: einige Dutzend Summen von jeweils bis zu {{size, bytes}}, mit den Zahlen Ihrer Zeilen, Personen und Labels, dem Mittel der Vektoren des Modells, Verlusten und Gradienten',
+  linearSumsReveal:
+    'Ein Server, der vom Protokoll abweicht, könnte mit diesen Summen etwas über einzelne Zeilen herausfinden, aber nicht, welches Krankenhaus sie hat',
+  scoreHistograms: 'Histogramme zurückgehaltener Scores nach Label',
+  scoreHistogramsReveal:
+    'Eine Zeile, die allein in ihrer Klasse des Histogramms liegt, zeigt ihren Score und ihr Label, aber weder ihren Text noch ihr Krankenhaus',
+  wordSums: 'bei wie vielen Personen jedes Wort und Zeichen-n-Gramm außerhalb der gefundenen Identifikatoren vorkommt',
+  wordSumsReveal:
+    'Der Server sieht diese Terme mit einem Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche Terme bei {{people}} oder mehr Personen vorkommen und in wie vielen Zeilen jeder davon mit jedem Label steht',
+  feasibility: 'vor dem Training: wie viele Zeilen und Personen Sie haben und wie viele Zeilen jedes Label haben',
+  feasibilityReveals:
+    'Zahlen unter {{smallest}} werden der Studienleitung und den Krankenhäusern nicht gezeigt. Das Training wartet auf die Studienleitung',
+  testCounts: 'nach dem Training: Fallzahlen und Score-Histogramme auf Ihrem Testdatensatz, für {{models, list}}',
+  validationCounts: 'Fallzahlen und Score-Histogramme auf allen Ihren Zeilen, für {{models, list}}',
+  ownTestCounts: 'nur wenn Sie es beim Beitritt erlauben: dieselben Zahlen für Ihr Krankenhaus allein',
+  models: {
+    study: 'das Modell der Studie',
+    baseline: 'eine Baseline',
+    localOnly: 'ein Modell, das Sie nur mit Ihren Zeilen trainieren',
+  },
+  readers: { server: 'der Server', office: 'die Studienleitung', hospitals: 'die anderen Krankenhäuser' },
+  protections: {
+    clear: 'Lesezugriff auf all das: {{readers, list}}',
+    'secure-sum':
+      'All das wird mit Secure Aggregation gesendet: Der Server sieht nur die Summe von {{minimum}} oder mehr Krankenhäusern und teilt Ergebnisse mit den Mitgliedern der Studie',
+    sealed: 'Das ist für {{readers, list}} verschlüsselt; der Server kann es nicht lesen',
+  },
+  covered: 'ε deckt das ab',
+  notCovered: 'ε deckt das nicht ab',
+};

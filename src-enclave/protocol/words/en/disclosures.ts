@@ -1,0 +1,61 @@
+// What a hospital sends in a study, and who can read it (protocol/study/disclosures.ts). A content is a clause that follows a heading.
+
+export const disclosures = {
+  presence: 'throughout: your hospital’s name, whether it is connected, and protocol messages without patient data',
+  rowCount: 'at the start: how many rows you train on',
+  rowCountAndProgress: 'each round: how many rows you train on, and how far your training is',
+  rowTotal: 'before the first step: how many rows you train on',
+  labelCounts: 'before the first step: how many of your rows have each label',
+  labelCountsEachRound: 'each round: how many of your rows have each label',
+  loss: 'each round: the mean loss of your training',
+  adapter: 'each round: the adapter that you trained ({{size, bytes}})',
+  adapterWithRows: 'each round: the adapter that you trained ({{size, bytes}}), and your number of rows',
+  adapterWithLoss: 'each round: the adapter that you trained ({{size, bytes}}), your number of rows and the mean loss',
+  adapterReveals: 'An adapter may reveal information about the patients that it was trained on',
+  rowsAreExact: 'The number of rows is exact, and outside ε',
+  gradient: 'each step: a gradient ({{size, bytes}}) of {{rows}} or more of your rows, and their mean loss',
+  summedGradient: 'each step: a gradient ({{size, bytes}}) of your share of the step’s rows, and their mean loss',
+  noisyGradient: 'each step: a gradient ({{size, bytes}}) with your share of the noise',
+  gradientReveals:
+    'Text and labels can be reconstructed from gradients of few rows. The other hospitals can compute each step’s mean gradient',
+  headGradient: 'in the first {{steps}} steps: a gradient of the classification head over up to {{rows}} of your rows',
+  ifAbandoned: 'only if the linear stage is abandoned, {{content}}',
+  headGradientReveals:
+    'A gradient of the head shows how many of its rows have each label. If only one row has a label, a reader who has that text can recognise it',
+  validationMetrics: 'each round: the size of your validation set, and the shared model’s loss and accuracy on it',
+  states:
+    'once: the model’s hidden states at layer {{layer}} for each of your training and validation texts, with its length and its label or response',
+  statesByPerson:
+    'once: the model’s hidden states at layer {{layer}} for each of your training texts, with its length, its label or response, and which texts belong to one person',
+  statesReveal: 'Text can be recovered from hidden states, so they are as sensitive as your records',
+  questionStates: 'when you ask the model: the hidden states of your question',
+  linearSums:
+    'in the linear stage and after each round of steps: some dozens of sums of up to {{size, bytes}} each, with your numbers of rows, people and labels, the mean of the model’s vectors, losses and gradients',
+  linearSumsReveal:
+    'A server that departs from the protocol could use these sums to learn about single rows, but not which hospital has them',
+  scoreHistograms: 'histograms of held-out scores by label',
+  scoreHistogramsReveal: 'A row that is alone in its bin shows its score and label, but not its text or its hospital',
+  wordSums: 'how many people have each word and character n-gram outside the identifiers that were found',
+  wordSumsReveal:
+    'The server sees these terms disguised by a key that only hospitals and the office have. It learns which terms {{people}} or more people have, and how many rows have each of those with each label',
+  feasibility: 'before training: how many rows and people you have, and how many rows have each label',
+  feasibilityReveals:
+    'Counts below {{smallest}} are not shown to the office or the hospitals. Training waits for the office',
+  testCounts: 'after training: counts and score histograms on your test set, for {{models, list}}',
+  validationCounts: 'counts and score histograms on all your rows, for {{models, list}}',
+  ownTestCounts: 'only if you allow it when you join: the same counts of your hospital alone',
+  models: {
+    study: 'the study’s model',
+    baseline: 'a baseline',
+    localOnly: 'a model that you train on your rows only',
+  },
+  readers: { server: 'the server', office: 'the study office', hospitals: 'the other hospitals' },
+  protections: {
+    clear: 'All of this can be read by {{readers, list}}',
+    'secure-sum':
+      'All of this is sent with secure aggregation: the server sees only the total of {{minimum}} or more hospitals, and shares results with the study’s members',
+    sealed: 'This is encrypted for {{readers, list}}, so the server cannot read it',
+  },
+  covered: 'ε covers it',
+  notCovered: 'ε does not cover it',
+} as const;
