@@ -147,14 +147,14 @@ export class TransferTransport implements Transport {
   }
 
   /** Resolves once a large message has arrived on the other side, a small one when it is on its way. */
-  readonly send = async (frame: Uint8Array, use?: SealedClass): Promise<void> => {
+  async send(frame: Uint8Array, use?: SealedClass): Promise<void> {
     await this.#sending(async () => {
       this.#expectOpen();
       if (frame.length <= this.#directBytes)
         await this.#messages.send(Buffer.concat([Buffer.from([type.small]), frame]), use ?? 'counts');
       else await this.#sendLarge(frame, use ?? 'adapters');
     });
-  };
+  }
 
   readonly receive = async (signal?: AbortSignal): Promise<Uint8Array> => {
     const frame = await this.#arrived.next(signal);

@@ -22,7 +22,8 @@ export type FlowerRounds = {
   readonly signal: (signal: NodeJS.Signals) => void;
 };
 
-export async function openFlowerRounds(): Promise<FlowerRounds> {
+/** Opens a SuperLink for one node, until the end of the test. */
+export async function openSuperLink(): Promise<{ readonly link: SuperLinkInMemory; readonly address: string }> {
   const link = new SuperLinkInMemory(createHash('sha256').update(flowerBundle).digest('hex'), flowerBundle);
   const server = createServer((request, response) => {
     const headers = z.record(z.string(), z.string()).parse(request.headers);
@@ -34,11 +35,14 @@ export async function openFlowerRounds(): Promise<FlowerRounds> {
       );
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return { link, address: `http://127.0.0.1:${z.object({ port: z.int() }).parse(server.address()).port}` };
+}
+
+export async function openFlowerRounds(): Promise<FlowerRounds> {
+  const { link, address } = await openSuperLink();
   const state = { isOver: false, isHeld: false };
-  onTestFinished(() => {
-    state.isOver = true;
-    server.close().closeAllConnections();
-  });
+  onTestFinished(() => void (state.isOver = true));
   const until = async (isSo: () => boolean): Promise<void> => {
     while (!state.isOver && !isSo()) await pause(20);
   };
@@ -59,7 +63,7 @@ export async function openFlowerRounds(): Promise<FlowerRounds> {
     }
   };
   return {
-    address: `http://127.0.0.1:${z.object({ port: z.int() }).parse(server.address()).port}`,
+    address,
     run: (...given) => void run(...given),
     signal: (signal) => void (state.isHeld = signal === 'SIGSTOP'),
   };
