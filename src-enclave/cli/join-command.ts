@@ -6,7 +6,7 @@ import { join as joinPath } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { readInvitation, type CheckedInvitation } from '../channel/invitation.ts';
-import { allRoundsAreComplete, describeWait } from '../federation/coordinator-status.ts';
+import { allRoundsAreComplete, describeWaitNote } from '../federation/coordinator-status.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
@@ -139,7 +139,7 @@ export function describeHospitalEvent(event: HospitalEvent, isSplit = false): st
     case 'status':
       return event.message;
     case 'waiting':
-      return event.hospitals.length === 0 ? null : `Waiting ${describeWait(event)}`;
+      return describeWaitNote(event);
     case 'alone-step':
       return event.step === event.steps ? `Trained alone here, ${plural(event.steps, 'step', 'steps')}.` : null;
     case 'compared':

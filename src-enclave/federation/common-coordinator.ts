@@ -11,7 +11,7 @@ import type { CompletedRound, CoordinatorSnapshot, CoordinatorState, Outlier } f
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
 import { withOutlier } from './outliers.ts';
-import { openedAt, steered, type SteeringOrder } from './steering.ts';
+import { openedAt, shortageOf, steered, type SteeringOrder } from './steering.ts';
 import { copyOf } from './tensor-checks.ts';
 
 export type MessageOf<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;
@@ -68,8 +68,9 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   abstract status(): string;
 
   awaited(): readonly string[] {
-    const { round, rounds, steering } = this.state;
-    return round > rounds || steering.isPaused ? [] : this.missing();
+    const { round, rounds, steering, left } = this.state;
+    if (round > rounds || steering.isPaused) return [];
+    return shortageOf(this.state)?.away ?? this.missing().filter((participant) => !left.includes(participant));
   }
 
   /** Consistent between any two calls, and everything `restore` needs. */

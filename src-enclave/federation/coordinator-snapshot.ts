@@ -79,6 +79,8 @@ const poolSchema = z.object({
   /** Of all, and by label; none before they are counted, and under noise. */
   rows: z.int().nonnegative(),
   labels: z.array(z.int().nonnegative()),
+  /** The hospitals whose rows were counted. An earlier release did not store them. */
+  rowsOf: z.array(z.string()).optional(),
   /** Of the open round: who was in a sum, how many there were, and their losses. */
   counted: z.array(z.string()),
   sums: z.int().nonnegative(),

@@ -1,9 +1,11 @@
 // Where a coordinator stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
 
+import { leftSentence, shortageSentences, type Shortage } from '../protocol/study/shortage.ts';
 import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
+import { inWords, sentences } from '../protocol/words/sentence.ts';
 import { remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
-import { awaitedIn, deadlineOf } from './steering.ts';
+import { awaitedIn, deadlineOf, shortageOf } from './steering.ts';
 import { membersOf, tuningRounds } from './step-course.ts';
 
 const namedAtMost = 5;
@@ -11,6 +13,9 @@ const namedAtMost = 5;
 /** The beginning of a sentence. */
 export const allRoundsAreComplete = (rounds: number): string =>
   rounds === 1 ? 'The only round is complete' : `All ${rounds} rounds are complete`;
+
+export const describeShortage = (shortage: Shortage): string =>
+  `${inWords(sentences(...shortageSentences(shortage)))}.`;
 
 type Words = {
   /** “Round 1 of 2”. */
@@ -27,6 +32,8 @@ function describe(state: CoordinatorState, nowMs: number, open: (words: Words) =
   const remaining = remainingOf(state).length;
   if (remaining < quorum)
     return `Only ${remaining} ${remaining === 1 ? 'hospital is' : 'hospitals are'} left and the study needs ${quorum}: round ${round} of ${rounds} is cancelled, and nothing more is combined.`;
+  const shortage = shortageOf(state);
+  if (shortage !== null) return `Round ${round} of ${rounds}: ${describeShortage(shortage)}`;
   const deadlineMs = deadlineOf(state);
   const patience =
     deadlineMs === null
@@ -104,10 +111,10 @@ export function describeSums(
 /** Of steps that all take together. `hasAnswered`: the open step. */
 export function describeSteps(state: CoordinatorState, hasAnswered: (id: string) => boolean, nowMs: number): string {
   return describe(state, nowMs, ({ place, since, patience }) => {
-    const { stepping, participants, steering, isStarted } = state;
+    const { stepping, steering, isStarted } = state;
     const { steps = 0, step = 1, asked = [], begunAfter = 0, restarts = 0, linear } = stepping ?? {};
     const members = stepping === undefined ? [] : membersOf(stepping);
-    const unanswered = asked.filter((id) => !hasAnswered(id));
+    const unanswered = asked.filter((id) => !hasAnswered(id) && !state.left.includes(id));
     if (steering.isPaused)
       return `${place}: paused by the study office${steps === 0 ? '' : ` at step ${step} of ${steps}`}; it goes on when the office says so.`;
     if (steps === 0) {
@@ -119,7 +126,7 @@ export function describeSteps(state: CoordinatorState, hasAnswered: (id: string)
     }
     const isRestarted = restarts > 0 && stepping !== undefined && tuningRounds(stepping, state).round === 1;
     const away = new Set(members.flatMap(({ participant, isAway }) => (isAway ? [participant] : [])));
-    const absent = participants.filter((id) => away.has(id));
+    const absent = remainingOf(state).filter((id) => away.has(id));
     return [
       `${place}: training together, step ${step} of ${steps}`,
       ...(isRestarted
@@ -158,6 +165,17 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
       ? 'there is no deadline'
       : `from ${isoTime(deadlineMs)} the study goes on without anyone missing, if enough hospitals are there`;
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
+}
+
+/** Returns what a server's note says, in whole sentences, or null if it only says that a wait is over. */
+export function describeWaitNote(note: WaitNote): string | null {
+  const { hospitals, shortage, left = [] } = note;
+  if (shortage) return describeShortage(shortage);
+  const said = [
+    ...(left.length > 0 ? [`${inWords(leftSentence(left))}.`] : []),
+    ...(hospitals.length > 0 ? [`Waiting ${describeWait(note)}`] : []),
+  ];
+  return said.join(' ') || null;
 }
 
 export function isoTime(milliseconds: number): string {

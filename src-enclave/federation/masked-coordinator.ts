@@ -92,7 +92,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
   protected begin(): void {
     const { counts } = this.linear?.facts ?? {};
     const labels = this.plan.restarts === undefined ? [] : [...(counts?.labels ?? [])];
-    if (counts) this.#changePool({ rows: counts.rows, labels });
+    if (counts) this.#changePool({ rows: counts.rows, labels, rowsOf: this.linear?.members });
     if (counts || this.plan.hasNoise === true) this.planLength();
     this.openStep(1);
   }
@@ -116,7 +116,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
     if (words === null || isSpent) return this.nextStep();
     if (steps === 0) {
       const [rows = 0, ...labels] = words;
-      this.#changePool({ rows: Math.max(1, rows), labels });
+      this.#changePool({ rows: Math.max(1, rows), labels, rowsOf: asked });
       this.planLength();
       return this.openStep(1);
     }
@@ -134,10 +134,19 @@ export class MaskedCoordinator extends SteppingCoordinator {
 
   protected closeRound(): RoundOutcome {
     const { stepping } = this.state;
-    const { counted, rows, sums, lossSum } = this.#pool;
+    const {
+      counted,
+      rows,
+      rowsOf = this.#pool.members.map(({ participant }) => participant),
+      sums,
+      lossSum,
+    } = this.#pool;
     this.countSums(counted);
     this.#changePool({ counted: [], sums: 0, lossSum: 0 });
-    return { hospitals: counted.length || stepping.asked.length, examples: rows, loss: lossSum / Math.max(1, sums) };
+    const hospitals = counted.length > 0 ? counted : stepping.asked;
+    // The rows of another set of hospitals are unknown. Counting them again would show the rows of the hospitals that differ.
+    const isSameSet = hospitals.length === rowsOf.length && rowsOf.every((id) => hospitals.includes(id));
+    return { hospitals: hospitals.length, examples: isSameSet ? rows : 0, loss: lossSum / Math.max(1, sums) };
   }
 
   protected openStep(step: number): void {

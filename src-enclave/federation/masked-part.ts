@@ -15,9 +15,9 @@ import { createRandom } from '../base/random.ts';
 import { flatParameters, layOutParameters, type ParameterLayout } from '../engine/parameter-layout.ts';
 import { bytesOf } from '../model/weights/float-buffer.ts';
 import { secretDraws } from '../privacy/noise.ts';
-import { mostHeadRows, type StudyTerms } from '../protocol/study/study.ts';
-import { fewestInSum } from '../protocol/wire/aggregation-rule.ts';
-import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { allowsMembers, noiseShare, sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
+import { mostHeadRows } from '../protocol/study/study.ts';
+import { fewestInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { encodeFrame, type Sender } from '../protocol/wire/federation-messages.ts';
 import { fewestRowsInSum, type Member, type Membership, type StepSum } from '../protocol/wire/masked-steps.ts';
 import { StepMasks } from '../secagg/step-masks.ts';
@@ -46,31 +46,26 @@ export function stepsCharged({ steps }: Pick<SharedNoise, 'steps'>, part: number
   return Math.min(steps, tenth * Math.ceil((part + 1) / tenth));
 }
 
-export type MaskingOptions = {
+export type MaskingOptions = SumRule & {
   readonly membership: Membership;
   /** As the terms name them. */
   readonly hospitals: readonly string[];
-  /** It helps with no sum of fewer. */
-  readonly fewest: number;
-  /** It counts for at most so many rows. */
+  /** Each hospital counts for at most so many rows. */
   readonly mostRows: number | undefined;
   readonly noise: SharedNoise | null;
 };
 
 /** Undefined where the server sees each gradient. */
 export function maskingOf(
-  {
-    aggregation,
-    hospitals,
-    minimumHospitals: fewest,
-  }: Pick<StudyTerms, 'aggregation' | 'hospitals' | 'minimumHospitals'>,
+  terms: SumTerms,
   { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: SharedNoise | null },
 ): MaskingOptions | undefined {
+  const { aggregation, hospitals } = terms;
   if (!isSecure(aggregation)) return undefined;
   return {
+    ...sumRule(terms, 'training'),
     membership: expectDefined(membership, 'membership'),
     hospitals,
-    fewest,
     mostRows: aggregation.mostRows,
     noise,
   };
@@ -103,10 +98,12 @@ export const unsafe = (what: string): Failure =>
   );
 
 /** Returns the rows of each member. @throws Failure contribution-refused unless they are enough different hospitals of this study. */
-export function checkedRows(masks: StepMasks, members: StepSum['members'], minMembers: number): readonly number[] {
+export function checkedRows(masks: StepMasks, members: StepSum['members'], rule: SumRule): readonly number[] {
+  const ids = members.map(({ id }) => id);
   if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
     throw unsafe('named hospitals twice or out of order');
-  if (members.length < minMembers) throw unsafe('asked for a sum of fewer hospitals than the terms say');
+  if (members.length < rule.fewest) throw unsafe('asked for a sum of fewer hospitals than the terms say');
+  if (!allowsMembers(rule, ids)) throw unsafe('named a hospital that the terms do not name');
   const rows = masks.rowsOf(members);
   if (rows === null) throw unsafe('named a key that is not its hospital’s');
   return rows;
@@ -146,7 +143,9 @@ export class MaskedPart {
     const { members, isCount = false } = sum;
     const place = members.findIndex(({ id, key }) => id === this.#sender.participant && key === this.member.key);
     if (place < 0) return null;
-    const rows = checkedRows(this.#masks, members, Math.max(fewestInSum, this.#options.fewest));
+    // A member that claims more rows than the terms allow would push the others' rows out of the sum.
+    const { mostRows = Infinity } = this.#options;
+    const rows = checkedRows(this.#masks, members, this.#options).map((claimed) => Math.min(claimed, mostRows));
     // All that an answer depends on; it is the same after a restart, with other keys.
     const ids = members.map(({ id }) => id);
     const name = sha256OfJson([
@@ -213,13 +212,15 @@ export class MaskedPart {
     if (sum.isCount || isHeadOnly) throw unsafe('asked for something that no noise hides');
     if (part >= noise.steps) throw unsafe('asked for more steps than the noise was planned for');
     const own = `${this.#sender.participant} ${name}`;
+    const ids = sum.members.map(({ id }) => id);
+    const share = noiseShare(this.#options, this.#sender.participant, ids);
     return {
       draw: { kind: 'people', name: own, sampling: noise },
       wordsOf: async (gradient) => {
         const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
         if (!(await this.#spend({ part, digest }, noise))) return null;
         const { normal } = secretDraws(await noise.key(), `share ${digest}`);
-        return noisyWords(gradient, { ...noise, hospitals: sum.members.length }, normal);
+        return noisyWords(gradient, { ...noise, share }, normal);
       },
     };
   }

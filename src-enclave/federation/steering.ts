@@ -2,8 +2,10 @@
 // round waits, a pause, an early end. Terms stay as they were agreed to.
 
 import { Failure } from '../base/failure.ts';
+import type { Shortage } from '../protocol/study/shortage.ts';
 import type { FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { remainingOf, type CoordinatorState, type Steering, unsteered } from './coordinator-snapshot.ts';
+import { membersOf } from './step-course.ts';
 
 export type SteeringOrder =
   | { readonly kind: 'pause' | 'resume' | 'end' }
@@ -24,6 +26,26 @@ export function isOverdue(state: Steered, nowMs: number): boolean {
 
 export function awaitedIn(state: Pick<CoordinatorState, 'participants' | 'left' | 'steering'>): readonly string[] {
   return remainingOf(state).filter((participant) => !state.steering.excused.includes(participant));
+}
+
+/** Returns null unless so many hospitals have left or are away that the study cannot continue, whatever the deadline. */
+export function shortageOf(state: CoordinatorState): Shortage | null {
+  const { round, rounds, quorum: minimum, left, stepping, receipts, steering } = state;
+  if (round > rounds || steering.isPaused) return null;
+  // Once training together has begun, nobody waits for a hospital that has not joined.
+  const hasBegun =
+    stepping !== undefined && (stepping.steps > 0 || stepping.asked.length > 0 || stepping.linear !== undefined);
+  const present = new Set(
+    hasBegun
+      ? membersOf(stepping).flatMap(({ participant, isAway }) => (isAway ? [] : participant))
+      : state.participants,
+  );
+  const taking = new Set([
+    ...awaitedIn(state).filter((id) => present.has(id)),
+    ...receipts.map(({ participant }) => participant),
+  ]);
+  if (taking.size >= minimum) return null;
+  return { minimum, available: taking.size, left, away: remainingOf(state).filter((id) => !taking.has(id)) };
 }
 
 /** A round, or a step, begins to wait. `waitMs`: for how long, where that is not what the terms say of all others. */

@@ -85,7 +85,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
 
   status(): string {
     const nowMs = this.clock.now();
-    if (this.isSumming) return describeLinearSums(this.state, this.completedSums, this.missingSums(), nowMs);
+    if (this.isSumming) return describeLinearSums(this.state, this.completedSums, this.awaited(), nowMs);
     return describeSteps(this.state, (id) => this.hasAnswered(id), nowMs);
   }
 

@@ -64,6 +64,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
       coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
     // Everybody has time to come back.
     else if (summing.isAdding) coordinator.#gather();
+    for (const participant of state.left) coordinator.#sum?.drop(participant);
     return coordinator;
   }
 

@@ -8,20 +8,21 @@ import type { Journal } from '../base/journal.ts';
 import { parseJsonBytes } from '../base/json.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { encodeFrame, type FederationMessage, type Sender } from '../protocol/wire/federation-messages.ts';
-import type { StudyTerms } from '../protocol/study/study.ts';
+import { sumRule, type SumRule, type SumTerms } from '../protocol/study/contributors.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
 import { hide } from '../secagg/masks.ts';
 import { sumMemorySchema, respond, UnsafeQuestion, type SumMemory, type Told } from '../secagg/sum-hospital.ts';
 import { adapterHash } from './adapter-hash.ts';
 import { sumTensor, tensorOf } from './sum-tensor.ts';
 import { summandOf, type Trained } from './summand.ts';
 
-export type SummingOptions = {
+export type SummingOptions = SumRule & {
   /** Null: in memory, where a hospital ends with its server. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Of the invitation; null where all are in one process. */
   readonly peersSecret: string | null;
-  /** What the terms ask for: it helps with no sum of fewer. */
-  readonly fewest: number;
+  /** The terms' limit on the rows that a hospital counts for. */
+  readonly mostRows?: number | undefined;
   /** How many times the usual length its own change may have; undefined: any. */
   readonly clip: number | undefined;
 };
@@ -31,11 +32,12 @@ export const inOneProcess = { journal: null, peersSecret: null };
 
 /** Empty where the server sees what each hospital sends. */
 export function summingOf(
-  { aggregation, minimumHospitals: fewest }: Pick<StudyTerms, 'aggregation' | 'minimumHospitals'>,
+  terms: SumTerms,
   { journal, peersSecret }: Pick<SummingOptions, 'journal' | 'peersSecret'>,
 ): { readonly summing?: SummingOptions } {
-  if (aggregation === 'fedavg' || aggregation.secure !== true) return {};
-  return { summing: { journal, peersSecret, fewest, clip: aggregation.clip } };
+  if (!isSecure(terms.aggregation)) return {};
+  const { clip, mostRows } = terms.aggregation;
+  return { summing: { ...sumRule(terms, 'training'), journal, peersSecret, clip, mostRows } };
 }
 
 type Kept = Trained & {
@@ -69,7 +71,7 @@ export class SumPart {
     readonly sent: Trained | null;
   }> {
     const sender = this.#sender;
-    const { journal, peersSecret, fewest, clip } = this.#options;
+    const { journal, peersSecret, fewest, only, clip, mostRows: maxRows = Infinity } = this.#options;
     const trained = this.#trained;
     const frameOf = (answer: Extract<FederationMessage, { kind: 'sum-answer' }>['answer'], words: Uint32Array | null) =>
       encodeFrame(
@@ -83,9 +85,11 @@ export class SumPart {
       study: sender.planHash,
       peersSecret: Buffer.from(peersSecret ?? '', 'base64'),
       fewest,
+      only,
       digest: trained.digest,
       start: trained.startHash,
       summand: ({ parties, mostRows, usual }: Told) => {
+        if (mostRows > maxRows) throw new UnsafeQuestion('lets a hospital count for more rows than the terms allow');
         const limit = clip === undefined || usual === null ? Infinity : clip * usual * Math.sqrt(trained.examples);
         return summandOf(trained.start, trained, limit, { hospitals: parties, mostRows });
       },

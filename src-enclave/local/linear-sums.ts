@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
 import type { Journal } from '../base/journal.ts';
 import type { LinearOptions } from '../federation/linear/linear-part.ts';
-import type { StudyTerms } from '../protocol/study/study.ts';
+import { sumRule, type SumTerms } from '../protocol/study/contributors.ts';
 import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
 import { maxHeldWindows } from '../recipe/resolve.ts';
@@ -14,7 +14,7 @@ import { evenlySpread } from '../training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { LinearSite } from '../training/linear/site.ts';
 
-type Rows = Pick<StudyTerms, 'minimumHospitals' | 'aggregation'> & { readonly texts: readonly EncodedText[] };
+type Rows = SumTerms & { readonly texts: readonly EncodedText[] };
 
 export type LinearHost<Event> = {
   readonly terms: LinearTerms;
@@ -59,7 +59,7 @@ export function linearSums<Event>(
     terms,
     membership,
     journal,
-    minHospitals: rows.minimumHospitals,
+    rule: sumRule(rows, 'training'),
     validationRows: validation.length,
     rowsSha256: () => (fingerprint ??= fingerprintRows()),
     contribute: async function* (question, takes, signal) {

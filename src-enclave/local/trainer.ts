@@ -24,7 +24,7 @@ import { linearSums, type LinearHost } from './linear-sums.ts';
 import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
-export type Site = Pick<StudyTerms, 'hospitals' | 'minimumHospitals' | 'rounds' | 'aggregation'> & {
+export type Site = Pick<StudyTerms, 'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation'> & {
   /** Its position in `hospitals` selects its stream of random numbers. */
   readonly name: string;
   readonly texts: readonly EncodedText[];

@@ -17,7 +17,7 @@ const states: Readonly<Record<OfficeHospital['state'], string>> = {
 
 function describeHospital({ hospital, state, isAwaited, lastHeard, progress, validates }: OfficeHospital): string {
   return [
-    `  ${hospital}: ${states[state]}`,
+    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but needed' : states[state]}`,
     ...(validates ? ['validates'] : []),
     ...(isAwaited ? [validates ? 'the study waits for it' : 'the round waits for it'] : []),
     ...(progress === null ? [] : [`round ${progress.round}, step ${progress.step} of ${progress.steps}`]),
@@ -27,7 +27,8 @@ function describeHospital({ hospital, state, isAwaited, lastHeard, progress, val
 
 function describeRound({ round, hospitals, examples, loss, completedAt, contributions }: OfficeRound): string {
   const shares = contributions.map((one) => `${one.hospital} ${one.examples}`).join(', ');
-  const who = `${plural(examples, 'example', 'examples')} of ${plural(hospitals, 'hospital', 'hospitals')}`;
+  const counted = examples === 0 ? '' : `${plural(examples, 'example', 'examples')} of `;
+  const who = `${counted}${plural(hospitals, 'hospital', 'hospitals')}`;
   return `  Round ${round}, complete ${completedAt}: ${who}${shares === '' ? '' : ` (${shares})`}${toldLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
 }
 
@@ -68,6 +69,7 @@ export class StudyNews {
       last === null ||
       (now !== undefined && before !== now) ||
       last.state !== view.state ||
+      JSON.stringify(last.shortage) !== JSON.stringify(view.shortage) ||
       (last.trouble === null) !== (view.trouble === null);
     const isLongWait = isLong(view, nowMs) && this.#toldWait !== view.waitingSince;
     if (isLongWait || isNews) this.#toldWait = view.waitingSince;

@@ -39,15 +39,16 @@ export type NoiseShare = {
   readonly clipNorm: number;
   /** Of the sum. */
   readonly noiseMultiplier: number;
-  readonly hospitals: number;
+  /** The share of the variance that this hospital adds (`noiseShare`). */
+  readonly share: number;
 };
 
 /**
  * In units. Rounding moves two sums apart by less than one unit in each value, so it is part of the sensitivity (Kairouz, Liu and Steinke,
  * arXiv 2102.06387). Each hospital knows its own share: those of the others make the whole noise.
  */
-function deviationOfShare({ noiseMultiplier, hospitals }: NoiseShare, values: number): number {
-  return (noiseMultiplier * (unitsInClipNorm + Math.sqrt(values))) / Math.sqrt(hospitals - 1);
+function deviationOfShare({ noiseMultiplier, share }: NoiseShare, values: number): number {
+  return (noiseMultiplier * (unitsInClipNorm + Math.sqrt(values))) / Math.sqrt(1 / share);
 }
 
 /**

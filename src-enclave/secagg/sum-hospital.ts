@@ -7,6 +7,7 @@ import { createCipheriv } from 'node:crypto';
 import { z } from 'zod';
 import { canonicalJson } from '../base/digest.ts';
 import { expectDefined } from '../base/expect.ts';
+import { allowsMembers, isolatesBySubtraction, type SumRule } from '../protocol/study/contributors.ts';
 import { sumQuestionSchema, type SumAnswer, type SumQuestion } from '../protocol/wire/secure-sum.ts';
 import type { OpenPart } from './masks.ts';
 import { byCodeUnit, holdersOf, isConnected, ringOf, thresholdOf } from './neighbours.ts';
@@ -46,13 +47,11 @@ export class UnsafeQuestion extends Error {
   override readonly name = 'UnsafeQuestion';
 }
 
-export type SummingHospital = {
+export type SummingHospital = SumRule & {
   readonly id: string;
   readonly study: string;
   /** What all hospitals have, and the server has not; empty where nobody could come between them. */
   readonly peersSecret: Uint8Array;
-  /** How many must be in a sum that it takes part in. */
-  readonly fewest: number;
   /** What it adds, for so many hospitals. */
   readonly summand: (told: Told) => Uint32Array;
   /** Hash of the adapter that the round began with, which all must have in common. */
@@ -186,6 +185,7 @@ function boxesFor(
   if (new Set(ring).size < ring.length || new Set(keys).size < keys.length)
     throw new UnsafeQuestion('names a hospital twice');
   if (ring.length < fewest) throw tooFew(fewest);
+  if (!allowsMembers(hospital, ring)) throw new UnsafeQuestion('names a hospital that the terms do not name');
   const due = [ringOf(ring, context), holdersOf(ring, ring.indexOf(id))];
   if (canonicalJson(due) !== canonicalJson([ring, neighbours.map((neighbour) => neighbour.id)]))
     throw new UnsafeQuestion('chooses the neighbours of this hospital itself');
@@ -254,9 +254,9 @@ function expectSafeSum(
   if (!counted.includes(hospital.id) || !isAmong([...counted, ...masked.absent], shares.ring))
     throw new UnsafeQuestion('is not clear about who is in the sum');
   if (counted.length < hospital.fewest || !isConnected(shares.ring, new Set(counted))) throw tooFew(hospital.fewest);
-  const others = memory.opened.filter((before) => differenceOf(before, counted) > 0);
-  if (others.length > 1 || others.some((before) => differenceOf(before, counted) < 2))
-    throw new UnsafeQuestion('wants sums that differ by a single hospital');
+  const others = memory.opened.filter((before) => before.length !== counted.length || !isAmong(before, counted));
+  if (others.length > 1 || others.some((before) => isolatesBySubtraction(before, counted, hospital.fewest)))
+    throw new UnsafeQuestion(`wants sums that differ by fewer than ${hospital.fewest} hospitals`);
   const view = viewOf(hospital, shares, masked, context);
   return { view, sum: statementOf(view, counted) };
 }
@@ -286,10 +286,4 @@ function sharesFor(
     of,
     share: Buffer.from(share).toString('base64'),
   }));
-}
-
-/** How many are in one of two lists alone. */
-function differenceOf(left: readonly string[], right: readonly string[]): number {
-  const others = new Set(right);
-  return left.length + right.length - 2 * left.filter((id) => others.has(id)).length;
 }

@@ -1,7 +1,7 @@
 // How a study stands, for its office: hospitals, rounds, refusals, and whom the open round waits for.
 
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
-import { deadlineOf } from '../federation/steering.ts';
+import { deadlineOf, shortageOf } from '../federation/steering.ts';
 import type { OfficeHospital, OfficeView } from '../protocol/study/office.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Presence } from './presence.ts';
@@ -28,7 +28,8 @@ export function officeView(parts: OfficeViewParts): OfficeView {
   const { state } = coordinator;
   const { round, rounds, steering, isStarted, waitingSinceMs } = state;
   const isFinished = round > rounds;
-  const deadlineMs = isFinished ? null : deadlineOf(state);
+  const shortage = shortageOf(state);
+  const deadlineMs = isFinished || shortage ? null : deadlineOf(state);
   const waited = new Set(awaited);
   const stateOf = ({ hospital, isTaken, hasLeft }: (typeof places)[number]): OfficeHospital['state'] => {
     if (hasLeft) return 'left';
@@ -45,6 +46,7 @@ export function officeView(parts: OfficeViewParts): OfficeView {
     waitingSince: timeOf(waitingSinceMs),
     deadline: deadlineMs === null ? null : timeOf(deadlineMs),
     minimum: terms.minimumHospitals,
+    ...(shortage && { shortage }),
     policy,
     trouble: trouble && { code: trouble.code, since: timeOf(trouble.sinceMs) },
     hospitals: places.map((place) => {

@@ -6,7 +6,8 @@ import type { TransferTransport } from '../channel/transfers.ts';
 import type { Transport } from '../channel/transport.ts';
 import { progressNoteSchema, type ProgressNote, type WaitNote } from '../protocol/study/study.ts';
 import { ChannelError } from '../channel/errors.ts';
-import { deadlineOf } from '../federation/steering.ts';
+import type { CoordinatorState } from '../federation/coordinator-snapshot.ts';
+import { deadlineOf, shortageOf } from '../federation/steering.ts';
 
 /** Shorter waits are those of any step. */
 const longWaitMs = 3000;
@@ -34,6 +35,8 @@ export class Presence {
   readonly #processes = new Map<string, { readonly current: string; readonly replaced: ReadonlySet<string> }>();
   /** What each was told last of a wait that goes on. */
   readonly #told = new WeakMap<Connection, string>();
+  /** The hospitals that each connection knows to have left. */
+  readonly #toldLeft = new WeakMap<Connection, readonly string[]>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -85,23 +88,31 @@ export class Presence {
     }
   }
 
-  /** Tells those who wait for whom, once; and when that is over. */
-  tellWaiting(state: Parameters<typeof deadlineOf>[0], awaited: readonly string[]): void {
+  /** Tells each hospital once whom it waits for, when that wait is over, and which hospitals have left. */
+  tellWaiting(state: CoordinatorState, awaited: readonly string[]): void {
     const sinceMs = Math.floor(state.waitingSinceMs);
     const isLong = this.#clock.now() - sinceMs >= longWaitMs && !state.steering.isPaused;
     const hospitals = awaited.slice(0, namedAtMost);
     const others = awaited.length - hospitals.length;
-    const textOf = (note: WaitNote): string => JSON.stringify(note);
-    const over = textOf({ hospitals: [], others: 0, sinceMs: 0, deadlineMs: null });
-    const wait =
-      isLong && awaited.length > 0 ? textOf({ hospitals, others, sinceMs, deadlineMs: deadlineOf(state) }) : over;
+    const over: WaitNote = { hospitals: [], others: 0, sinceMs: 0, deadlineMs: null };
+    const shortage = shortageOf(state);
+    const outlook = shortage
+      ? { deadlineMs: null, shortage: { ...shortage, left: shortage.left.slice(0, namedAtMost), away: hospitals } }
+      : { deadlineMs: deadlineOf(state) };
+    const wait = isLong && awaited.length > 0 ? { hospitals, others, sinceMs, ...outlook } : over;
+    const [waitText, overText] = [JSON.stringify(wait), JSON.stringify(over)];
     const atWork = new Set(awaited);
     for (const [hospital, connection] of this.#connected) {
-      const note = atWork.has(hospital) ? over : wait;
-      if (connection.suite === 1 || note === (this.#told.get(connection) ?? over)) continue;
-      this.#told.set(connection, note);
+      const [note, text] = atWork.has(hospital) ? [over, overText] : [wait, waitText];
+      const known = this.#toldLeft.get(connection) ?? [];
+      const left = state.left.filter((other) => other !== hospital && !known.includes(other)).slice(0, namedAtMost);
+      if (connection.suite === 1 || (left.length === 0 && text === (this.#told.get(connection) ?? overText))) continue;
+      this.#told.set(connection, text);
+      this.#toldLeft.set(connection, [...known, ...left]);
       // Whoever lost the connection joins again and is told again.
-      connection.transport.note(Buffer.from(note)).catch(() => {});
+      connection.transport
+        .note(Buffer.from(JSON.stringify({ ...note, ...(left.length > 0 && { left }) })))
+        .catch(() => {});
     }
   }
 

@@ -38,7 +38,7 @@ export async function* coordinatedRounds(
     ...participant,
     termsHash: sha256OfJson(plan),
     expectedShapes: new Map(definition.layout.entries.map(({ name, shape }) => [name, shape])),
-    ...summingOf({ aggregation, minimumHospitals: participants.length }, inOneProcess),
+    ...summingOf({ aggregation, hospitals: ids, minimumHospitals: ids.length }, inOneProcess),
   }));
   state.roundSince ??= context.seconds;
   const isDue = journalPace(journalEvery);

@@ -102,3 +102,5 @@ export { catalogues, clauses, inWords, sentence, type Sentence } from '../../src
 export { countAwaited, isCalledOff, pendingCount, type CountView } from '../../src-enclave/protocol/study/counts.ts';
 export { describeCount, sayStanding } from '../../src-enclave/protocol/words/count-words.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';
+export { shortageSentences, type Shortage } from '../../src-enclave/protocol/study/shortage.ts';
+export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/protocol/study/sum-cautions.ts';

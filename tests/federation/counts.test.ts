@@ -1,12 +1,26 @@
 // Counts that add up over hospitals: their figures are those of all rows in one place.
 
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../src-enclave/base/random.ts';
+import { meanOf } from '../../src-enclave/base/sums.ts';
 import { packFiles, unpackFiles } from '../../src-enclave/federation/counts/model-files.ts';
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
-import { feasibilityOf, rowCounts } from '../../src-enclave/federation/counts/row-counts.ts';
-import { testCounts, testCountsLength } from '../../src-enclave/federation/counts/test-counts.ts';
+import {
+  feasibilityIn,
+  feasibilityOf,
+  rowCounts,
+  withoutSmallCounts,
+} from '../../src-enclave/federation/counts/row-counts.ts';
+import {
+  rareLabelsOf,
+  readTestCounts,
+  testCounts,
+  testCountsLength,
+  type Counted,
+} from '../../src-enclave/federation/counts/test-counts.ts';
 import { addTo } from '../../src-enclave/secagg/masks.ts';
 import { countsOfRows, judged, madeUpRows } from '../support/counted-rows.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
 
 describe('pooled figures', () => {
   it.each([
@@ -76,6 +90,84 @@ describe('pooled figures', () => {
     expect(pooledFigures(counted, sum)).toHaveProperty('baseline');
     addTo(sum, countsOfRows(counted, rows));
     expect(pooledFigures(counted, sum)).not.toHaveProperty('baseline');
+  });
+});
+
+describe('counts that hide small counts', () => {
+  const binary: Counted = { task: 'classification', labels: ['no', 'yes'] };
+  const several: Counted = { task: 'multi-label', labels: ['a', 'b', 'c'] };
+  type Rows = ReturnType<typeof madeUpRows>;
+  function hiddenCounts(counted: Counted, rows: Rows, hidesRare = false): Uint32Array {
+    const model = judged(counted, rows);
+    const hiding = { groupsScores: true, hidden: rareLabelsOf(hidesRare ? model : null) };
+    return testCounts(counted, { texts: rows.map(({ text }) => text), lossRows: rows.length }, { model }, hiding);
+  }
+
+  it.each([binary, several])('have no bin with fewer than five rows: $task', (counted) => {
+    for (const size of [5, 9, 13, 69, 400]) {
+      const { histograms } = readTestCounts(counted, hiddenCounts(counted, madeUpRows(counted, size, size)), 'model');
+      for (const { cases, others } of histograms) {
+        const bins = cases.map((count, bin) => count + (others[bin] ?? 0)).filter((rows) => rows > 0);
+        expect(bins.reduce((sum, rows) => sum + rows)).toBe(size);
+        expect(Math.min(...bins)).toBeGreaterThanOrEqual(5);
+      }
+    }
+  });
+
+  it.each([
+    [20, 0.06],
+    [100, 0.005],
+    [1000, 0.0005],
+  ])('give the AUROC of three hospitals with %i test rows each within %f', (size, tolerance) => {
+    const hospitals = [1, 2, 3].map((seed) => madeUpRows(binary, size, seed));
+    const sum = new Uint32Array(testCountsLength(binary));
+    for (const rows of hospitals) addTo(sum, hiddenCounts(binary, rows));
+    const { auroc, aurocError = 0, accuracy } = pooledFigures(binary, sum, 3)?.model ?? {};
+    const { metrics } = judged(binary, hospitals.flat());
+    expect(Math.abs((auroc ?? 0) - (metrics.auroc ?? 1))).toBeLessThan(Math.min(tolerance, aurocError));
+    expect(aurocError).toBeCloseTo(2.5 / size, 9);
+    expect(accuracy).toBe(metrics.accuracy);
+  });
+
+  it('leave out the rows of a rare class by name, so that their number does not follow from the rest', () => {
+    const rows = madeUpRows(binary, 200, 1);
+    const of = (label: number): Rows =>
+      rows.filter(({ text: { target } }) => target.kind === 'class' && target.label === label);
+    const byLabel = (cases: number) => {
+      const { model } =
+        pooledFigures(binary, hiddenCounts(binary, [...of(0).slice(0, 20), ...of(1).slice(0, cases)], true)) ?? {};
+      return [model?.examples, ...(model?.byLabel ?? []).map((label) => label.cases)];
+    };
+    expect([byLabel(1), byLabel(4), byLabel(5)]).toEqual([
+      [20, 20, 0],
+      [20, 20, 0],
+      [25, 20, 5],
+    ]);
+  });
+
+  it('leave out a rare one of several labels by name, and keep its rows', () => {
+    const rows = madeUpRows(several, 12, 1).map(({ text, logits }, row) => ({
+      logits,
+      text: { ...text, target: { kind: 'labels' as const, labels: row < 2 ? [0, 1] : row < 7 ? [0] : [2] } },
+    }));
+    const { sum, byLabel, histograms } = readTestCounts(several, hiddenCounts(several, rows, true), 'model');
+    expect([sum('rows'), ...byLabel.map(({ cases }) => cases)]).toEqual([12, 7, 0, 5]);
+    expect(histograms.map(({ cases }) => cases.some((count) => count > 0))).toEqual([true, false, true]);
+  });
+
+  it('round the feasibility without bias at a hospital that has a small count, and only there', () => {
+    const { uniform } = createRandom(1);
+    const terms = sampleTerms({ counts: { feasibility: true, hidesSmallCounts: true } });
+    const exact = withoutSmallCounts(Uint32Array.of(50, 234, 203, 31, 33, 27, 6), uniform);
+    expect(feasibilityIn(terms, exact)).toMatchObject({ test: { rows: 33, byLabel: [27, 6] }, isRounded: false });
+    const sent = Array.from({ length: 2000 }, () =>
+      withoutSmallCounts(Uint32Array.of(50, 234, 203, 31, 33, 31, 2), uniform),
+    );
+    const [others, cases] = [sent.map((words) => words[5] ?? 0), sent.map((words) => words[6] ?? 0)];
+    expect([new Set(others), new Set(cases)]).toEqual([new Set([30, 35]), new Set([0, 5])]);
+    expect(meanOf(cases)).toBeCloseTo(2, 0);
+    addTo(exact, sent[0] ?? exact);
+    expect(feasibilityIn(terms, exact)).toMatchObject({ people: 100, test: { rows: 66 }, isRounded: true });
   });
 });
 

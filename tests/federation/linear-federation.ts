@@ -49,7 +49,7 @@ export class LinearHospital {
     const linear: LinearOptions<never> = {
       terms: { words: this.#setting.words, maxBytes: 2 ** 24 },
       membership,
-      minHospitals: 3,
+      rule: { fewest: 3 },
       validationRows: validation.length,
       rowsSha256: () => Promise.resolve(String(train.length)),
       journal: this.#journal,

@@ -68,7 +68,11 @@ export class ToyHospital {
   }
 }
 
-type Setting = { readonly rows?: readonly number[]; readonly noise?: (id: string) => SharedNoise };
+type Setting = {
+  readonly rows?: readonly number[];
+  readonly noise?: (id: string) => SharedNoise;
+  readonly plan?: Partial<SteppingPlan>;
+};
 
 export class MaskedFederation {
   readonly clock = fakeClock();
@@ -79,7 +83,7 @@ export class MaskedFederation {
   coordinator: MaskedCoordinator;
   readonly #stepping: SteppingPlan;
 
-  constructor({ rows = [40, 40, 40, 40], noise }: Setting = {}) {
+  constructor({ rows = [40, 40, 40, 40], noise, plan }: Setting = {}) {
     const ids = rows.map((_, place) => `h${String(place).padStart(2, '0')}`);
     const masking = { hospitals: ids, fewest: 3, mostRows: undefined };
     this.hospitals = ids.map(
@@ -92,6 +96,7 @@ export class MaskedFederation {
       rateOf: () => 0.01,
       warmupFraction: 0,
       hasNoise: noise !== undefined,
+      ...plan,
     };
     const study = { participants: ids, rounds: 2, quorum: 3, planHash, initialAdapter: adapterOf(1), deadlineMs };
     this.coordinator = new MaskedCoordinator({ ...study, clock: this.clock, stepping: this.#stepping });

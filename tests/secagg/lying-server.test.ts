@@ -95,10 +95,24 @@ it('cannot agree in the name of hospitals, or count one twice', () => {
 it('gets the same sum again, but none that differs by one hospital or by its numbers', () => {
   const members = membersOf(4, random);
   expect(addUp(members, honestly)).toEqual(sumOf(members));
-  expect(() => addUp(members, without(3), 2)).toThrow('differ by a single hospital');
+  expect(() => addUp(members, without(3), 2)).toThrow('differ by fewer than 3 hospitals');
   const scaling: Lie = (question) => (question.kind === 'masked' ? { ...question, mostRows: 500 } : question);
   expect(() => addUp(members, scaling, 3)).toThrow('other numbers than the first');
   expect(addUp(members, honestly, 4)).toEqual(sumOf(members));
+});
+
+it('gets a second sum only if the difference is a sum of three hospitals too', () => {
+  const members = membersOf(6, random);
+  addUp(members, honestly);
+  expect(() => addUp(members.slice(0, 4), honestly, 2)).toThrow('differ by fewer than 3 hospitals');
+  expect(addUp(members.slice(0, 3), honestly, 3)).toEqual(sumOf(members.slice(0, 3)));
+});
+
+it('cannot fill a sum with hospitals that closed terms do not name', () => {
+  const members = membersOf(3, random);
+  const only = [...idsOf(members.slice(0, 2)), 'another'];
+  const closed = members.map((member) => ({ ...member, hospital: { ...member.hospital, only } }));
+  expect(() => addUp(closed, honestly)).toThrow('a hospital that the terms do not name');
 });
 
 it('does not choose who holds the shares of a hospital', () => {
@@ -126,5 +140,5 @@ it('remembers the sums that an earlier release has opened', () => {
     answered: [{ kind: 'keys' }, { kind: 'open', counted: idsOf(members), missing: [] }],
     opened: [idsOf(members)],
   });
-  expect(() => addUp(members, without(3), 2)).toThrow('differ by a single hospital');
+  expect(() => addUp(members, without(3), 2)).toThrow('differ by fewer than 3 hospitals');
 });

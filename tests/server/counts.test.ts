@@ -1,18 +1,24 @@
 // Adding up counts at the server of a study, with hospitals in this process.
 
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HospitalConnection } from '../../src-enclave/client/hospital/hospital-connection.ts';
 import { openOfficeLink } from '../../src-enclave/client/office/office-link.ts';
 import { memoryTransport, type Transport } from '../../src-enclave/channel/transport.ts';
 import { systemClock } from '../../src-enclave/base/clock.ts';
 import { openJournal } from '../../src-enclave/base/journal.ts';
 import { takeCountPart, type CountEvent, type CountPart } from '../../src-enclave/federation/counts/count-part.ts';
+import { CountSum } from '../../src-enclave/federation/counts/count-sum.ts';
+import { readTestCounts, testCounts } from '../../src-enclave/federation/counts/test-counts.ts';
 import type { CountTerms } from '../../src-enclave/protocol/study/count-terms.ts';
 import type { OfficeOrder } from '../../src-enclave/protocol/study/office.ts';
 import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
-import { decodeCountFrame } from '../../src-enclave/protocol/wire/count-messages.ts';
+import {
+  decodeCountFrame,
+  encodeCountFrame,
+  type CountMessage,
+} from '../../src-enclave/protocol/wire/count-messages.ts';
 import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
-import { countsOfRows, madeUpRows } from '../support/counted-rows.ts';
+import { countsOfRows, judged, madeUpRows } from '../support/counted-rows.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { invitationFor, newDevice, office, officeKey, openToyServer, studySecret, toyTerms } from './toy-study.ts';
@@ -20,7 +26,10 @@ import { invitationFor, newDevice, office, officeKey, openToyServer, studySecret
 const hospitals = ['ash', 'birch', 'cedar', 'elm'];
 const validating: CountTerms = { results: 'by-hospital', given: { name: 'some' } };
 
-function study(counts: CountTerms) {
+const hiding: CountTerms = { ...validating, hidesSmallCounts: true };
+
+/** @param lie Changes what the server says to a hospital. */
+function study(counts: CountTerms, lie = (message: CountMessage, _hospital: string) => message) {
   const terms = toyTerms({ hospitals, counts, mayAddHospitals: true });
   const folder = temporaryFolder();
   const stop = new AbortController();
@@ -51,7 +60,11 @@ function study(counts: CountTerms) {
       ...change,
     };
     const watched = (transport: Transport): Transport => ({
-      receive: transport.receive,
+      receive: async (signal) => {
+        const frame = await transport.receive(signal);
+        const { message, tensors } = decodeCountFrame(frame) ?? {};
+        return message ? encodeCountFrame(lie(message, hospital), tensors) : frame;
+      },
       close: transport.close,
       send: async (frame, use) => {
         const { message, tensors } = decodeCountFrame(frame) ?? {};
@@ -141,17 +154,69 @@ describe('figures', () => {
   });
 
   it.each([
-    [2, ['ash', 'birch']],
-    [3, []],
-    [4, hospitals],
-  ])('go by name where %i of four allow it, unless the last one’s would follow', async (allowing, named) => {
-    const { add, count, sent } = study(validating);
+    [1, ['ash'], hiding],
+    [2, [], hiding],
+    [3, [], hiding],
+    [4, hospitals, hiding],
+    [1, ['ash'], validating],
+    [2, [], validating],
+  ])('go by name where %i of four allow it only if none or three stay unnamed', async (allowing, named, counts) => {
+    const { add, count, sent } = study(counts);
     const heard = await Promise.all(
       hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < allowing })),
     );
     expect(count()?.byHospital.map(({ hospital }) => hospital)).toEqual(named);
     expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(named.length);
     for (const one of heard) expect(one).toMatchObject({ state: 'done', byHospital: [] });
+  });
+
+  it('do not go by name to a server that asks although two hospitals would stay unnamed', async () => {
+    const asked = new Set<string>();
+    const { add, count, sent } = study(hiding, (message, hospital) => {
+      if (message.kind !== 'state' || message.next !== 'over' || asked.has(hospital)) return message;
+      asked.add(hospital);
+      return { ...message, next: 'own' };
+    });
+    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < 2 })));
+    expect([asked.size, count()?.pooled?.model.examples]).toEqual([4, 86]);
+    expect(sent.filter(({ kind }) => kind === 'own')).toEqual([]);
+  });
+
+  it.each([
+    [
+      'tells each hospital that it alone allows names',
+      (hospital: string) => (hospital === 'elm' ? [] : [hospital]),
+      [],
+    ],
+    ['says that all hospitals allow names', () => hospitals, ['ash', 'birch', 'cedar']],
+  ])('do not include the hospital that has not allowed its name if the server %s', async (_, namedTo, inSum) => {
+    const { add, count, sent } = study(hiding, (message, hospital) =>
+      message.kind === 'question' ? { ...message, named: namedTo(hospital) } : message,
+    );
+    await Promise.all(hospitals.map(async (name, at) => await add(name, 20 + at, { allowsOwn: at < 3 })));
+    expect(count()?.hospitals).toEqual(inSum);
+    expect(sent.filter(({ kind }) => kind === 'own')).toHaveLength(inSum.length);
+  });
+
+  it.each([1, 3, 4])('have a baseline that the server can read only if all send it: %i of four', async (sending) => {
+    const close = vi.spyOn(CountSum.prototype, 'close');
+    onTestFinished(() => close.mockRestore());
+    const { add, count, terms } = study(validating);
+    const rows = madeUpRows(terms.recipe, 20, 1);
+    const model = judged(terms.recipe, rows);
+    const counts = (at: number): Uint32Array =>
+      testCounts(
+        terms.recipe,
+        { texts: rows.map(({ text }) => text), lossRows: 20 },
+        { model, baseline: at < sending ? model : null },
+      );
+    await Promise.all(hospitals.map(async (name, at) => await add(name, 20, { counts: counts(at) })));
+    const opened = readTestCounts(terms.recipe, close.mock.calls[0]?.[0]?.words ?? new Uint32Array(), 'baseline');
+    const plausible = opened.histograms.flatMap(({ cases }) => cases).filter((cell) => cell <= 80);
+    // A random word is so small once in 50 million times.
+    expect(Math.round(plausible.length / 4096)).toBe(sending === 4 ? 1 : 0);
+    expect(count()?.pooled?.model.examples).toBe(80);
+    expect(count()?.pooled?.baseline?.examples).toBe(sending === 4 ? 80 : undefined);
   });
 
   it('of a validator that is invited later go by its name, as its terms say', async () => {

@@ -98,6 +98,19 @@ export const officeScenarios: readonly Scenario[] = [
       });
     },
   },
+  {
+    name: 'office-too-few',
+    place,
+    state: () => {
+      const hospitals = [
+        hospital('ash', 'connected'),
+        hospital('birch', 'away', { isAwaited: true }),
+        hospital('cedar', 'left'),
+      ];
+      const shortage = { minimum: 2, available: 1, left: ['cedar'], away: ['birch'] };
+      return withOffice({ view: { ...view, deadline: null, hospitals, shortage } });
+    },
+  },
   { name: 'office-list', place: '#/studies', state: () => withOffice() },
   {
     name: 'office-offline',

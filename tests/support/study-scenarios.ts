@@ -161,6 +161,22 @@ export const studyScenarios: readonly Scenario[] = [
       return withStudies(studyView({ progress: { ...studyView().progress, waiting } }));
     },
   },
+  {
+    name: 'study-too-few',
+    place: `#/studies/${id}`,
+    state: () => {
+      const { terms, agreement, progress } = studyView();
+      const shortage = { minimum: 3, available: 2, left: ['cedar'], away: ['dahlia'] };
+      const waiting = { hospitals: ['dahlia'], others: 0, sinceMs: pictureNowMs - 130_000, deadlineMs: null, shortage };
+      return withStudies(
+        studyView({
+          terms: { ...terms, counts: { results: 'pooled', hidesSmallCounts: true } },
+          agreement: agreement && { ...agreement, testRows: 3, epsilon: 3 },
+          progress: { ...progress, waiting },
+        }),
+      );
+    },
+  },
   { name: 'study-terms', place: `#/studies/${studyView().id}/terms`, state: () => withStudies(studyView()) },
   { name: 'study-hospitals', place: `#/studies/${studyView().id}/hospitals`, state: () => withStudies(studyView()) },
   { name: 'study-leave', place: `#/studies/${studyView().id}/leave`, state: () => withStudies(studyView()) },

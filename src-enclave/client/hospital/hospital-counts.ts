@@ -4,12 +4,20 @@
 import { Failure } from '../../base/failure.ts';
 import { openJournal } from '../../base/journal.ts';
 import type { Transport } from '../../channel/transport.ts';
-import { expectNotCalledOff, takeCountPart, type CountEvent } from '../../federation/counts/count-part.ts';
-import { testCounts } from '../../federation/counts/test-counts.ts';
+import { expectNotCalledOff, notByName, takeCountPart, type CountEvent } from '../../federation/counts/count-part.ts';
+import { rareLabelsOf, testCounts } from '../../federation/counts/test-counts.ts';
 import type { ParticipantEvent } from '../../federation/participant.ts';
-import { fewestOwnRows, type CountTopic } from '../../protocol/study/count-terms.ts';
+import {
+  countsAlone,
+  fewestOwnRows,
+  minTestRows,
+  smallestCount,
+  type CountTopic,
+} from '../../protocol/study/count-terms.ts';
 import type { CountView } from '../../protocol/study/counts.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
+import { hospitalWarnings } from '../../protocol/study/sum-cautions.ts';
+import { inWords } from '../../protocol/words/sentence.ts';
 import { labelledCount } from '../../training/batching/collate.ts';
 import type { DataQuestions } from './data-questions.ts';
 import type { Opened } from './while-open.ts';
@@ -21,6 +29,7 @@ export class HospitalCounts {
   readonly #data: DataQuestions | null;
   /** What the server said last, in this process or an earlier one. */
   readonly #heard = new Map<CountTopic, CountView>();
+  readonly #warned = new Set<string>();
 
   /** @param data Null: the rows are no registered dataset's. */
   constructor(opened: Opened, data: DataQuestions | null) {
@@ -30,6 +39,16 @@ export class HospitalCounts {
 
   hear(event: HospitalEvent): void {
     if (event.kind === 'count') this.#heard.set(event.count.topic, event.count);
+    if (event.kind === 'warning') this.#warned.add(event.message);
+  }
+
+  /** Returns the warnings about this hospital's place in the study's sums that an earlier process has not given already. */
+  warnings(): readonly HospitalEvent[] {
+    const { invitation, job, model } = this.#opened;
+    const rows = { trainRows: model.train.length, testRows: model.test.length };
+    return hospitalWarnings(invitation.terms, { ...invitation, ...rows, hasOwnEpsilon: job.privacy !== undefined })
+      .map(({ code, says }) => ({ kind: 'warning', code, message: `${inWords(says)}.` }) as const)
+      .filter(({ message }) => !this.#warned.has(message));
   }
 
   get #topic(): CountTopic {
@@ -52,27 +71,39 @@ export class HospitalCounts {
 
   /** @param tested Null without test rows. */
   afterTesting(tested: Parameters<typeof testCounts>[2] | null, modelHash: string) {
-    const { invitation, model } = this.#opened;
+    const { invitation, job, model } = this.#opened;
+    const { terms, hospital } = invitation;
     const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head) };
-    const counts = tested && testCounts(invitation.terms.recipe, rows, tested);
-    const partOf = async () => await this.#partOf(this.#topic, counts, modelHash);
+    const groupsScores = terms.counts?.hidesSmallCounts === true;
+    const rare = rareLabelsOf(groupsScores ? tested?.model : null);
+    // In a sum, labels that were left out by name would follow from the total. So a hospital with a rare label stays unnamed there.
+    const isAlone = countsAlone(terms, this.#topic, hospital);
+    const hidden = isAlone ? rare : new Set<number>();
+    const counts = tested && testCounts(terms.recipe, rows, tested, { groupsScores, hidden });
+    const wantsOwn = job.showsOwn === true && !isAlone;
+    const obstacle =
+      model.test.length < fewestOwnRows
+        ? `They need ${fewestOwnRows} test rows.`
+        : rare.size > 0 && `One of its labels has fewer than ${smallestCount} test cases.`;
+    const partOf = async () => await this.#partOf(this.#topic, counts, modelHash, wantsOwn && !obstacle);
     return async function* (transport: Transport, signal: AbortSignal): Told {
+      if (wantsOwn && obstacle) yield notByName(obstacle);
       yield* takeCountPart(await partOf(), transport, signal);
     };
   }
 
-  async #partOf(topic: CountTopic, counts: Uint32Array | null, modelHash: string) {
-    const { invitation, folder, job, model } = this.#opened;
-    const hasEnoughRows = model.test.length >= fewestOwnRows;
+  async #partOf(topic: CountTopic, counts: Uint32Array | null, modelHash: string, allowsOwn = false) {
+    const { invitation, folder, model } = this.#opened;
+    const needed = topic === 'feasibility' ? 0 : minTestRows(invitation.terms, topic, invitation.hospital);
     return {
       invitation,
       topic,
       counts,
       model: modelHash,
-      allowsOwn: job.showsOwn === true && hasEnoughRows,
+      allowsOwn,
       journal: await openJournal(folder.path, `counts-${topic}`),
-      objection: async (isNamed: boolean) =>
-        isNamed && !hasEnoughRows ? `Figures by its name need ${fewestOwnRows} test rows.` : await this.#refusal(),
+      objection: async () =>
+        model.test.length < needed ? `It has fewer than ${needed} test rows.` : await this.#refusal(),
     };
   }
 

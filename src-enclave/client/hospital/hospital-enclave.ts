@@ -164,6 +164,7 @@ class HospitalRun {
     const noise = hidden && describeHidden(hidden, isByPerson(train));
     for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
       if (message !== null) await this.#emit({ kind: 'status', message });
+    for (const warning of this.#counts.warnings()) await this.#emit(warning);
   }
 
   /** Null: the rows are no registered dataset's, and nobody has to be asked. */

@@ -58,7 +58,7 @@ export function learningOfServer({ terms: { recipe }, hospital }: Training['invi
 
 /** Describes this hospital for the local trainer. @throws Failure option-invalid. */
 export function hospitalSite({ invitation: { terms, hospital }, job, model, folder }: Training): Site {
-  const { recipe, hospitals, minimumHospitals, rounds, aggregation } = terms;
+  const { recipe, hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation } = terms;
   const { train: texts, definition } = model;
   const wanted = privacyHere(terms, job);
   if (wanted !== null) expectDpCompatible(definition);
@@ -71,6 +71,6 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     sharesPeople: isByPerson(texts),
   };
   const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
-  const federation = { hospitals, minimumHospitals, rounds, aggregation };
+  const federation = { hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation };
   return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
 }

@@ -1,6 +1,6 @@
 // Where a hospital stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
 
-import { allRoundsAreComplete, describeWait, isoTime } from '../../federation/coordinator-status.ts';
+import { allRoundsAreComplete, describeShortage, describeWait, isoTime } from '../../federation/coordinator-status.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { StudyProgress } from '../../protocol/study/study-record.ts';
 import { countAwaited } from '../../protocol/study/counts.ts';
@@ -24,6 +24,7 @@ export function describeStanding(
   const count = countAwaited(counts);
   if (count !== undefined) return sayStanding(count, 'en');
   const place = `Round ${round} of ${terms.rounds}`;
+  if (waiting?.shortage) return describeShortage(waiting.shortage);
   if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states')
     return `${round === 0 ? '' : `${place}: `}${hospital} waits ${describeWait(waiting)}`;
   const since = `since ${isoTime(phaseSinceMs)}`;

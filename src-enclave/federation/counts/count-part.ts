@@ -1,39 +1,26 @@
 // A hospital's side of adding up counts, over one connection: SecAgg+ as for the adapters of a round (secagg/sum-hospital.ts). What it
 // must remember is on disk before an answer leaves, so that no two sums are opened that differ by this or another hospital.
 
-import { randomBytes } from 'node:crypto';
-import { sha256Hex } from '../../base/digest.ts';
 import { Failure } from '../../base/failure.ts';
-import type { Journal } from '../../base/journal.ts';
-import { parseJsonBytes } from '../../base/json.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import { termsHash } from '../../channel/invitation.ts';
 import type { Transport } from '../../channel/transport.ts';
-import { countsAlone, fewestFor, type CountTopic } from '../../protocol/study/count-terms.ts';
+import { countsAlone } from '../../protocol/study/count-terms.ts';
 import type { CountView } from '../../protocol/study/counts.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import type { InvitationBody } from '../../protocol/study/study.ts';
 import { decodeCountFrame, encodeCountFrame, type CountMessage } from '../../protocol/wire/count-messages.ts';
-import { hide } from '../../secagg/masks.ts';
-import { respond, sumMemorySchema, UnsafeQuestion } from '../../secagg/sum-hospital.ts';
+import { UnsafeQuestion } from '../../secagg/sum-hospital.ts';
 import type { ParticipantEvent } from '../participant.ts';
 import { sumTensor, tensorOf } from '../sum-tensor.ts';
+import { answerSumQuestion, mayLeaveByName, type CountSummand } from './count-summand.ts';
 
 export type CountEvent = Extract<HospitalEvent, { kind: 'count' | 'counts-sent' }>;
 type Told = ParticipantEvent<CountEvent>;
 
-export type CountPart = {
-  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>;
-  readonly topic: CountTopic;
+export type CountPart = CountSummand & {
   /** Null: this hospital adds nothing, and hears what came of it. */
   readonly counts: Uint32Array | null;
-  /** Hash of the model that was tested, which all must have in common. */
-  readonly model: string;
-  readonly allowsOwn: boolean;
-  /** Of this topic. */
-  readonly journal: Pick<Journal, 'read' | 'write'>;
   /** Asked before counts are offered, and again before they leave: why they may not; null where they may. */
-  readonly objection: (isNamed: boolean) => Promise<string | null>;
+  readonly objection: () => Promise<string | null>;
 };
 
 const tell = (event: CountEvent): Told => ({ kind: 'training', round: 1, event });
@@ -41,6 +28,11 @@ const withheld = (why: string): Told => ({
   kind: 'warning',
   code: 'counts-withheld',
   message: `This hospital adds no counts. ${why}`,
+});
+export const notByName = (why: string): Told => ({
+  kind: 'warning',
+  code: 'counts-withheld',
+  message: `This hospital sends no figures by its name. ${why}`,
 });
 const tensorsOf = (words: Uint32Array): NamedTensors => new Map([[sumTensor, tensorOf(words)]]);
 
@@ -57,25 +49,13 @@ async function nextOf(
 
 /** @throws UnsafeQuestion. */
 async function answerTo(
-  { attempt, question }: Extract<CountMessage, { kind: 'question' }>,
+  question: Extract<CountMessage, { kind: 'question' }>,
   counts: Uint32Array,
-  { invitation: { terms, hospital, peersSecret }, topic, model, journal }: CountPart,
+  part: CountPart,
 ): Promise<Uint8Array> {
-  if (peersSecret === undefined) throw new UnsafeQuestion('asks for counts, and the invitation has no secret for them');
-  const summing = {
-    id: hospital,
-    study: `${termsHash(terms)} ${topic}`,
-    peersSecret: Buffer.from(peersSecret, 'base64'),
-    fewest: fewestFor(terms, topic),
-    summand: () => counts,
-    start: model,
-    digest: sha256Hex(counts.join(' ')),
-  };
-  const entry = await journal.read();
-  const known = entry && sumMemorySchema.parse(parseJsonBytes(entry.bytes));
-  const { memory, answer, part } = respond(summing, { round: 1, attempt, question }, known, randomBytes);
-  await journal.write([Buffer.from(JSON.stringify(memory))]);
-  return encodeCountFrame({ kind: 'answer', topic, attempt, answer }, part && tensorsOf(await hide(part)));
+  const { answer, words } = await answerSumQuestion(question, counts, part);
+  const { attempt } = question;
+  return encodeCountFrame({ kind: 'answer', topic: part.topic, attempt, answer }, words && tensorsOf(words));
 }
 
 /** Until the server has nothing more to say of this topic. @throws Failure transport-closed; the signal's reason. */
@@ -98,7 +78,7 @@ export async function* takeCountPart(
     counts = null;
     yield withheld(why);
   }
-  if (counts !== null) yield* withhold(await part.objection(countsAlone(terms, topic, hospital)));
+  if (counts !== null) yield* withhold(await part.objection());
   await offer();
   for (;;) {
     const { message } = await nextOf(transport, signal);
@@ -111,7 +91,11 @@ export async function* takeCountPart(
     const isMasked = message.kind === 'question';
     const doesLeave = !isMasked || message.question.kind === 'masked';
     if (!isMasked && !isNamed) yield* withhold('The server asked for its own figures, which it has not allowed.');
-    if (counts !== null && doesLeave) yield* withhold(await part.objection(!isMasked));
+    if (!isMasked && counts !== null && !(await mayLeaveByName(part))) {
+      counts = null;
+      yield notByName('The figures of hospitals that have not allowed it could follow from them.');
+    }
+    if (counts !== null && doesLeave) yield* withhold(await part.objection());
     try {
       const frame =
         counts &&

@@ -3,14 +3,15 @@
 
 import { z } from 'zod';
 import { termsHash } from '../../channel/invitation.ts';
-import { countsAlone, fewestFor, type CountTopic } from '../../protocol/study/count-terms.ts';
-import { countViewSchema, type CountView } from '../../protocol/study/counts.ts';
+import { isolatesBySubtraction, minContributors } from '../../protocol/study/contributors.ts';
+import { countsAlone, type CountTopic } from '../../protocol/study/count-terms.ts';
+import { countViewSchema, type CountView, type Pooled } from '../../protocol/study/counts.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { CountMessage } from '../../protocol/wire/count-messages.ts';
 import { contextOf } from '../../secagg/sum-hospital.ts';
 import { SecureSum } from '../../secagg/sum-server.ts';
 import { pooledFigures } from './pooled-figures.ts';
-import { feasibilityOf, rowCountsLength } from './row-counts.ts';
+import { feasibilityIn, rowCountsLength } from './row-counts.ts';
 import { testCountsLength } from './test-counts.ts';
 
 const names = z.array(z.string());
@@ -22,6 +23,8 @@ export const keptSumSchema = z.object({
   abstained: names,
   /** Null while it is open; without hospitals where they were too few. */
   outcome: countViewSchema.pick({ hospitals: true, feasibility: true, pooled: true }).nullable(),
+  /** The hospitals that allowed figures by name when the first sum began. Every question carries this list, and it never changes. */
+  named: names.optional(),
   /** Who is asked for its own counts. */
   owing: names,
   byHospital: countViewSchema.shape.byHospital,
@@ -100,7 +103,7 @@ export class CountSum {
   own(hospital: string, words: Uint32Array | null): void {
     const { owing, byHospital } = this.#options.kept();
     if (!owing.includes(hospital)) return;
-    const pooled = words?.length === this.#length ? pooledFigures(this.#options.terms.recipe, words) : null;
+    const pooled = words?.length === this.#length ? this.#figuresOf(words, 1) : null;
     if (pooled === null) return this.offer(hospital, 'none');
     const all = [...byHospital, { hospital, pooled }].toSorted((a, b) => (a.hospital < b.hospital ? -1 : 1));
     this.change({ owing: owing.filter((other) => other !== hospital), byHospital: all });
@@ -126,11 +129,12 @@ export class CountSum {
     if (added === null) return this.change({ outcome: { hospitals: [] } });
     const { terms, topic, kept } = this.#options;
     const hospitals = added.hospitals.toSorted();
-    const pooled = topic === 'feasibility' ? null : pooledFigures(terms.recipe, added.words);
-    const feasibility = topic === 'feasibility' ? feasibilityOf(added.words) : null;
-    const willing = hospitals.filter((hospital) => this.#offers.get(hospital) === 'own');
-    // The figures of a single hospital that has not allowed it would be the sum less those of the others.
-    const named = hospitals.length - willing.length === 1 ? [] : willing;
+    const pooled = topic === 'feasibility' ? null : this.#figuresOf(added.words, hospitals.length);
+    const feasibility = topic === 'feasibility' ? feasibilityIn(terms, added.words) : null;
+    const allowing = new Set(kept().named ?? this.#allowingOwn());
+    const willing = hospitals.filter((hospital) => allowing.has(hospital));
+    // The sum less the figures by name is the sum of the hospitals that stay unnamed.
+    const named = isolatesBySubtraction(hospitals, willing, this.#fewest) ? [] : willing;
     const outcome = { hospitals, ...(pooled && { pooled }), ...(feasibility && { feasibility }) };
     this.change({ outcome, owing: [...kept().owing, ...named] });
   }
@@ -173,12 +177,23 @@ export class CountSum {
     });
   }
 
+  #allowingOwn(): string[] {
+    return [...this.#offers].flatMap(([hospital, gives]) => (gives === 'own' ? hospital : [])).toSorted();
+  }
+
+  #figuresOf(words: Uint32Array, hospitals: number): Pooled | null {
+    const { recipe, counts } = this.#options.terms;
+    return pooledFigures(recipe, words, counts?.hidesSmallCounts ? hospitals : 0);
+  }
+
   #begin(): void {
     const { terms, topic, kept } = this.#options;
     if (this.#awaited().some((hospital) => !countsAlone(terms, topic, hospital))) return;
     if (!this.hasEnough) return this.close(null);
     const attempt = kept().attempt + 1;
-    this.change({ attempt });
+    const hasNames =
+      topic !== 'feasibility' && terms.counts?.results === 'by-hospital' && terms.counts.hidesSmallCounts;
+    this.change({ attempt, ...(hasNames && { named: kept().named ?? this.#allowingOwn() }) });
     const context = contextOf(`${termsHash(terms)} ${topic}`, { round: 1, attempt });
     const sizes = { fewest: this.#fewest, length: this.#length, usual: null, mostRows: 1 };
     this.#sum = new SecureSum({ context, hospitals: [...this.#offers.keys()], ...sizes });
@@ -187,18 +202,19 @@ export class CountSum {
 
   #ask(sum: SecureSum): void {
     const { topic, kept, send } = this.#options;
+    const { attempt, named } = kept();
     for (const hospital of sum.awaited()) {
       const question = sum.questionFor(hospital);
-      if (question !== null) send(hospital, { kind: 'question', topic, attempt: kept().attempt, question });
+      if (question !== null) send(hospital, { kind: 'question', topic, attempt, question, ...(named && { named }) });
     }
   }
 
   get #fewest(): number {
-    return fewestFor(this.#options.terms, this.#options.topic);
+    return minContributors(this.#options.terms, this.#options.topic);
   }
 
   get #length(): number {
     const { terms, topic } = this.#options;
-    return topic === 'feasibility' ? rowCountsLength(terms.recipe.labels.length) : testCountsLength(terms.recipe);
+    return topic === 'feasibility' ? rowCountsLength(terms) : testCountsLength(terms.recipe);
   }
 }

@@ -6,7 +6,7 @@ import { findingLabel } from '../../protocol/results/decision.ts';
 import { contenders, type Figures, type Pooled } from '../../protocol/study/counts.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import { intervalOfF1, macroF1Of, share, withF1 } from '../../training/evaluation/label-metrics.ts';
-import { areaOf, calibrationOf, mirrored } from './score-histogram.ts';
+import { areaOf, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
 import { readTestCounts, writtenNames, type Counted, type ReadCounts } from './test-counts.ts';
 
 type Part = Partial<Figures>;
@@ -81,14 +81,24 @@ function figuresOf({ task }: Counted, counts: ReadCounts): Figures {
   return { ...common, byLabel, macroF1: macroF1Of(byLabel), ...(kind === 'class' ? ofClasses : ofMatches)(counts) };
 }
 
-/** Null without rows. A contender that was not tested on all of them is left out: it would be another comparison, and of fewer hospitals. */
-export function pooledFigures(counted: Counted, sum: Uint32Array): Pooled | null {
+/**
+ * Returns null without rows. A contender that a hospital has not tested is left out, because its sum is random (`withMissingPartsSpoiled`).
+ * @param groupedAt The number of hospitals in the sum if they grouped their scores, and 0 if they did not.
+ */
+export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0): Pooled | null {
   const model = readTestCounts(counted, sum, 'model');
   const rows = model.sum('rows');
   if (rows === 0) return null;
+  const read = (counts: ReadCounts): Figures => {
+    const figures = figuresOf(counted, counts);
+    const { aurocError } = figures;
+    return aurocError === undefined
+      ? figures
+      : { ...figures, aurocError: Math.max(aurocError, groupingError(rows, groupedAt)) };
+  };
   const others = contenders.slice(1).flatMap((name) => {
     const counts = readTestCounts(counted, sum, name);
-    return counts.sum('rows') === rows ? [[name, figuresOf(counted, counts)] as const] : [];
+    return counts.sum('rows') === rows ? [[name, read(counts)] as const] : [];
   });
-  return { model: figuresOf(counted, model), ...Object.fromEntries(others) };
+  return { model: read(model), ...Object.fromEntries(others) };
 }

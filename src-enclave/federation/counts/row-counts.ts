@@ -1,13 +1,19 @@
 // How many rows a hospital has, and how many of them have each label, as integers that add up; and what may be shown of their sum.
 
 import type { Parts } from '../../data/split.ts';
-import { smallestCount } from '../../protocol/study/count-terms.ts';
+import { isSmallCount, smallestCount } from '../../protocol/study/count-terms.ts';
 import type { Feasibility } from '../../protocol/study/counts.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
 import type { RowTarget } from '../../protocol/tasks/spec.ts';
 
 type Row = RowTarget & { readonly person?: string };
 
-export const rowCountsLength = (labels: number): number => 1 + 2 * (1 + labels);
+type Terms = Pick<StudyTerms, 'recipe' | 'counts'>;
+
+export const rowCountsLength = ({ recipe, counts }: Terms): number =>
+  1 + 2 * (1 + recipe.labels.length) + (counts?.hidesSmallCounts ? 1 : 0);
+
+const roundedDown = (count: number): number => count - (count % smallestCount);
 
 function countsOf(rows: readonly Row[], labels: number): readonly number[] {
   const counts = Array.from({ length: labels }, () => 0);
@@ -23,19 +29,49 @@ export function rowCounts({ train, validation, test }: Parts<readonly Row[]>, la
   return Uint32Array.from([people, ...countsOf([...train, ...validation], labels), ...countsOf(test, labels)]);
 }
 
-export function feasibilityOf(sum: Uint32Array): Feasibility {
-  const [people = 0, ...both] = sum;
-  const [training, test] = [both.slice(0, both.length / 2), both.slice(both.length / 2)];
-  // Also the rows that lack a label.
+/** Returns the number of people, and the counts of the training and the test rows. */
+function partsOf([people = 0, ...both]: Uint32Array) {
+  return { people, training: both.slice(0, both.length / 2), test: both.slice(both.length / 2) };
+}
+
+/** The number of rows that lack a label is a count too. */
+function hasSmallCount(counts: Uint32Array): boolean {
+  const { people, training, test } = partsOf(counts);
   const cells = [training, test].flatMap(([rows = 0, ...byLabel]) => [
     rows,
     ...byLabel.flatMap((count) => [count, rows - count]),
   ]);
-  const isRounded = [people, ...cells].some((count) => count > 0 && count < smallestCount);
-  const shown = (count: number): number | null => {
-    if (!isRounded) return count;
-    return count < smallestCount ? null : count - (count % smallestCount);
-  };
-  const partOf = ([rows = 0, ...byLabel]: readonly number[]) => ({ rows: shown(rows), byLabel: byLabel.map(shown) });
+  return [people, ...cells].some(isSmallCount);
+}
+
+/**
+ * Returns what a hospital adds to the sum if the terms hide small counts. If one count is small, it and all counts by label are rounded to
+ * multiples of `smallestCount`, up or down at random so that the total has no bias. One more word says whether they were rounded.
+ */
+export function withoutSmallCounts(counts: Uint32Array, uniform: () => number): Uint32Array {
+  if (!hasSmallCount(counts)) return Uint32Array.from([...counts, 0]);
+  const rounded = (count: number): number => roundedDown(count + Math.floor(smallestCount * uniform()));
+  const total = (count: number): number => (isSmallCount(count) ? rounded(count) : count);
+  const partOf = ([rows = 0, ...byLabel]: readonly number[]): number[] => [total(rows), ...byLabel.map(rounded)];
+  const { people, training, test } = partsOf(counts);
+  return Uint32Array.from([total(people), ...partOf(training), ...partOf(test), 1]);
+}
+
+function shownAs(sum: Uint32Array, isRounded: boolean, round: (count: number) => number): Feasibility {
+  const { people, training, test } = partsOf(sum);
+  const shown = (count: number): number | null => (!isRounded ? count : count < smallestCount ? null : round(count));
+  // Counts that were rounded one by one can give a label more rows than there are.
+  const partOf = ([rows = 0, ...byLabel]: readonly number[]) => ({
+    rows: shown(rows),
+    byLabel: byLabel.map((count) => shown(Math.min(count, rows))),
+  });
   return { training: partOf(training), test: partOf(test), people: shown(people), isRounded };
+}
+
+/** Returns what may be shown of a sum of exact counts. */
+export const feasibilityOf = (sum: Uint32Array): Feasibility => shownAs(sum, hasSmallCount(sum), roundedDown);
+
+export function feasibilityIn({ counts }: Terms, sum: Uint32Array): Feasibility {
+  if (!counts?.hidesSmallCounts) return feasibilityOf(sum);
+  return shownAs(sum.subarray(0, -1), sum.at(-1) !== 0, (count) => count);
 }

@@ -1,7 +1,8 @@
 // Scores of one label in bins, for the rows that have it and for the others. Histograms add up over hospitals, and the AUROC of the sum is
 // that of all rows, but for pairs of a case and another row in one bin: they count half, and their share bounds the difference.
 
-import { sumOf } from '../../base/sums.ts';
+import { meanOf, sumOf } from '../../base/sums.ts';
+import { smallestCount } from '../../protocol/study/count-terms.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
 
 /** Bins are even in asinh(log-odds / `fine`): narrow where a model that is unsure has all its scores, and reaching to ±`widest`. */
@@ -15,6 +16,27 @@ export function binOf(probability: number, bins: number): number {
   const place = Math.asinh(Math.log(probability / (1 - probability)) / fine) / reach;
   return Math.max(0, Math.min(bins - 1, Math.floor(((place + 1) / 2) * bins))) || 0;
 }
+
+/**
+ * Replaces each score by the mean of its group (microaggregation: Domingo-Ferrer and Mateo-Sanz 2002). A group is a run of at least
+ * `smallestCount` rows in the order of their scores, whatever their labels. So no bin holds fewer rows, and none shows a row's own score.
+ * @param scores There must be at least `smallestCount`.
+ */
+export function groupedScores(scores: readonly number[]): number[] {
+  const sorted = scores.map((score, row) => ({ score, row })).toSorted((left, right) => left.score - right.score);
+  const groups = Math.max(1, Math.floor(scores.length / smallestCount));
+  const startOf = (group: number): number => Math.floor((group * scores.length) / groups);
+  const grouped = [...scores];
+  for (let group = 0; group < groups; group++) {
+    const members = sorted.slice(startOf(group), startOf(group + 1));
+    const mean = meanOf(members.map(({ score }) => score));
+    for (const { row } of members) grouped[row] = mean;
+  }
+  return grouped;
+}
+
+/** Estimates the most that grouping changes an AUROC by: half the share of an average hospital's rows that one group holds. */
+export const groupingError = (rows: number, hospitals: number): number => (smallestCount * hospitals) / (2 * rows);
 
 const probabilityOf = (bin: number, bins: number): number =>
   1 / (1 + Math.exp(-fine * Math.sinh(((2 * bin + 1) / bins - 1) * reach)));

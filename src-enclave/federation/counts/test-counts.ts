@@ -4,11 +4,12 @@
 import { sumBy } from '../../base/sums.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
+import { isSmallCount } from '../../protocol/study/count-terms.ts';
 import { contenders, type Contender } from '../../protocol/study/counts.ts';
 import type { StudyRecipe } from '../../protocol/study/study.ts';
 import { specOf } from '../../protocol/tasks/index.ts';
 import type { Judgement } from '../../training/evaluation/evaluation.ts';
-import { binOf, type Histogram } from './score-histogram.ts';
+import { binOf, groupedScores, type Histogram } from './score-histogram.ts';
 
 export type Counted = Pick<StudyRecipe, 'task' | 'labels'>;
 
@@ -77,41 +78,81 @@ function sumsOf({ metrics, said }: Tested, { texts, lossRows }: TestRows): Reado
   };
 }
 
-/** Cases, found and false alarms of each label. */
-function labelCountsOf({ confusion, metrics }: Tested): readonly number[] {
+type LabelCounts = readonly [cases: number, found: number, falseAlarms: number];
+
+/** @param hidden These labels are counted as if no row had them. */
+function labelCountsOf({ confusion, metrics }: Tested, hidden: ReadonlySet<number>): readonly LabelCounts[] {
   if (confusion === null)
-    return (metrics.byLabel ?? []).flatMap(({ cases, found, falseAlarms }) => [cases, found, falseAlarms]);
-  return confusion.counts.flatMap((row, label) => {
+    return (metrics.byLabel ?? []).map(({ cases, found, falseAlarms }, label) =>
+      hidden.has(label) ? [0, 0, 0] : [cases, found, falseAlarms],
+    );
+  const counts = confusion.counts.map((row, label) => (hidden.has(label) ? [] : row));
+  return counts.map((row, label) => {
     const found = row[label] ?? 0;
-    return [sumBy(row, (count) => count), found, sumBy(confusion.counts, (other) => other[label] ?? 0) - found];
+    return [sumBy(row, (count) => count), found, sumBy(counts, (other) => other[label] ?? 0) - found];
   });
 }
+
+/** Returns the labels that occur in the test rows, but so rarely that their counts are small. */
+export function rareLabelsOf(tested: Tested | null | undefined): ReadonlySet<number> {
+  const counts = tested ? labelCountsOf(tested, new Set()) : [];
+  return new Set(counts.flatMap(([cases], label) => (isSmallCount(cases) ? label : [])));
+}
+
+type Hiding = {
+  /** Scores enter the histograms in groups (`groupedScores`). */
+  readonly groupsScores: boolean;
+  /** These labels are left out. So are the rows of such a class, because their number would follow from the other classes. */
+  readonly hidden: ReadonlySet<number>;
+};
 
 /** A contender that is left out has zeros. */
 export function testCounts(
   counted: Counted,
-  rows: TestRows,
+  { texts, lossRows }: TestRows,
   tested: Readonly<Partial<Record<Contender, Tested | null>>>,
+  { groupsScores, hidden }: Hiding = { groupsScores: false, hidden: new Set() },
 ): Uint32Array {
   const { scored, bins, byLabel, histograms, length } = layoutOf(counted);
+  const kept = [...texts.entries()].filter(([, { target }]) => target.kind !== 'class' || !hidden.has(target.label));
+  const rows = { texts: kept.map(([, text]) => text), lossRows: lossRows * (kept.length / texts.length) };
   const all = new Uint32Array(contenders.length * length);
   for (const [place, name] of contenders.entries()) {
     const one = tested[name];
-    if (!one) continue;
+    if (!one || kept.length === 0) continue;
     const words = all.subarray(place * length, (place + 1) * length);
     const sums = sumsOf(one, rows);
     words.set(sumNames.flatMap((sum) => [Math.floor(sums[sum]), Math.round((sums[sum] % 1) * unitsInOne)]));
-    words.set(labelCountsOf(one), byLabel);
-    for (const [row, text] of rows.texts.entries()) {
-      const wanted = labelsOf(text);
-      for (const [curve, label] of scored.entries()) {
-        const start = histograms + (2 * curve + (wanted.includes(label) ? 0 : 1)) * bins;
-        const at = start + binOf(one.probabilities[row]?.[label] ?? 0, bins);
+    words.set(labelCountsOf(one, hidden).flat(), byLabel);
+    for (const [curve, label] of scored.entries()) {
+      if (hidden.has(label)) continue;
+      const exact = kept.map(([row]) => one.probabilities[row]?.[label] ?? 0);
+      const scores = groupsScores ? groupedScores(exact) : exact;
+      for (const [row, text] of rows.texts.entries()) {
+        const start = histograms + (2 * curve + (labelsOf(text).includes(label) ? 0 : 1)) * bins;
+        const at = start + binOf(scores[row] ?? 0, bins);
         words[at] = (words[at] ?? 0) + 1;
       }
     }
   }
   return all;
+}
+
+/**
+ * Returns the counts for the secure sum, with random words in place of each contender that this hospital has not tested. Zeros would leave
+ * the total of the other hospitals, or of a single one. Random words make the total random, so a part is readable only if all add to it.
+ */
+export function withMissingPartsSpoiled(
+  counted: Counted,
+  counts: Uint32Array,
+  draw: (bytes: number) => Uint8Array,
+): Uint32Array {
+  const bytes = layoutOf(counted).length * counts.BYTES_PER_ELEMENT;
+  const spoiled = counts.slice();
+  for (const [place, name] of contenders.entries())
+    if (readTestCounts(counted, counts, name).sum('rows') === 0)
+      new Uint8Array(spoiled.buffer).set(draw(bytes), place * bytes);
+  return spoiled;
 }
 
 export type ReadCounts = {

@@ -8,6 +8,7 @@ import type { Journal } from '../../base/journal.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { createRandom } from '../../base/random.ts';
 import { bytesOf } from '../../model/weights/float-buffer.ts';
+import type { SumRule } from '../../protocol/study/contributors.ts';
 import { encodeFrame, type Sender } from '../../protocol/wire/federation-messages.ts';
 import type { LinearQuery, LinearTerms } from '../../protocol/wire/linear-sums.ts';
 import type { Member, Membership } from '../../protocol/wire/masked-steps.ts';
@@ -21,8 +22,7 @@ import { hasOnlyFiniteValues } from '../tensor-checks.ts';
 export type LinearOptions<Event> = {
   readonly terms: LinearTerms;
   readonly membership: Membership;
-  /** The hospital takes part in no sum of fewer hospitals. */
-  readonly minHospitals: number;
+  readonly rule: SumRule;
   readonly validationRows: number;
   /** A fingerprint of the rows that the contributions are computed from. */
   readonly rowsSha256: () => Promise<string>;
@@ -72,9 +72,9 @@ export class LinearPart<Event> {
     sent: NamedTensors | null,
     signal?: AbortSignal,
   ): AsyncGenerator<Event, Uint8Array | null, void> {
-    const { terms, membership, minHospitals, validationRows, rowsSha256, contribute } = this.#options;
+    const { terms, membership, rule, validationRows, rowsSha256, contribute } = this.#options;
     if (!members.some(({ id, key }) => id === this.#sender.participant && key === this.member.key)) return null;
-    checkedRows(this.#masks, members, minHospitals);
+    checkedRows(this.#masks, members, rule);
     if (!terms.words && isAboutWords(query)) throw unsafe('asked for word counts, which the terms do not allow');
     const tensors = this.#complete(sent ?? new Map(), repeated);
     const answer = { kind: 'linear-answer', ...this.#sender, sum } as const;

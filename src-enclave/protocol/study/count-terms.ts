@@ -2,7 +2,6 @@
 // rows. Terms without this part send none.
 
 import { z } from 'zod';
-import { fewestInSum } from '../wire/aggregation-rule.ts';
 
 /** Of a study, and of a hospital in it. */
 export const nameInStudySchema = z
@@ -20,16 +19,22 @@ export const countTermsSchema = z.strictObject({
   validators: z.array(nameInStudySchema).min(1).max(10_000).optional(),
   /** Nothing is trained: all hospitals validate this adapter, whose files travel in the place of the initial one. */
   given: z.strictObject({ name: z.string().min(1).max(400), isMasked: z.literal(true).optional() }).optional(),
+  /**
+   * Hospitals round small counts, group their scores, and check who is shown by name, before anything leaves. It is absent in the terms of
+   * earlier releases, which send exact counts and the bin of every score.
+   */
+  hidesSmallCounts: z.literal(true).optional(),
 });
 export type CountTerms = z.infer<typeof countTermsSchema>;
 
 export const countTopics = ['feasibility', 'results', 'validation'] as const;
 export type CountTopic = (typeof countTopics)[number];
 
-/** Counts below it are not shown of the feasibility. */
+/** A count below this is small: it is not shown of the feasibility or by a hospital's name, and no group of scores has fewer rows. */
 export const smallestCount = 5;
 /** Figures of one hospital by its name rest on at least so many rows. */
 export const fewestOwnRows = 10;
+export const isSmallCount = (count: number): boolean => count > 0 && count < smallestCount;
 /** From the first hospital that has tested, for the others. */
 export const resultsWaitSeconds = 86_400;
 
@@ -47,14 +52,16 @@ export function namedFor({ hospitals, counts }: Terms, topic: CountTopic): reado
   return counts?.given || counts?.[topic] === undefined ? [] : hospitals;
 }
 
-/** No sum of fewer is opened. */
-export const fewestFor = (terms: Terms, topic: CountTopic): number =>
-  Math.min(fewestInSum, namedFor(terms, topic).length);
-
 /** There is no sum to hide in: its figures go by its name. So for the only one, and for a validator that is invited later. */
 export function countsAlone(terms: Terms, topic: CountTopic, hospital: string): boolean {
   const named = namedFor(terms, topic);
   return named.length < 2 || (topic === 'validation' && !named.includes(hospital));
+}
+
+/** Returns the number of test rows without which a hospital adds nothing to the figures. */
+export function minTestRows(terms: Terms, topic: CountTopic, hospital: string): number {
+  if (countsAlone(terms, topic, hospital)) return fewestOwnRows;
+  return terms.counts?.hidesSmallCounts ? smallestCount : 1;
 }
 
 type Chosen = {
@@ -77,6 +84,7 @@ export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
       ...(compareAlone && { alone: true }),
       ...(validators !== null && { validators: validators.split(',').map((name) => name.trim()) }),
       ...(validate !== null && { given: { name: validate } }),
+      hidesSmallCounts: true,
     },
   };
 }

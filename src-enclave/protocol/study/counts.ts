@@ -14,7 +14,7 @@ const feasibilitySchema = z.object({
   test: partSchema,
   /** Behind the rows that are trained on. */
   people: shown,
-  /** A count was small, so all are rounded down: it would follow from the others. */
+  /** A count was small, so the others are rounded too: it would follow from them. */
   isRounded: z.boolean(),
 });
 export type Feasibility = z.infer<typeof feasibilitySchema>;
@@ -22,7 +22,7 @@ export type Feasibility = z.infer<typeof feasibilitySchema>;
 const figuresSchema = metricsSchema.partial({ loss: true }).extend({
   /** Of two labels: DeLong's, of 95%. */
   aurocInterval: z.object({ low: z.number(), high: z.number() }).optional(),
-  /** The AUROC of the scores themselves lies no further from `auroc`, which is that of their bins. */
+  /** How far the AUROC of the scores themselves may lie from `auroc`. It is an estimate if the scores were grouped, and else a bound. */
   aurocError: z.number().optional(),
   /** Of two labels, by tenths of the finding's probability; tenths with few rows are left out. */
   calibration: z.array(z.object({ rows: z.number(), predicted: z.number(), observed: z.number() })).optional(),

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { failureCodes } from '../../base/failure.ts';
 import { countViewSchema } from './counts.ts';
+import { shortageSchema } from './shortage.ts';
 import { progressNoteSchema, termsSchema } from './study.ts';
 
 const count = z.int().nonnegative();
@@ -37,6 +38,7 @@ export const officeRoundSchema = z.object({
   round,
   adapterHash: z.string(),
   hospitals: count,
+  /** The examples of these hospitals, or 0 if the server does not know their number. */
   examples: count,
   loss: z.number(),
   completedAt: time,
@@ -78,6 +80,8 @@ export const officeViewSchema = z.object({
   waitingSince: time,
   deadline: time.nullable(),
   minimum: z.int().positive(),
+  /** It is given if the study has too few hospitals to continue. */
+  shortage: shortageSchema.optional(),
   policy: z.object({ version: count, validUntil: z.string() }).nullable(),
   /** Why the server cannot save, since when; null: it can. */
   trouble: z.object({ code: z.string(), since: time }).nullable(),

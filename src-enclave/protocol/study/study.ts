@@ -12,6 +12,7 @@ import { membershipSchema } from '../wire/masked-steps.ts';
 import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
 import { supports } from '../tasks/index.ts';
+import { shortageSchema } from './shortage.ts';
 import { countsProblem, countTermsSchema, nameInStudySchema } from './count-terms.ts';
 
 export { nameInStudySchema };
@@ -255,6 +256,10 @@ export const waitNoteSchema = z.object({
   others: z.int().nonnegative(),
   sinceMs: z.int().nonnegative().max(8e15),
   deadlineMs: z.number().nonnegative().max(8e15).nullable(),
+  /** It is given if the study has too few hospitals to continue. */
+  shortage: shortageSchema.optional(),
+  /** These hospitals have left the study. Each connection is told of them once. */
+  left: shortageSchema.shape.left.optional(),
 });
 export type WaitNote = z.infer<typeof waitNoteSchema>;
 

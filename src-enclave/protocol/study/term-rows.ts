@@ -12,7 +12,9 @@ import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { mostHeadRows, trainsWords, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
-import { countsAlone, countTopics, fewestFor, namedFor, smallestCount } from './count-terms.ts';
+import { minContributors } from './contributors.ts';
+import { countsAlone, countTopics, namedFor, smallestCount } from './count-terms.ts';
+import { sumCautions } from './sum-cautions.ts';
 
 /** `terms.topics.<topic>` is its heading. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -38,6 +40,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
   const { hospitals, model, recipe, flower, aggregation } = terms;
   const { split } = recipe;
   const isMasked = isSecure(aggregation);
+  const cautions = sumCautions(terms, privacy, reader).map((says) => ['caution', says] as const);
   const rows: Rows = [
     ['office', terms.office],
     ['purpose', terms.purpose],
@@ -70,6 +73,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
     ['caution', trainsWords(recipe) && sentence('terms.wordTable')],
     ...(privacy ? ofNoise(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
+    ...cautions,
     [
       'privacy',
       sentence(
@@ -89,6 +93,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ...rows.filter(([topic]) => ofValidators.has(topic)),
     ['trains', given ? sentence('counts.terms.given', { name: given.name }) : sentence('counts.terms.youValidate')],
     ...ofCounts(terms, reader),
+    ...cautions,
   ];
   return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
 }
@@ -107,7 +112,7 @@ function ofCounts(terms: StudyTerms, { hospital, validates }: Reader): Rows {
     (hospital === undefined ? namedFor(terms, topic) : [hospital]).filter((name) => countsAlone(terms, topic, name)),
   );
   const sums = topics.filter((topic) => !countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? ''));
-  const fewest = Math.min(...sums.map((topic) => fewestFor(terms, topic)));
+  const fewest = Math.min(...sums.map((topic) => minContributors(terms, topic)));
   return [
     [
       'counts',

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import { countTopics } from '../study/count-terms.ts';
+import { countTopics, nameInStudySchema } from '../study/count-terms.ts';
 import { countViewSchema } from '../study/counts.ts';
 import { sumAnswerSchema, sumQuestionSchema } from './secure-sum.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
@@ -14,7 +14,14 @@ const attempt = z.int().positive();
 const countMessageSchema = z.discriminatedUnion('kind', [
   /** Hospital → server, after every reconnection. `none`: it adds nothing. `own`: also by its name, if it is asked. */
   z.strictObject({ kind: z.literal('offer'), topic, gives: z.enum(['none', 'masked', 'own']) }),
-  z.strictObject({ kind: z.literal('question'), topic, attempt, question: sumQuestionSchema }),
+  /** `named`: the hospitals that allow figures by name, if the terms have those and hide small counts. */
+  z.strictObject({
+    kind: z.literal('question'),
+    topic,
+    attempt,
+    question: sumQuestionSchema,
+    named: z.array(nameInStudySchema).max(10_000).optional(),
+  }),
   /** With its masked integers, where those were asked for. */
   z.strictObject({ kind: z.literal('answer'), topic, attempt, answer: sumAnswerSchema }),
   /** Server → hospital. `own`: it is to send its counts as they are. Nothing follows `over`. */

@@ -80,7 +80,7 @@ function ofFeasibility(
       scarce(training).length > 0 && say.fewToLearn({ cases: fewCases, labels: scarce(training) }),
       run && inWords(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
       rare && noteInWords(rare, language),
-      isRounded && say.rounded({ smallest: smallestCount }),
+      isRounded && say[terms.counts?.hidesSmallCounts ? 'approximate' : 'rounded']({ smallest: smallestCount }),
       say.inSum({ names: hospitals }),
     ]),
   };
@@ -182,6 +182,10 @@ function ofFigures(
       (areTooFewToTell(lead.examples) || cases < fewCases) && say.fewToTell,
       terms.recipe.privacy && say.exact,
       !writes(terms.recipe.task) && say.intervals,
+      terms.counts?.hidesSmallCounts &&
+        terms.recipe.labels.length > 0 &&
+        byHospital.some(({ hospital }) => !hospitals.includes(hospital)) &&
+        say.rareLabels({ smallest: smallestCount }),
       pooled && say.inSum({ names: hospitals }),
     ]),
   };

@@ -88,7 +88,7 @@ export const de: PaperWords = {
       'Anteile haben 95-%-KI nach Wilson, Mikro-F1 mit effektiver Fallzahl nach der Delta-Methode. Die AUROC stammt aus Histogrammen der Scores, bei zwei Antworten mit dem Intervall nach DeLong.',
     text: 'Perplexität auf allen Testzeilen; ROUGE auf bis zu 50 je Krankenhaus.',
   },
-  aurocError: (error) => `Die AUROC der Einzelwerte weicht höchstens um ${error} ab.`,
+  aurocError: (error) => `Die AUROC der Einzelwerte weicht voraussichtlich höchstens um ${error} ab.`,
   baseline:
     'Vergleichsmodell ist TF-IDF mit logistischer Regression, von jedem Haus auf den eigenen Trainingszeilen angepasst.',
   noUpdating: 'Keine: Die validierenden Häuser nutzten das Modell unverändert.',

@@ -88,7 +88,7 @@ export const en = {
       'Shares have Wilson’s 95% intervals, micro-F1 with an effective sample size by the delta method. The AUROC comes from histograms of the scores, for two labels with DeLong’s interval.',
     text: 'Perplexity over all test rows; ROUGE on up to 50 of each hospital.',
   },
-  aurocError: (error: string) => `The AUROC of the scores themselves differs by ${error} at most.`,
+  aurocError: (error: string) => `The AUROC of the scores themselves is expected to differ by ${error} at most.`,
   baseline: 'The baseline is TF-IDF with logistic regression, fitted by each hospital on its own training rows.',
   noUpdating: 'None: validating hospitals used the model as they got it.',
   computed: (version: string) =>

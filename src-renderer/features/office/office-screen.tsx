@@ -16,6 +16,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { Loading } from '../frame/loading.tsx';
+import { ShortageLine } from '../studies/contributor-notes.tsx';
 import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
 import { give, removeOffice, renewPolicy, save, tryAgain } from './office-commands.ts';
 import { OfficeFiles, OfficeServer } from './office-files.tsx';
@@ -102,6 +103,9 @@ function Status({ record }: { readonly record: OfficeRecord }): ReactElement {
   };
   const count = leadingCount(record);
   if (count !== undefined) return <CountStatus id={record.id} count={count} />;
+  const { state, view } = record;
+  if (state === 'connected' && view?.shortage && view.trouble === null)
+    return <ShortageLine shortage={view.shortage} />;
   const { tone, first, second } = officeStatus(record);
   return <StatusLine tone={tone} firstLine={words(first)} secondLine={second.map(words).join(' ') || undefined} />;
 }

@@ -16,6 +16,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HidingChoice } from '../privacy/hiding-choice.tsx';
 import { pads, usePads } from '../trust/use-pads.ts';
+import { OwnEpsilonNote } from './contributor-notes.tsx';
 import { RowsFields, useRows } from './rows-fields.tsx';
 
 export function AgreeCard({ study }: { readonly study: StudyView }): ReactElement {
@@ -89,6 +90,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
             />
           </Disclosure>
         ) : null}
+        {epsilon === null ? null : <OwnEpsilonNote terms={terms} />}
         {terms.counts?.results === 'by-hospital' && !isCountedAlone ? (
           <Checkbox isSelected={showsOwn} onChange={setShowsOwn}>
             {t('counts.showsOwn')}

@@ -29,6 +29,7 @@ import { SurestMistakes, WrongCard } from '../runs/mistakes-card.tsx';
 import { WrittenCard } from '../runs/written-card.tsx';
 import { useChartView } from '../runs/use-chart-view.ts';
 import { ServerRefused } from '../trust/server-refused.tsx';
+import { HospitalWarnings } from './contributor-notes.tsx';
 import { JoiningCard } from './joining-card.tsx';
 import { OtherSoftware } from './other-software.tsx';
 import { StatesLine } from './states-line.tsx';
@@ -87,6 +88,7 @@ export function StudyLive({ study }: { readonly study: StudyView }): ReactElemen
         <StudyStatusLine study={study} action={<NextStep study={study} />} />
       )}
       {isLocked ? <VaultDoor /> : null}
+      <HospitalWarnings study={study} />
       {state !== 'running' || progress.states === null ? null : (
         <StatesLine doing={progress.phase === 'sending-states' ? 'send' : 'compute'} states={progress.states} />
       )}

@@ -5,6 +5,7 @@ import type { StudyView } from '../../../src-main/contract/index.ts';
 import { StatusLine } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useStatusWords } from '../home/status-words.ts';
+import { ShortageLine } from './contributor-notes.tsx';
 import { studyStatus } from './study-status.ts';
 import { useCountStatus } from '../counts/study-count-words.ts';
 
@@ -20,6 +21,9 @@ export function StudyStatusLine({
   const counting = useCountStatus(study);
   if (counting !== null)
     return <StatusLine tone={study.state === 'finished' ? tone : 'onTime'} firstLine={counting} action={action} />;
+  const shortage =
+    study.state === 'running' && study.progress.link.state === 'open' && study.progress.waiting?.shortage;
+  if (shortage) return <ShortageLine shortage={shortage} action={action} />;
   return (
     <StatusLine
       tone={tone}

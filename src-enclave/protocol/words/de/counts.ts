@@ -20,6 +20,16 @@ export const counts = {
     two: 'eine Summe aus zwei Krankenhäusern verbirgt wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
     single:
       'es gibt keine schützende Summe: Der Server sieht die Zahlen von {{names, list}}, die Studienleitung die Kennzahlen mit Namen',
+    exact: 'der Server sieht die exakten Summen der Zeilen und Labels, auch solche unter {{smallest}}',
+    rounded:
+      'wenn eine Ihrer Fallzahlen vor dem Training unter {{smallest}} liegt, werden sie und alle Ihre Zahlen je Label vor dem Senden zufällig auf Vielfache von {{smallest}} gerundet',
+    listsRows:
+      'die Histogramme haben bis zu 4.096 Klassen, sodass ihre Summe fast eine Liste der Testzeilen mit Score und Label ist. Der Server sieht diese Summe',
+    grouped:
+      'die Histogramme enthalten nur die mittleren Scores von Gruppen aus mindestens {{smallest}} Ihrer Testzeilen, und wie viele Zeilen jeder Gruppe das Label haben. Haben alle Zeilen einer Gruppe dasselbe Label, könnte der Server es für eine Person erfahren, von der er weiß, dass sie zur Gruppe gehört. Die gepoolten Zahlen der Fälle und Fehler sind exakt, auch wenn sie klein sind',
+    named:
+      'Kennzahlen mit Namen werden nur gesendet, wenn alle Krankenhäuser der Summe es erlauben oder mindestens {{fewest}} ungenannt bleiben. Ein Krankenhaus bleibt ungenannt, wenn ein Label in seinen Testzeilen vorkommt, aber seltener als {{smallest}}-mal',
+    rareLabels: 'Labels mit weniger als {{smallest}} Testfällen in Ihrem Krankenhaus fehlen in Ihren Kennzahlen',
     noNoise:
       'diese Zahlen sind exakt, ε gilt für sie nicht. Modelle ohne Rauschen werden nicht mitgezählt, und ein Datensatz mit Datenschutzbudget trägt keine Zahlen bei',
   },
@@ -47,6 +57,9 @@ export const counts = {
   fewToLearn: 'Unter {{cases}} Fälle zum Lernen: {{labels}}.',
   rounded:
     'Zahlen unter {{smallest}} werden nicht gezeigt, die übrigen sind auf Vielfache von {{smallest}} abgerundet.',
+  approximate:
+    'Die Summen sind ungefähr: Krankenhäuser mit einer Zahl unter {{smallest}} haben ihre Zahlen je Label zufällig auf Vielfache von {{smallest}} gerundet.',
+  rareLabels: 'In Kennzahlen mit Namen fehlen Labels mit weniger als {{smallest}} Testfällen in diesem Krankenhaus.',
   inSum: 'In der Summe: {{names, list}}.',
   on: '{{figure}}, auf {{rows}} von {{names}}.',
   hospitals: '{{count}} Krankenhäusern',

@@ -21,6 +21,16 @@ export const counts = {
     two: 'a sum of two hides little: each of the two can work out the other’s counts',
     single:
       'there is no sum to hide in: the server reads the counts of {{names, list}}, and the office its figures by name',
+    exact: 'the server reads the exact totals of rows and labels, including those below {{smallest}}',
+    rounded:
+      'if one of your counts before training is below {{smallest}}, it and all your counts by label are rounded at random to multiples of {{smallest}} before they leave',
+    listsRows:
+      'the histograms have up to 4,096 bins, so their sum is nearly a list of the test rows, each with its score and label. The server reads that sum',
+    grouped:
+      'the histograms hold only the mean scores of groups of {{smallest}} or more of your test rows, and how many rows of each group have the label. If all rows of a group have the same label, the server could learn that label for a patient whom it knows to be in the group. The pooled counts of cases and errors are exact, even if they are small',
+    named:
+      'no figures are sent by name unless all hospitals in the sum allow it, or at least {{fewest}} stay unnamed. A hospital stays unnamed if a label occurs in its test rows, but fewer than {{smallest}} times',
+    rareLabels: 'labels with fewer than {{smallest}} test cases at your hospital are left out of your figures',
     noNoise:
       'these counts are exact, so ε does not cover them. No model without noise is counted, and a dataset with a privacy budget adds none',
   },
@@ -47,6 +57,9 @@ export const counts = {
   margin: 'If the model finds 80% of “{{label}}”, the 95% interval will be {{interval}}.',
   fewToLearn: 'Under {{cases}} cases to learn from: {{labels}}.',
   rounded: 'Counts below {{smallest}} are not shown, and the others are rounded down to {{smallest}}s.',
+  approximate:
+    'The totals are approximate: hospitals with a count below {{smallest}} have rounded their counts by label at random to multiples of {{smallest}}.',
+  rareLabels: 'Figures by name leave out labels with fewer than {{smallest}} test cases at that hospital.',
   inSum: 'In the sum: {{names, list}}.',
   on: '{{figure}}, on {{rows}} of {{names}}.',
   hospitals: '{{count}} hospitals',

@@ -13,6 +13,7 @@ import { software } from './software.ts';
 import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
+import { contributors } from './contributors.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
 import { prompts } from './prompts.ts';
@@ -24,6 +25,7 @@ export const en = {
   aggregation,
   calibration,
   cases,
+  contributors,
   counts,
   desktop,
   encodings,

@@ -1,0 +1,90 @@
+// A hospital's counts in the secure sum of one topic: what it adds, what it must remember, and when its counts may also leave by name.
+// It checks every question against its terms, and its memory is on disk before an answer leaves.
+
+import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
+import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
+import { expectDefined } from '../../base/expect.ts';
+import type { Journal } from '../../base/journal.ts';
+import { parseJsonBytes } from '../../base/json.ts';
+import { termsHash } from '../../channel/invitation.ts';
+import { secretDraws } from '../../privacy/noise.ts';
+import { isolatesBySubtraction, minContributors, sumRule } from '../../protocol/study/contributors.ts';
+import { countsAlone, type CountTopic } from '../../protocol/study/count-terms.ts';
+import type { InvitationBody } from '../../protocol/study/study.ts';
+import type { CountMessage } from '../../protocol/wire/count-messages.ts';
+import type { SumAnswer } from '../../protocol/wire/secure-sum.ts';
+import { hide } from '../../secagg/masks.ts';
+import { respond, sumMemorySchema, UnsafeQuestion } from '../../secagg/sum-hospital.ts';
+import { withoutSmallCounts } from './row-counts.ts';
+import { withMissingPartsSpoiled } from './test-counts.ts';
+
+export type CountSummand = {
+  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>;
+  readonly topic: CountTopic;
+  /** Hash of the model that was tested, which all must have in common. */
+  readonly model: string;
+  /** The hospital allows the office to see its figures by name. */
+  readonly allowsOwn: boolean;
+  /** Of this topic. */
+  readonly journal: Pick<Journal, 'read' | 'write'>;
+};
+
+/** `named`: the hospitals that allow figures by name, as this hospital was told when it first added its counts. */
+const memorySchema = sumMemorySchema.extend({ named: z.array(z.string()).optional() });
+
+async function readMemory({ journal }: CountSummand): Promise<z.infer<typeof memorySchema> | null> {
+  const entry = await journal.read();
+  return entry && memorySchema.parse(parseJsonBytes(entry.bytes));
+}
+
+/** @param secret It is the same in every attempt, so that asking again does not average the rounding away. */
+function summandOf({ invitation: { terms }, topic }: CountSummand, counts: Uint32Array, secret: string): Uint32Array {
+  if (topic !== 'feasibility') return withMissingPartsSpoiled(terms.recipe, counts, randomBytes);
+  const { uniform } = secretDraws(Buffer.from(secret, 'base64'), 'rounding of counts');
+  return terms.counts?.hidesSmallCounts ? withoutSmallCounts(counts, uniform) : counts;
+}
+
+/** Returns the answer, and the masked counts if the question asks for them. @throws UnsafeQuestion. */
+export async function answerSumQuestion(
+  { attempt, question, named }: Extract<CountMessage, { kind: 'question' }>,
+  counts: Uint32Array,
+  summand: CountSummand,
+): Promise<{ readonly answer: SumAnswer; readonly words: Uint32Array | null }> {
+  const { invitation, topic, model, allowsOwn, journal } = summand;
+  const { terms, hospital, peersSecret } = invitation;
+  if (peersSecret === undefined) throw new UnsafeQuestion('asks for counts, and the invitation has no secret for them');
+  const known = await readMemory(summand);
+  if (named?.includes(hospital) && !allowsOwn)
+    throw new UnsafeQuestion('says that this hospital allows figures by its name');
+  if (known?.named && sha256OfJson(known.named) !== sha256OfJson(named ?? []))
+    throw new UnsafeQuestion('has changed the list of hospitals that allow figures by name');
+  const summing = {
+    ...sumRule(terms, topic),
+    id: hospital,
+    study: `${termsHash(terms)} ${topic}`,
+    peersSecret: Buffer.from(peersSecret, 'base64'),
+    summand: () => summandOf(summand, counts, expectDefined(known, 'memory').root),
+    // The sum opens only if all its hospitals were told the same list, so each hospital on the list has agreed to it.
+    start: named === undefined ? model : sha256OfJson([model, named]),
+    digest: sha256Hex(counts.join(' ')),
+  };
+  const { memory, answer, part } = respond(summing, { round: 1, attempt, question }, known, randomBytes);
+  const isFixed = part !== null && terms.counts?.hidesSmallCounts;
+  await journal.write([Buffer.from(JSON.stringify({ ...memory, named: isFixed ? (named ?? []) : known?.named }))]);
+  return { answer, words: part && (await hide(part)) };
+}
+
+/** Returns false if the pooled figures less those by name could leave the figures of too few hospitals. */
+export async function mayLeaveByName(summand: CountSummand): Promise<boolean> {
+  const { invitation, topic } = summand;
+  const { terms, hospital } = invitation;
+  // Earlier terms leave this check to the server.
+  if (countsAlone(terms, topic, hospital) || !terms.counts?.hidesSmallCounts) return true;
+  const { opened = [], named = [] } = (await readMemory(summand)) ?? {};
+  const isSafe = (members: readonly string[]): boolean => {
+    const shown = members.filter((member) => named.includes(member));
+    return shown.includes(hospital) && !isolatesBySubtraction(members, shown, minContributors(terms, topic));
+  };
+  return opened.length > 0 && opened.every(isSafe);
+}

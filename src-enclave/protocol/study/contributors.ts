@@ -1,0 +1,64 @@
+// The rules that protect a hospital in a sum: how many hospitals must be in it, who may be, and how much noise each adds. They follow
+// from the terms that the hospital approved. Nothing that the server says can weaken them.
+
+import { fewestInSum, isSecure } from '../wire/aggregation-rule.ts';
+import { namedFor, type CountTopic } from './count-terms.ts';
+import type { StudyTerms } from './study.ts';
+
+export type SumTerms = Pick<
+  StudyTerms,
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts'
+>;
+
+/** `training` stands for the sums of steps, of rounds and of the linear stage. */
+type SumKind = 'training' | CountTopic;
+
+/** Returns the smallest number of hospitals whose sum may be opened. */
+export function minContributors(terms: SumTerms, sum: SumKind): number {
+  if (sum !== 'training') return Math.min(fewestInSum, namedFor(terms, sum).length);
+  return Math.max(terms.minimumHospitals, isSecure(terms.aggregation) ? fewestInSum : 1);
+}
+
+export type SumRule = {
+  /** The hospital takes part in no sum of fewer hospitals. */
+  readonly fewest: number;
+  /** No other hospitals may be in the sum. It is absent if the terms let the office invite others. */
+  readonly only?: readonly string[] | undefined;
+};
+
+export function sumRule(terms: SumTerms, sum: SumKind): SumRule {
+  const fewest = minContributors(terms, sum);
+  // A validator that is invited later is in no sum.
+  if (terms.mayAddHospitals && sum !== 'validation') return { fewest };
+  return { fewest, only: sum === 'training' ? terms.hospitals : namedFor(terms, sum) };
+}
+
+function among(names: readonly string[], others: readonly string[]): readonly string[] {
+  const known = new Set(others);
+  return names.filter((name) => known.has(name));
+}
+
+/** Returns true if the terms allow all these hospitals in the sum. */
+export function allowsMembers({ only }: SumRule, members: readonly string[]): boolean {
+  return only === undefined || among(members, only).length === members.length;
+}
+
+/** Returns true if subtracting one set's total from the other's would leave the total of too few hospitals. */
+export function isolatesBySubtraction(left: readonly string[], right: readonly string[], fewest: number): boolean {
+  const difference = left.length + right.length - 2 * among(left, right).length;
+  return difference > 0 && difference < fewest;
+}
+
+/**
+ * Returns the share of the noise's variance that `hospital` adds to a sum of `members`. Only the members that the terms name are relied
+ * on: their shares make the whole noise without any one of them, so a hospital that was invited later cannot dilute it.
+ */
+export function noiseShare(
+  terms: { readonly hospitals: readonly string[] },
+  hospital: string,
+  members: readonly string[],
+): number {
+  const named = among(members, terms.hospitals);
+  if (named.length < 2) return 1;
+  return 1 / ((named.includes(hospital) ? named : members).length - 1);
+}

@@ -1,0 +1,92 @@
+// What the sums of a study do not hide, for its terms, and what a hospital must know about its own place in them before it trains.
+
+import type { WantedPrivacy } from '../dp/dp-plan.ts';
+import { specOf } from '../tasks/index.ts';
+import { isSecure } from '../wire/aggregation-rule.ts';
+import { fewestRowsInSum } from '../wire/masked-steps.ts';
+import { sentence, type Sentence } from '../words/sentence.ts';
+import { minContributors } from './contributors.ts';
+import { countsAlone, minTestRows, smallestCount as smallest } from './count-terms.ts';
+import type { StudyTerms } from './study.ts';
+
+type Reader = { readonly hospital?: string | undefined; readonly validates?: true | undefined };
+
+const given = <Item>(items: readonly (Item | false | undefined)[]): Item[] =>
+  items.filter((item): item is Item => item !== false && item !== undefined);
+
+const trainsIn = ({ counts }: StudyTerms, { validates }: Reader): boolean => !validates && !counts?.given;
+
+const hasTrainingSums = ({ aggregation, steps, hospitals }: StudyTerms): boolean =>
+  hospitals.length > 1 && (isSecure(aggregation) || steps?.linear !== undefined);
+
+/** @param privacy The hospital's own ε if it has one, otherwise that of the terms. */
+export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefined, reader: Reader): Sentence[] {
+  const { counts, steps, recipe } = terms;
+  const trains = trainsIn(terms, reader);
+  const topic = trains ? 'results' : 'validation';
+  const hasResults = counts?.results !== undefined;
+  const isAlone = hasResults && countsAlone(terms, topic, reader.hospital ?? terms.hospitals[0] ?? '');
+  const hasFeasibility = trains && counts?.feasibility === true;
+  const hasCountSums = hasFeasibility || (hasResults && !isAlone);
+  const hasSums = trains && hasTrainingSums(terms);
+  const hasScores = hasResults && ['class', 'labels'].includes(specOf(recipe.task).target.kind);
+  const hides = counts?.hidesSmallCounts === true;
+  return given([
+    hasSums && steps && sentence(recipe.privacy ? 'contributors.officeAndNoise' : 'contributors.office'),
+    ((hasSums && !steps) || hasCountSums) && sentence('contributors.invitation'),
+    trains && (hasSums || hasCountSums) && sentence('contributors.difference'),
+    hasFeasibility && sentence(hides ? 'counts.terms.rounded' : 'counts.terms.exact', { smallest }),
+    hasScores && sentence(hides ? 'counts.terms.grouped' : 'counts.terms.listsRows', { smallest }),
+    hides &&
+      counts.results === 'by-hospital' &&
+      !isAlone &&
+      sentence('counts.terms.named', { smallest, fewest: minContributors(terms, topic) }),
+    hides && isAlone && recipe.labels.length > 0 && sentence('counts.terms.rareLabels', { smallest }),
+    trains && privacy !== undefined && countsOutsideOwnEpsilon(terms),
+  ]);
+}
+
+/** Returns the caution for a hospital with an ε of its own, or false if the terms say it already or count nothing. */
+export const countsOutsideOwnEpsilon = ({ counts, recipe }: StudyTerms): Sentence | false =>
+  counts !== undefined && recipe.privacy === undefined && sentence('contributors.ownEpsilon');
+
+type Place = Reader & {
+  readonly hospital: string;
+  readonly trainRows: number;
+  readonly testRows: number;
+  readonly hasOwnEpsilon: boolean;
+};
+
+type HospitalWarning = { readonly code: 'hospital-too-small' | 'counts-outside-epsilon'; readonly says: Sentence };
+
+/** Returns what a hospital is warned of before training, on the command line and in the app. */
+export function hospitalWarnings(terms: StudyTerms, place: Place): HospitalWarning[] {
+  const { hospital, trainRows, testRows, hasOwnEpsilon } = place;
+  const trains = trainsIn(terms, place);
+  const topic = trains ? 'results' : 'validation';
+  const needed = minTestRows(terms, topic, hospital);
+  const small = given([
+    trains &&
+      hasTrainingSums(terms) &&
+      trainRows < fewestRowsInSum &&
+      sentence('contributors.fewTrainingRows', {
+        rows: trainRows,
+        needed: fewestRowsInSum,
+        fewest: minContributors(terms, 'training'),
+      }),
+    terms.counts?.results !== undefined &&
+      testRows < needed &&
+      sentence('contributors.fewTestRows', {
+        rows: testRows,
+        needed,
+        consequence:
+          !countsAlone(terms, topic, hospital) &&
+          sentence('contributors.othersNeeded', { fewest: minContributors(terms, topic) }),
+      }),
+  ]);
+  const outside = trains && hasOwnEpsilon && countsOutsideOwnEpsilon(terms);
+  return [
+    ...small.map((says) => ({ code: 'hospital-too-small', says }) as const),
+    ...(outside ? [{ code: 'counts-outside-epsilon', says: outside } as const] : []),
+  ];
+}

@@ -1,0 +1,26 @@
+export const contributors = {
+  office:
+    'die sichere Aggregation schützt Sie nicht, wenn Studienleitung und Server zusammenarbeiten. Die Studienleitung stellt die Schlüssel der Krankenhäuser aus und könnte sich in einer Summe als die anderen Krankenhäuser ausgeben',
+  officeAndNoise:
+    'ε gilt nicht, wenn Studienleitung und Server zusammenarbeiten, und auch die sichere Aggregation schützt dann nicht. Die Studienleitung stellt die Schlüssel der Krankenhäuser aus; sie könnte sich als die anderen Krankenhäuser ausgeben und deren Rauschen weglassen. Ihr Anteil am Rauschen stützt sich nur auf die Krankenhäuser, die diese Bedingungen nennen',
+  invitation:
+    'die sichere Aggregation von Fallzahlen, und von Adaptern in Runden, schützt Sie nicht, wenn der Server mit der Studienleitung oder mit jemandem zusammenarbeitet, der eine Einladung hat. Gemeinsam könnten sie sich als die anderen Krankenhäuser ausgeben',
+  difference:
+    'wenn ein Krankenhaus in einer Summe der Studie enthalten ist und in einer anderen fehlt, kann die Differenz zeigen, wie viele Zeilen es hat und wie viele je Label',
+  ownEpsilon:
+    'Ihr eigenes ε gilt nicht für die Fallzahlen, die diese Studie addiert, denn sie haben kein Rauschen. Es gilt nur für das Training',
+  fewTrainingRows:
+    'Dieses Krankenhaus ist zu klein, um die anderen in einer Summe mit zu verbergen: Es hat {{rows}} Trainingszeilen, nötig sind mindestens {{needed}}. Es würde trotzdem als eines der {{fewest}} Krankenhäuser zählen, die eine Summe braucht. Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
+  fewTestRows:
+    'Dieses Krankenhaus ist zu klein, um zu den Kennzahlen der Studie beizutragen: Es hat {{rows}} Testzeilen und braucht mindestens {{needed}}. {{consequence}}Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
+  othersNeeded: 'Gepoolte Kennzahlen gibt es nur, wenn {{fewest}} andere Krankenhäuser beitragen. ',
+  shortage: {
+    needs: 'Die Studie kann nicht weitergehen, denn sie braucht {{minimum}} Krankenhäuser und hat {{available}}',
+    left_one: '{{names, list}} hat die Studie verlassen',
+    left_other: '{{names, list}} haben die Studie verlassen',
+    away_one: '{{names, list}} ist abwesend und kann zurückkommen',
+    away_other: '{{names, list}} sind abwesend und können zurückkommen',
+    remedy:
+      'Die Studienleitung kann ein weiteres Krankenhaus einladen, wenn die Bedingungen es erlauben, oder die Studie beenden',
+  },
+} as const;

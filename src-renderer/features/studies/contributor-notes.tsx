@@ -1,0 +1,50 @@
+// What the app says about the hospitals in a study's sums: that there are too few of them, that this one is too small, or that its own ε
+// does not cover the counts. The sentences are those of the command line.
+
+import type { ReactElement, ReactNode } from 'react';
+import {
+  countsOutsideOwnEpsilon,
+  hospitalWarnings,
+  inWords,
+  shortageSentences,
+  type Shortage,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
+import { Note } from '../../components/note.tsx';
+import { StatusLine } from '../../components/status-line.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+
+export function ShortageLine({
+  shortage,
+  action,
+}: {
+  readonly shortage: Shortage;
+  readonly action?: ReactNode;
+}): ReactElement {
+  const { language } = useTexts();
+  const [problem, remedy] = shortageSentences(shortage);
+  return (
+    <StatusLine
+      tone="serverSilent"
+      firstLine={`${inWords(problem, language)}.`}
+      secondLine={`${inWords(remedy, language)}.`}
+      action={action}
+    />
+  );
+}
+
+export function OwnEpsilonNote({ terms }: Pick<StudyView, 'terms'>): ReactElement | null {
+  const { language } = useTexts();
+  const caution = countsOutsideOwnEpsilon(terms);
+  return caution ? <Note tone="caution">{`${inWords(caution, language)}.`}</Note> : null;
+}
+
+/** They are shown from the moment that the hospital has agreed until its part in the study ends. */
+export function HospitalWarnings({ study }: { readonly study: StudyView }): ReactNode {
+  const { language } = useTexts();
+  const { terms, agreement, state } = study;
+  if (agreement === null || state === 'finished' || state === 'left') return null;
+  return hospitalWarnings(terms, { ...study, ...agreement, hasOwnEpsilon: agreement.epsilon !== null }).map(
+    ({ says }) => <Note tone="caution" key={says.code}>{`${inWords(says, language)}.`}</Note>,
+  );
+}

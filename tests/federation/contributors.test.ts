@@ -1,0 +1,168 @@
+// A hospital takes the size of a sum, its members and its share of the noise from its terms, whatever the server tells it.
+
+import { describe, expect, it } from 'vitest';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { maskingOf, type SharedNoise } from '../../src-enclave/federation/masked-part.ts';
+import { SumPart, summingOf, inOneProcess } from '../../src-enclave/federation/sum-part.ts';
+import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
+import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
+import { minContributors, noiseShare, type SumTerms } from '../../src-enclave/protocol/study/contributors.ts';
+import { hospitalWarnings } from '../../src-enclave/protocol/study/sum-cautions.ts';
+import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
+import { decodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
+import { contextOf } from '../../src-enclave/secagg/sum-hospital.ts';
+import { SecureSum } from '../../src-enclave/secagg/sum-server.ts';
+import { invited } from '../secagg/step-views.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
+import { adapterOf, MaskedFederation, sumOf, ToyHospital, width } from './masked-federation.ts';
+import { planHash } from './toy-federation.ts';
+
+const named = ['ash', 'birch', 'cedar'];
+const closed = {
+  hospitals: named,
+  minimumHospitals: 3,
+  aggregation: { rule: 'mean', secure: true },
+} satisfies SumTerms;
+const open: SumTerms = { ...closed, mayAddHospitals: true };
+
+/** Asks these hospitals for one step at weights of zero, so that their sum is only noise. */
+async function step(
+  terms: SumTerms,
+  rows: Readonly<Record<string, number>>,
+  noiseOf: (id: string) => SharedNoise | null,
+  termsOf = (_id: string) => terms,
+) {
+  const hospitals = Object.entries(rows).map(([id, count]) => {
+    const masking = maskingOf(termsOf(id), { membership: invited(id), noise: noiseOf(id) });
+    return new ToyHospital(id, count, expectDefined(masking, 'masking'));
+  });
+  const members = hospitals.map((hospital) => {
+    const { message } = decodeFrame(hospital.join());
+    return { id: hospital.id, ...expectDefined(message.kind === 'join' ? message.member : null, 'member') };
+  });
+  const federation = new MaskedFederation();
+  const message = { ...federation.questionTo(federation.hospital(0)).message, part: 0, batch: 18, sum: { members } };
+  const frames = await Promise.all(hospitals.map((hospital) => hospital.answer({ message, values: adapterOf(0) })));
+  return { hospitals, sum: sumOf(frames) };
+}
+
+describe('the share of the noise', () => {
+  it.each([0, 1, 30])('keeps ε 3 when the server adds %i hospitals that add no noise', async (later) => {
+    const schedule = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
+    const { noiseMultiplier } = planNoise(schedule, 3, 1e-5);
+    const ids = [...named, ...Array.from({ length: later }, (_, at) => `new-${String(at).padStart(2, '0')}`)];
+    const { sum } = await step(open, Object.fromEntries(ids.map((id) => [id, 100])), (id) => ({
+      ...schedule,
+      noiseMultiplier: named.includes(id) ? noiseMultiplier : 0,
+      key: async () => Buffer.alloc(32, id),
+      journal: null,
+    }));
+    const seen = Math.hypot(...sum) / Math.sqrt(width) / 2 ** 16;
+    // Three shares of one half each. The deviation of 512 values has a standard error of 3%.
+    expect(Math.abs(seen / noiseMultiplier / Math.sqrt(1.5) - 1)).toBeLessThan(0.1);
+    expect(privacyLossEpsilon([{ ...schedule, noiseMultiplier: seen }], 1e-5)).toBeLessThan(3);
+  });
+
+  it.each([
+    ['ash', named, 1 / 2],
+    ['ash', [...named, 'x', 'y'], 1 / 2],
+    ['x', [...named, 'x', 'y'], 1 / 4],
+    ['ash', ['ash', 'birch', 'x'], 1],
+    ['x', ['ash', 'x', 'y'], 1],
+  ])('of %s among %j is %f', (hospital, members, share) => expect(noiseShare(open, hospital, members)).toBe(share));
+});
+
+describe('a hospital', () => {
+  it('takes the smallest sum from its terms', () => {
+    const terms: SumTerms = { ...closed, counts: { results: 'pooled', validators: ['elm', 'fir'] } };
+    expect((['training', 'results', 'validation'] as const).map((sum) => minContributors(terms, sum))).toEqual([
+      3, 3, 2,
+    ]);
+    expect(minContributors({ ...closed, minimumHospitals: 1 }, 'training')).toBe(3);
+    expect(minContributors({ ...closed, minimumHospitals: 2, aggregation: 'fedavg' }, 'training')).toBe(2);
+  });
+
+  it('refuses a step with a member that closed terms do not name', async () => {
+    await expect(step(closed, { ash: 40, birch: 40, other: 40 }, () => null)).rejects.toThrow(/the terms do not name/);
+  });
+
+  it('keeps its share of a step beside a member that claims more rows than the terms allow', async () => {
+    const limited = { ...closed, aggregation: { ...closed.aggregation, mostRows: 40 } };
+    const rows = { ash: 40, birch: 40, cedar: 1e6 };
+    const { hospitals } = await step(
+      limited,
+      rows,
+      () => null,
+      (id) => (id === 'cedar' ? closed : limited),
+    );
+    expect(hospitals[0]?.draws).toMatchObject([{ count: 6 }]);
+  });
+
+  it('refuses a round in which the server raises the terms’ limit on rows', async () => {
+    const { summing } = summingOf({ ...closed, aggregation: { ...closed.aggregation, mostRows: 40 } }, inOneProcess);
+    const parts = named.map((id) => new SumPart(expectDefined(summing, 'summing'), { participant: id, planHash }));
+    for (const part of parts) part.keep(1, adapterOf(0), { adapter: adapterOf(1), examples: 100, loss: 1 });
+    const place = { round: 1, attempt: 1 };
+    const sum = new SecureSum({
+      context: contextOf(planHash, place),
+      hospitals: named,
+      fewest: 3,
+      length: 1,
+      usual: null,
+      mostRows: 41,
+    });
+    async function askAll(): Promise<void> {
+      for (const [at, id] of named.entries()) {
+        const question = expectDefined(sum.questionFor(id), 'question');
+        const { frame } = await expectDefined(parts[at], id).answer({ kind: 'sum-question', ...place, question });
+        const { message } = decodeFrame(frame);
+        if (message.kind === 'sum-answer') sum.take(id, message.answer, null);
+      }
+      sum.goOn();
+    }
+    await askAll();
+    await askAll();
+    await expect(askAll()).rejects.toThrow(/more rows than the terms allow/);
+  });
+});
+
+describe('what a hospital is told', () => {
+  const pooled = sampleTerms({ ...closed, counts: { results: 'pooled', hidesSmallCounts: true } });
+  const said = (...given: Parameters<typeof termRows>): string => inWords(termRows(...given).map(({ says }) => says));
+  const privacy = { epsilon: 3, delta: 1e-5 };
+
+  it('says that ε does not hold against the office together with the server', () => {
+    const recipe = { ...pooled.recipe, privacy, dpSgd: { sampleRate: 0.25, steps: 120, clipNorm: 1 } };
+    const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
+    expect(said({ ...pooled, recipe, steps })).toContain(
+      'ε does not hold against the study office together with the server',
+    );
+  });
+
+  it('says what histograms show, also under the terms of an earlier release', () => {
+    expect(said(pooled)).toContain('only the mean scores of groups of 5 or more');
+    expect(said({ ...pooled, counts: { results: 'pooled' } })).toContain('nearly a list of the test rows');
+  });
+
+  it('says that counts are outside a hospital’s own ε', () => {
+    expect(said(pooled, privacy)).toContain('Your own ε does not cover the counts');
+    expect(said(pooled)).not.toContain('does not cover');
+  });
+
+  it.each([
+    [{}, []],
+    [{ trainRows: 15 }, ['it has 15 training rows']],
+    [{ testRows: 4 }, ['it has 4 test rows and needs at least 5. There will be pooled figures only if 3 other']],
+    [
+      { hospital: 'elm', validates: true, trainRows: 0, testRows: 9 },
+      ['it has 9 test rows and needs at least 10. Add'],
+    ],
+    [{ hasOwnEpsilon: true }, ['Your own ε does not cover the counts']],
+  ] as const)('before training with %j is %j', (change, expected) => {
+    const place = { hospital: 'ash', trainRows: 16, testRows: 5, hasOwnEpsilon: false, ...change };
+    expect(hospitalWarnings(pooled, place).map(({ says }) => inWords(says))).toEqual(
+      expected.map((part) => expect.stringContaining(part)),
+    );
+  });
+});

@@ -1,0 +1,99 @@
+// A study says whom it really waits for and what it needs, and reports only what has happened.
+
+import { expect, it, vi } from 'vitest';
+import { memoryTransport } from '../../src-enclave/channel/transport.ts';
+import { PartialTransfers, Slots, TransferTransport } from '../../src-enclave/channel/transfers.ts';
+import { describeWaitNote } from '../../src-enclave/federation/coordinator-status.ts';
+import { waitNoteSchema } from '../../src-enclave/protocol/study/study.ts';
+import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { Presence } from '../../src-enclave/server/presence.ts';
+import { LinearFederation, stepDeadlineMs } from './linear-federation.ts';
+import { MaskedFederation } from './masked-federation.ts';
+import { planHash } from './toy-federation.ts';
+
+const leave = ({ id }: { readonly id: string }): Uint8Array =>
+  encodeFrame({ kind: 'leave', participant: id, planHash }, null);
+
+/** Returns a function that gives the lines which the first hospital has printed of the server's notes so far. */
+function listen(federation: MaskedFederation): () => readonly string[] {
+  const slots = { incoming: new Slots(1), outgoing: new Slots(1), partials: new PartialTransfers() };
+  const transport = new TransferTransport(memoryTransport().server, {
+    ...slots,
+    key: new Uint8Array(32),
+    stallMs: 1000,
+    largestBytes: 1000,
+  });
+  const note = vi.spyOn(transport, 'note').mockResolvedValue();
+  const presence = new Presence(federation.clock);
+  presence.enter('h00', { transport, suite: 2 });
+  return () => {
+    presence.tellWaiting(federation.coordinator.state, federation.coordinator.awaited());
+    return note.mock.calls.flatMap(
+      ([bytes]) => describeWaitNote(waitNoteSchema.parse(JSON.parse(Buffer.from(bytes).toString()))) ?? [],
+    );
+  };
+}
+
+it('needs the hospital that is away, and not the one that has left', async () => {
+  const federation = new MaskedFederation();
+  const lines = listen(federation);
+  const [three, cedar, dahlia] = [federation.hospitals.slice(0, 3), federation.hospital(2), federation.hospital(3)];
+  while (federation.coordinator.state.round === 1) await federation.answer();
+  await federation.answer(three);
+  federation.passDeadline();
+  await federation.answer(three.slice(0, 2));
+  federation.send(cedar, leave(cedar));
+  for (let deadlines = 0; deadlines < 3; deadlines++) federation.passDeadline();
+  const needs =
+    'The study cannot continue, because it needs 3 hospitals and has 2. h02 has left the study. h03 is away and can come back. The study office can invite another hospital if the terms allow that, or end the study.';
+  expect(federation.coordinator.status()).toBe(`Round 2 of 2: ${needs}`);
+  expect(federation.coordinator.awaited()).toEqual(['h03']);
+  expect(lines()).toEqual([needs]);
+
+  federation.join(dahlia);
+  expect(federation.coordinator.status()).toMatch(/training together, step 1 of 4; waiting for h00, h01 and h03 /);
+  await federation.finish([...three.slice(0, 2), dahlia]);
+  // The server knows the rows of all four, and they are not those of these three.
+  const rounds = federation.events.flatMap((event) =>
+    event.kind === 'round-completed' ? [[event.hospitals, event.examples]] : [],
+  );
+  expect(rounds).toEqual([
+    [4, 160],
+    [3, 0],
+  ]);
+});
+
+it('tells hospitals once that another has left, also if the study continues', () => {
+  const federation = new MaskedFederation();
+  const lines = listen(federation);
+  federation.send(federation.hospital(3), leave(federation.hospital(3)));
+  lines();
+  expect(lines()).toEqual(['h03 has left the study.']);
+});
+
+it('does not wait for a hospital that has left while the models are compared', async () => {
+  const federation = new LinearFederation();
+  await federation.answerUntil(() => federation.stage === 'choosing');
+  await federation.answer(federation.hospitals.slice(0, 3));
+  federation.wait(stepDeadlineMs + 1);
+  federation.send(federation.hospital(2), leave(federation.hospital(2)));
+  expect(federation.coordinator.awaited()).toContain('h3');
+  expect(federation.coordinator.awaited()).not.toContain('h2');
+  expect(federation.coordinator.status()).not.toContain('h2');
+  federation.join(federation.hospital(3));
+  await federation.finish([0, 1, 3].map((place) => federation.hospital(place)));
+});
+
+it('reports no restart for the steps of the head', async () => {
+  const head = { steps: 3, rate: 0.1, penalty: 0.1, tensors: ['w'] };
+  const federation = new MaskedFederation({ plan: { head, restarts: 1 } });
+  const said: string[] = [];
+  while (federation.coordinator.state.round === 1) {
+    await federation.answer();
+    said.push(federation.coordinator.status());
+    expect(federation.questionTo(federation.hospital(0)).message.begunAfter).toBeUndefined();
+  }
+  expect(
+    said.filter((sentence) => /Round 1 of 2: training together, step \d of 7; waiting/.test(sentence)),
+  ).toHaveLength(7);
+});
