@@ -219,7 +219,9 @@ export class MaskedPart {
       wordsOf: async (gradient) => {
         const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
         if (!(await this.#spend({ part, digest }, noise))) return null;
-        const { normal } = secretDraws(await noise.key(), `share ${digest}`);
+        // Earlier releases divided by all members. The same draws at two scales would let a server subtract the noise.
+        const scale = share === 1 / (ids.length - 1) ? '' : ` ${share}`;
+        const { normal } = secretDraws(await noise.key(), `share ${digest}${scale}`);
         return noisyWords(gradient, { ...noise, share }, normal);
       },
     };

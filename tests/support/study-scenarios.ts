@@ -165,13 +165,13 @@ export const studyScenarios: readonly Scenario[] = [
     name: 'study-too-few',
     place: `#/studies/${id}`,
     state: () => {
-      const { terms, agreement, progress } = studyView();
+      const { progress } = studyView();
       const shortage = { minimum: 3, available: 2, left: ['cedar'], away: ['dahlia'] };
       const waiting = { hospitals: ['dahlia'], others: 0, sinceMs: pictureNowMs - 130_000, deadlineMs: null, shortage };
       return withStudies(
         studyView({
           terms: { ...terms, counts: { results: 'pooled', hidesSmallCounts: true } },
-          agreement: agreement && { ...agreement, testRows: 3, epsilon: 3 },
+          agreement: { ...agreement, testRows: 3, epsilon: 3 },
           progress: { ...progress, waiting },
         }),
       );
