@@ -44,6 +44,7 @@ export function PlainTerms({
     epsilon === null
       ? t('studies.plain.noNoise')
       : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', { right: format.count(guessedOf(epsilon)) }),
+    ...(epsilon !== null && steps ? [t('privacy.plainOffice')] : []),
     ...(trainsWords(recipe) ? [t('studies.plain.words')] : []),
     ...(canWorkOutOthers(terms) ? [t('studies.plain.twoHospitals')] : []),
   ];

@@ -51,6 +51,7 @@ export const privacy: Texts<typeof english> = {
   },
   plainSplit:
     'Der Server fügt Rauschen hinzu, das jede Person vor allen verbirgt, die das Modell bekommen, aber nicht vor dem Server selbst: Ob jemand in Ihren Daten war, errät man bestenfalls in etwa {{right}} von 100 Fällen, per Münzwurf in 50. Ohne Personenschlüssel gilt das je Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
+  plainOffice: 'Diese Garantie gilt nicht, wenn Studienleitung und Server zusammenarbeiten.',
   plain:
     'Rauschen verbirgt jede Person in Ihren Daten vor allen, die sehen, was hinausgeht, auch vor dem Server: Ob jemand darin war, errät man bestenfalls in etwa {{right}} von 100 Fällen, per Münzwurf in 50. Ohne Personenschlüssel gilt das je Zeile. Wer in zwei Krankenhäusern behandelt wurde, ist schwächer geschützt.',
   run: {

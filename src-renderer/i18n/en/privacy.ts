@@ -49,6 +49,7 @@ export const privacy = defineTexts({
   },
   plainSplit:
     'The server adds noise that hides each person from whoever gets the model, but not from the server itself: the best guess whether somebody was in your data is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
+  plainOffice: 'This guarantee does not hold against the study office together with the server.',
   plain:
     'Noise hides each person in your data from everybody who sees what leaves, the server too: the best guess whether somebody was in it is right about {{right}} times in 100, and a coin 50 times. Where the data does not say whose a row is, that holds for a row. A patient of two hospitals is hidden less.',
   run: {
