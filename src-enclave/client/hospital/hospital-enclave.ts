@@ -177,6 +177,7 @@ class HospitalRun {
     const noise = hidden && describeHidden(hidden, isByPerson(train));
     for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
       if (message !== null) await this.#emit({ kind: 'status', message });
+    for (const warning of this.#counts.warnings()) await this.#emit(warning);
   }
 
   #inRounds(

@@ -5,10 +5,11 @@
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { fewestInSum, isSecure } from '../wire/aggregation-rule.ts';
+import { isSecure } from '../wire/aggregation-rule.ts';
 import { minTermPeople } from '../wire/linear-sums.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
-import { countsAlone, countTopics, fewestFor, namedFor, smallestCount, type CountTopic } from './count-terms.ts';
+import { minContributors } from './contributors.ts';
+import { countsAlone, countTopics, namedFor, smallestCount, type CountTopic } from './count-terms.ts';
 import { mostHeadRows, type StudyTerms } from './study.ts';
 
 export const disclosureKinds = [
@@ -79,11 +80,15 @@ type Entry = Audience &
 const clear = (...readers: Disclosure['readers']): Audience => ({ protection: 'clear', readers, minContributors: 1 });
 
 /** A total goes to the server, and what is computed from it to everybody in the study. */
-const summed = (minContributors: number): Audience => ({ protection: 'secure-sum', readers: parties, minContributors });
+const summed = (minimum: number): Audience => ({
+  protection: 'secure-sum',
+  readers: parties,
+  minContributors: minimum,
+});
 
 /** How model updates are sent. */
 const asUpdate = ({ isSecure: isSummed, terms }: Study): Audience =>
-  isSummed ? summed(Math.max(fewestInSum, terms.minimumHospitals)) : clear('server');
+  isSummed ? summed(minContributors(terms, 'training')) : clear('server');
 
 const noised = ({ hasNoise }: Study) => hasNoise && ({ needs: 'charge', coveredByEpsilon: true } as const);
 
@@ -91,7 +96,8 @@ const ifAbandoned = (content: Sentence): Sentence => sentence('disclosures.ifAba
 
 function linearSum({ mode, terms }: Study, content: Sentence, reveals: Argument): Entry | false {
   return (
-    mode === 'steps' && terms.steps?.linear !== undefined && { ...summed(terms.minimumHospitals), content, reveals }
+    mode === 'steps' &&
+    terms.steps?.linear !== undefined && { ...summed(minContributors(terms, 'training')), content, reveals }
   );
 }
 
@@ -239,14 +245,14 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
   'feasibility-counts': ({ mode, terms }) =>
     mode !== 'none' &&
     terms.counts?.feasibility === true && {
-      ...summed(fewestFor(terms, 'feasibility')),
+      ...summed(minContributors(terms, 'feasibility')),
       content: sentence('disclosures.feasibility'),
       reveals: sentence('disclosures.feasibilityReveals', { smallest: smallestCount }),
     },
 
   'test-counts': (study) => {
     const topics = testTopics(study).filter((topic) => !isAloneIn(study, topic));
-    const minimum = Math.min(...topics.map((topic) => fewestFor(study.terms, topic)));
+    const minimum = Math.min(...topics.map((topic) => minContributors(study.terms, topic)));
     return topics.length > 0 && { ...summed(minimum), content: testResults(study) };
   },
 
@@ -276,13 +282,11 @@ export function disclosuresOf(terms: StudyTerms, discloser: Discloser): readonly
   });
 }
 
-function describeAudience(
-  { protection, readers, minContributors, coveredByEpsilon, kind }: Disclosure,
-  hasNoise: boolean,
-) {
+function describeAudience(disclosure: Disclosure, hasNoise: boolean): Sentence {
+  const { protection, readers, minContributors: minimum, coveredByEpsilon, kind } = disclosure;
   const names = readers.map((reader) => sentence(`disclosures.readers.${reader}`));
   return sentences(
-    sentence(`disclosures.protections.${protection}`, { readers: names, minimum: minContributors }),
+    sentence(`disclosures.protections.${protection}`, { readers: names, minimum }),
     hasNoise && kind !== 'presence' && sentence(coveredByEpsilon ? 'disclosures.covered' : 'disclosures.notCovered'),
   );
 }

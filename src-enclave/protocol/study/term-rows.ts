@@ -13,7 +13,9 @@ import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { mostHeadRows, trainsWords, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
-import { countsAlone, countTopics, fewestFor, namedFor, smallestCount } from './count-terms.ts';
+import { minContributors } from './contributors.ts';
+import { countsAlone, countTopics, namedFor } from './count-terms.ts';
+import { sumCautions } from './sum-cautions.ts';
 
 /** `terms.topics.<topic>` is its heading. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -42,6 +44,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
   const disclosed = describeDisclosures(terms, { ...reader, hasNoise: privacy !== undefined }).map(
     ({ stage, says }) => [stage, says] as const,
   );
+  const cautions = sumCautions(terms, privacy, reader).map((says) => ['caution', says] as const);
   const rows: Rows = [
     ['office', terms.office],
     ['purpose', terms.purpose],
@@ -74,6 +77,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
     ['caution', trainsWords(recipe) && sentence('terms.wordTable')],
     ...(privacy ? ofNoise(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
+    ...cautions,
     [
       'privacy',
       sentence(
@@ -94,6 +98,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ['trains', given ? sentence('counts.terms.given', { name: given.name }) : sentence('counts.terms.youValidate')],
     ...disclosed,
     ...ofCounts(terms, reader),
+    ...cautions,
   ];
   return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
 }
@@ -101,7 +106,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
 function ofCounts(terms: StudyTerms, { hospital, validates }: Reader): Rows {
   const { counts, recipe, mayAddHospitals } = terms;
   if (counts === undefined) return [];
-  const { feasibility, results, alone, validators, given } = counts;
+  const { results, validators, given } = counts;
   const trains = !validates && !given;
   const topics = countTopics.filter(
     (topic) =>
@@ -112,22 +117,10 @@ function ofCounts(terms: StudyTerms, { hospital, validates }: Reader): Rows {
     (hospital === undefined ? namedFor(terms, topic) : [hospital]).filter((name) => countsAlone(terms, topic, name)),
   );
   const sums = topics.filter((topic) => !countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? ''));
-  const fewest = Math.min(...sums.map((topic) => fewestFor(terms, topic)));
+  const fewest = Math.min(...sums.map((topic) => minContributors(terms, topic)));
   return [
-    [
-      'counts',
-      (trains || sums.length > 0) &&
-        sentences(
-          trains && feasibility && sentence('counts.terms.feasibility', { smallest: smallestCount }),
-          trains && results && sentence(feasibility ? 'counts.terms.resultsToo' : 'counts.terms.results'),
-          trains && results && !recipe.privacy && sentence('counts.terms.baseline'),
-          trains && alone && sentence('counts.terms.alone'),
-          sums.length > 0 && sentence('counts.terms.masked', { fewest }),
-          sums.length > 0 && results === 'by-hospital' && sentence('counts.terms.byHospital'),
-          trains && validators && sentence('counts.terms.validators', { names: validators }),
-          trains && results && mayAddHospitals && sentence('counts.terms.mayValidate'),
-        ),
-    ],
+    ['counts', trains && validators && sentence('counts.terms.validators', { names: validators })],
+    ['counts', trains && results && mayAddHospitals && sentence('counts.terms.mayValidate')],
     ['caution', fewest === 2 && sentence('counts.terms.two')],
     ['caution', single.length > 0 && sentence('counts.terms.single', { names: single })],
     ['caution', recipe.privacy && sentence('counts.terms.noNoise')],
