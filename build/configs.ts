@@ -67,6 +67,7 @@ const enclavePrograms = {
   hospital: 'src-enclave/client/hospital/hospital-process.ts',
   accelerator: 'src-enclave/client/accelerator-process.ts',
   office: 'src-enclave/cli/office-process.ts',
+  marks: 'src-enclave/client/marks-process.ts',
   probe: 'src-enclave/client/probe-process.ts',
   'document-worker': 'src-enclave/data/readers/document-worker.ts',
   'onnx-worker': 'src-enclave/engine/onnx/worker.ts',

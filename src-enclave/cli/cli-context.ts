@@ -25,9 +25,19 @@ export type CommandPlaces = {
   readonly accelerators?: readonly string[];
 };
 
+/** Everything that a relay and its child processes need. It does not get the data folder as a whole. */
+export type RelayPlaces = {
+  readonly reads: readonly string[];
+  readonly own: readonly string[];
+  /** Further folders of its own, which are made if they do not exist yet. */
+  readonly made: readonly string[];
+};
+
 export type CliContext = {
   /** Once, before the first record is read; left out where the process is not the command's own. @throws Failure not-confined. */
   readonly confine?: (places: CommandPlaces) => Promise<void>;
+  /** Called instead of `confine` by a command that keeps the network. Such a command can never read rows. */
+  readonly confineRelay?: (places: RelayPlaces) => Promise<void>;
   readonly commands: CommandTable;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;

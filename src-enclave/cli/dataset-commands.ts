@@ -5,6 +5,9 @@ import { coversVersion, duoTerms, type DatasetView } from '../protocol/datasets/
 import { rowsOf } from '../registry/card-facts.ts';
 import { permissionFor } from '../registry/permission.ts';
 import { datasetView } from '../registry/dataset-view.ts';
+import { datasetsWithAccount } from '../registry/privacy-account.ts';
+import { deleteDueSecrets } from '../registry/run-secrets.ts';
+import { keepMarks } from '../registry/same-people.ts';
 import { formatBytes, formatCount } from '../report/format.ts';
 import type { Asked } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
@@ -70,7 +73,9 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
           object: { kind: 'dataset', id: name },
           counts: { rows: rowsOf(card) },
         });
+        if ((await log.use(datasetsWithAccount)).includes(name)) await keepMarks(name, data);
         datasets.remove(name);
+        await deleteDueSecrets(data, context.nowMs());
         await datasets.eraseRemoved();
         print({ dataset: name }, `Erased the rows of ${name}. Its card and what was done with it stay.`);
         return exitCodes.ok;

@@ -11,7 +11,7 @@ import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
-import { passesIn, rowsUsed } from '../protocol/study/rows-used.ts';
+import { isLinearRound, passesIn, rowsUsed } from '../protocol/study/rows-used.ts';
 import { isServerAddress } from '../protocol/study/study.ts';
 import { expectRegistered } from '../registry/permission.ts';
 import { formatBytes, plural } from '../report/format.ts';
@@ -27,6 +27,7 @@ import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './take-part.ts';
 import { optionalText, readOr } from './given-flags.ts';
+import { confineJoin } from './join-confinement.ts';
 import { agreeToSoftware, describeSoftware } from './join-software.ts';
 import { typesHash } from './types-hash.ts';
 import { parseTrainOptions } from './parse-options.ts';
@@ -290,6 +291,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   };
   if (!isComparing) await agreeToSoftware(link.folder, checked, asked);
   if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
+  await confineJoin(job, dataset === null ? null : await store(), asked);
   let [up, down] = [0, 0];
   let last: Extract<HospitalEvent, { kind: 'finished' }> | null = null;
   const heard: HospitalEvent[] = [];
@@ -299,8 +301,8 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     if (event.kind === 'finished' && validates) return `Validated. The adapter is in ${event.folder}.`;
     if (event.kind !== 'contributed' || terms.steps === undefined)
       return describeHospitalEvent(event, split !== undefined);
+    if (isLinearRound(terms, event.round)) return `Round ${event.round}: took part in the sums of the linear stage.`;
     const passes = passesIn(heard, event.round);
-    if (passes === 0) return `Round ${event.round}: took part in the sums of the linear stage.`;
     return `Round ${event.round}: sent gradients${passes === null ? '' : `, in ${describePasses(passes)}`}.`;
   };
   const show = (event: HospitalEvent, atMs: number): void => {

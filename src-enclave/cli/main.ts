@@ -5,12 +5,14 @@ import { availableParallelism, homedir } from 'node:os';
 import { productVersion } from '../base/assets.ts';
 import { systemClock } from '../base/clock.ts';
 import { dataFolders, dataRoot } from '../base/data-root.ts';
+import { guardRows } from '../confinement/row-guard.ts';
 import type { CliContext, OutputStream } from './cli-context.ts';
 import { connectedCommands } from './connected-commands.ts';
 import { exitCodes } from './exit-codes.ts';
 import { runProgram } from './program.ts';
 import { reportError } from './report-error.ts';
 
+guardRows();
 const argv = process.argv.slice(2);
 const root = dataRoot(process.env, process.platform, homedir());
 const relayed = new Map<string, string>();
@@ -20,6 +22,7 @@ const context: CliContext = {
     const { confineCommand } = await import('./confined.ts');
     for (const [address, socket] of await confineCommand(root, places)) relayed.set(address, socket);
   },
+  confineRelay: async (places) => await (await import('./confined.ts')).confineRelayCommand(places),
   stdout: process.stdout,
   stderr: process.stderr,
   environment: process.env,

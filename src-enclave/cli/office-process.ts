@@ -7,6 +7,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
 import { openParentPort } from '../base/enclave-port.ts';
+import { guardRows } from '../confinement/row-guard.ts';
 import { usualThreads } from '../protocol/options/run-options.ts';
 import { officeFolders, officeWorkSchema, type OfficeDone, type OfficeWork } from '../protocol/study/office-work.ts';
 import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../protocol/study/study-form.ts';
@@ -21,6 +22,8 @@ import { planStudy } from './study-choices.ts';
 import { differencesFrom } from '../studies/like-run.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
+
+guardRows();
 
 const invitedDays = 14;
 const cores = availableParallelism();

@@ -3,6 +3,7 @@
 
 import { Failure } from '../base/failure.ts';
 import { readingsOf } from '../data/readers/typed-text.ts';
+import { markInConfinedProcess } from '../host/marks-host.ts';
 import { openHospitalData, type HospitalData } from '../registry/hospital-data.ts';
 import { systemKeystore, type Keystore } from '../storage/keystore.ts';
 import { createVault, openVault, openVaultBeside, vaultStatus, type Vault } from '../storage/vault.ts';
@@ -22,7 +23,7 @@ type OpenOptions = {
 /** @throws Failure vault-locked, passphrase-wrong, data-folder-in-use, option-invalid, and those of opening it. */
 export async function openHospital(asked: Asked, options: OpenOptions = {}): Promise<HospitalData> {
   const { dataRoot, nowMs } = asked.context;
-  return await openHospitalData(dataRoot, await openStored(asked, options), nowMs);
+  return await openHospitalData(dataRoot, await openStored(asked, options), nowMs, markInConfinedProcess);
 }
 
 /** The same for as long as the work takes. */

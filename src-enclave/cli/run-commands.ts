@@ -4,7 +4,7 @@ import { Failure } from '../base/failure.ts';
 import type { EvaluateOptions, RunOptions, SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
 import { specOf, taskNames } from '../protocol/tasks/index.ts';
 import type { Asked, GivenFlags } from './asked.ts';
-import type { CommandPlaces } from './cli-context.ts';
+import type { CliContext, CommandPlaces } from './cli-context.ts';
 import type { RunCommand } from './commands.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
 import type { ExitCode } from './exit-codes.ts';
@@ -26,7 +26,7 @@ const runCommand =
     const commands: { readonly [Each in keyof Options]: RunCommand<Options[Each]> } = context.commands;
     return await withDatasets(asked, async ({ flags, machine, open }) => {
       const all = await withEarlierFlags(flags, context.storeRoot);
-      const options = await parsed(all, () => parse(all, machine));
+      const options = await parsed(all, context, () => parse(all, machine));
       await context.confine?.(await placesOf(options, asked.given));
       return await runToEnd(
         {
@@ -58,7 +58,7 @@ async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPl
 }
 
 /** Who named a file and not its columns is told which they look like. */
-async function parsed<Given>(flags: GivenFlags, parse: () => Given): Promise<Given> {
+async function parsed<Given>(flags: GivenFlags, context: CliContext, parse: () => Given): Promise<Given> {
   try {
     return parse();
   } catch (error) {
@@ -66,6 +66,7 @@ async function parsed<Given>(flags: GivenFlags, parse: () => Given): Promise<Giv
     const isNamed = task !== undefined && (flags['text'] ?? specOf(task).usualColumns) !== undefined;
     const lacksColumns = flags['data'] !== undefined && !isNamed;
     if (!(error instanceof Failure) || !lacksColumns) throw error;
+    await context.confine?.({ named: flags });
     const { withSuggestion } = await import('./suggest-flags.ts');
     throw await withSuggestion(flags, error);
   }

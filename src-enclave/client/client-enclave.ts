@@ -2,6 +2,7 @@
 // data lies, confines itself to that, and serves the process that started it.
 
 import { parseArgs } from 'node:util';
+import { guardRows } from '../confinement/row-guard.ts';
 import { simulate } from '../simulation/simulate.ts';
 import { confineEnclave } from './confined.ts';
 import { watchForBugs } from './end-on-bugs.ts';
@@ -19,6 +20,7 @@ function dataRootArgument(): string | null {
   }
 }
 
+guardRows();
 watchForBugs();
 
 const port = openParentPort();

@@ -1,13 +1,11 @@
 // What the processes of the app and of a study keep when they confine themselves.
 
 import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { dataFolders } from '../base/data-root.ts';
-import { readInvitation } from '../channel/invitation.ts';
 import { confine, expectConfined } from '../confinement/confine.ts';
 import type { OtherWay } from '../confinement/own-listener.ts';
-import { textsIn } from '../confinement/places.ts';
 import { readThroughDoor } from '../confinement/through-door.ts';
+import { hospitalPlaces } from '../host/hospital-places.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import type { HospitalJob } from '../protocol/study/hospital-job.ts';
 
@@ -32,19 +30,8 @@ export async function confineEnclave(dataRoot: string): Promise<Confinement> {
 }
 
 /** @throws Failure not-confined. */
-export async function confineHospital({ invitation, folder, storeRoot, padFolder, data }: HospitalJob): Promise<void> {
-  // Its name may be the path of a folder.
-  const { model } = readInvitation(Buffer.from(invitation)).invitation.terms;
-  await keepTemporaryFilesIn(folder);
-  await mkdir(storeRoot, { recursive: true, mode: 0o700 }).catch(() => {});
-  // Of the stored data it is given the key of one file.
-  const stored = data.dataset === null ? null : dataFolders(dirname(storeRoot)).vault;
-  const reads = textsIn([
-    model.name,
-    data.data,
-    data.labelTable,
-    data.split?.kind === 'file' ? data.split.path : null,
-    stored,
-  ]);
-  expectConfined(await confine({ reads, own: textsIn([folder, storeRoot, padFolder]) }, throughElectron));
+export async function confineHospital(job: HospitalJob): Promise<void> {
+  await keepTemporaryFilesIn(job.folder);
+  await mkdir(job.storeRoot, { recursive: true, mode: 0o700 }).catch(() => {});
+  expectConfined(await confine(hospitalPlaces(job), throughElectron));
 }

@@ -13,6 +13,8 @@ export type Places = {
   readonly addsTo?: readonly string[];
   /** Folders in which it may remove empty folders. */
   readonly tidies?: readonly string[];
+  /** Folders in which it may read names, but no file. */
+  readonly lists?: readonly string[];
 };
 
 const right = {
@@ -36,6 +38,7 @@ const rightsOf: Readonly<Record<keyof Places, number>> = {
   own: adding | right.readFile | right.makeFolder | right.removeFolder | right.makeSocket,
   addsTo: adding,
   tidies: right.removeFolder,
+  lists: right.readFolder,
 };
 const [asksVersion, pathBeneath, onAllThreads, pathOnly] = [1, 1, 1 << 3, 0o10_000_000];
 
@@ -51,7 +54,7 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
   attributes.writeUInt32LE(known);
   const rules = libc.call('landlock_create_ruleset', attributes, 8);
   try {
-    for (const kind of ['reads', 'own', 'addsTo', 'tidies'] as const)
+    for (const kind of ['reads', 'own', 'addsTo', 'tidies', 'lists'] as const)
       for (const path of places[kind] ?? []) {
         const place = openOrNull(path);
         if (place === null) continue;

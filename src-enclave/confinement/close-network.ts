@@ -1,5 +1,5 @@
-// Takes the network from all threads of this process, and from what it starts, for good: a seccomp filter under which only
-// Unix sockets can be made. Layouts and constants: seccomp(2), linux/filter.h, linux/audit.h.
+// Limits the sockets of all threads of this process, and of what it starts, for good: a seccomp filter allows only the given address
+// families. Layouts and constants: seccomp(2), linux/filter.h, linux/audit.h.
 
 import { fixedMemory, type Libc } from './libc.ts';
 
@@ -13,22 +13,30 @@ const architecture = process.arch === 'arm64' ? 0xc000_00b7 : 0xc000_003e;
 /** The x32 ABI has the same calls under other numbers. */
 const x32Bit = 0x4000_0000;
 export const unixFamily = 1;
+/** Unix, IPv4, IPv6, and netlink, which the C library uses when it looks up a name. */
+export const relayFamilies = [unixFamily, 2, 10, 16];
 const [setNoNewPrivileges, setFilter, onAllThreads] = [38, 1, 1];
 
 type Instruction = readonly [code: number, value: number, skipIfTrue?: number, skipIfFalse?: number];
 
 /** @throws where the kernel has no seccomp filters. */
-export function closeNetwork({ call, numberOf, addressOf }: Libc): void {
+export function closeNetwork({ call, numberOf, addressOf }: Libc, families: readonly number[] = [unixFamily]): void {
+  const { length } = families;
   const program: readonly Instruction[] = [
     [load, architectureAt],
-    [ifEqual, architecture, 0, 7],
+    [ifEqual, architecture, 0, 6 + length],
     [load, callAt],
-    [ifAtLeast, x32Bit, 5, 0],
+    [ifAtLeast, x32Bit, 4 + length, 0],
     // Its rings make sockets without the call.
-    [ifEqual, numberOf('io_uring_setup'), 4, 0],
-    [ifEqual, numberOf('socket'), 0, 2],
+    [ifEqual, numberOf('io_uring_setup'), 3 + length, 0],
+    [ifEqual, numberOf('socket'), 0, 1 + length],
     [load, firstArgumentAt],
-    [ifEqual, unixFamily, 0, 1],
+    ...families.map((family, place): Instruction => [
+      ifEqual,
+      family,
+      length - 1 - place,
+      place === length - 1 ? 1 : 0,
+    ]),
     [answer, allow],
     [answer, refuse],
   ];

@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { Failure, hasCode } from '../base/failure.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import { closeFiles, type Places } from './close-files.ts';
-import { closeNetwork } from './close-network.ts';
+import { closeNetwork, relayFamilies } from './close-network.ts';
 import { ownFirewallRule } from './firewall-rule.ts';
 import { hasLibc, openLibc } from './libc.ts';
 import { listenOnLoopback, type OtherWay } from './own-listener.ts';
-import { programPlaces, withLinked } from './places.ts';
+import { networkPlaces, programPlaces, withLinked } from './places.ts';
+import { releaseRows } from './row-guard.ts';
 
 const ruleFile =
   process.platform === 'win32'
@@ -31,7 +32,7 @@ function confinementRule(): string {
   }
 }
 
-async function close(places: Places): Promise<Confinement['obstacle']> {
+async function close(places: Places, families?: readonly number[]): Promise<Confinement['obstacle']> {
   if (!hasLibc) return 'system';
   const libc = await openLibc().catch(() => null);
   if (libc === null) return 'library';
@@ -39,7 +40,7 @@ async function close(places: Places): Promise<Confinement['obstacle']> {
   const reads = [...program.reads, ...(places.reads ?? []).flatMap(withLinked)];
   const own = [...program.own, ...(places.own ?? []).flatMap(withLinked)];
   try {
-    closeNetwork(libc);
+    closeNetwork(libc, families);
     await closeFiles(libc, { ...places, reads, own });
     return null;
   } catch {
@@ -52,6 +53,7 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
   const rule = confinementRule();
   const listener = await listenOnLoopback();
   const obstacle = rule === 'off' ? 'off' : await close(places);
+  releaseRows();
   return {
     isNetworkClosed: (await listener?.isUnreachable(otherWay)) ?? false,
     // On the pool, which is the last to be confined.
@@ -63,6 +65,16 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
     ...(await ownFirewallRule()),
     isRequired: rule === 'required',
   };
+}
+
+/**
+ * Confines a relay, which keeps the internet and therefore still may not read rows. The processes that it starts inherit its limits, so
+ * `places` must include theirs. It never throws: where confinement is required and fails, those processes refuse to work.
+ */
+export async function confineRelay(places: Places): Promise<void> {
+  if (confinementRule() === 'off') return;
+  // A process that confines itself finds its devices by listing /dev.
+  await close({ ...places, reads: [...networkPlaces(), ...(places.reads ?? [])], lists: ['/dev'] }, relayFamilies);
 }
 
 /** @throws Failure not-confined. */

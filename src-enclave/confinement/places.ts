@@ -60,6 +60,16 @@ export function programPlaces(): { readonly reads: readonly string[]; readonly o
   };
 }
 
+/** Returns the files outside /etc and /usr that are needed to look up names and to check TLS certificates. */
+export function networkPlaces(): readonly string[] {
+  const certificates = ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE', 'SSL_CERT_DIR'].flatMap(
+    (name) => process.env[name]?.split(delimiter) ?? [],
+  );
+  // The resolver's file is often a link, and its target is replaced whenever the network changes.
+  const resolver = dirname(orElse('/etc/resolv.conf', () => realpathSync('/etc/resolv.conf')));
+  return [...textsIn(certificates), resolver, '/var/lib/ca-certificates'];
+}
+
 /** Where a path really is, and where the links in it lead: a model in the hub's cache is a folder of links. */
 export function withLinked(path: string): readonly string[] {
   const links = entriesOf(path).filter((entry) => orElse(false, () => lstatSync(entry).isSymbolicLink()));

@@ -74,7 +74,7 @@ function behind(owner: object, name: string, fallback: Fallback): void {
 let ask: ((wish: Wish, path: string) => Handed) | undefined;
 
 /**
- * For a withdrawal, which clears hidden states in runs wherever they lie: removes them, or leaves an empty file among them.
+ * For a withdrawal, which clears hidden states and noise keys in runs wherever they lie: removes them, or leaves an empty file among the states.
  * @param refusal What the system said to this process. @throws that, where no door does it.
  */
 export function orAtDoor(refusal: unknown, wish: 'remove' | 'mark', path: string): void {

@@ -14,7 +14,7 @@ import { notChosen, sendDescriptor, type Handed } from '../confinement/descripto
 import { hasLibc, openLibc } from '../confinement/libc.ts';
 import { entriesOf, isUnder, pathsNamedIn, withLinked } from '../confinement/places.ts';
 import type { Fork } from './enclave-process.ts';
-import { isOfHiddenStates, isTraceOfRun } from './foreign-runs.ts';
+import { isNoiseKey, isOfHiddenStates, isTraceOfRun } from './foreign-runs.ts';
 import { localSocket } from './local-socket.ts';
 import { throughOutbox } from './outbox.ts';
 
@@ -52,7 +52,7 @@ export async function openFileDoor(dataRoot: string): Promise<FileDoor | null> {
       return { descriptor: openSync(real, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK) };
     }
     const real = join(realpathSync(dirname(path)), basename(path));
-    if (!isOfHiddenStates(real)) return { errno: notChosen };
+    if (!isOfHiddenStates(real) && !(wish === 'remove' && isNoiseKey(real))) return { errno: notChosen };
     if (wish === 'remove') rmSync(real, { recursive: true, force: true });
     else writeFileSync(real, '', { mode: 0o600, flush: true });
     return { errno: 0 };

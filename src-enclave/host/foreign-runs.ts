@@ -5,6 +5,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isLockFile } from '../base/folder-lock.ts';
 import { isUnder } from '../confinement/places.ts';
+import { noiseKeyFile } from '../privacy/noise-key.ts';
 import { hiddenStatesFolder } from '../storage/sent-states.ts';
 import { studyEventsFile } from '../storage/study-events.ts';
 
@@ -22,3 +23,5 @@ export const isTraceOfRun = (path: string): boolean =>
 
 export const isOfHiddenStates = (path: string): boolean =>
   isOfRun(dirname(path)) && [path, dirname(path)].some((one) => basename(one) === hiddenStatesFolder);
+
+export const isNoiseKey = (path: string): boolean => basename(path) === noiseKeyFile && isOfRun(dirname(path));

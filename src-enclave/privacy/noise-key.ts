@@ -7,13 +7,13 @@ import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure, hasCode } from '../base/failure.ts';
 import { newNoiseKey } from './noise.ts';
 
-const fileName = 'noise-key';
+export const noiseKeyFile = 'noise-key';
 
-export const hasNoiseKey = (folder: string): boolean => existsSync(join(folder, fileName));
+export const hasNoiseKey = (folder: string): boolean => existsSync(join(folder, noiseKeyFile));
 
 /** The key in this folder; a new one where there is none. @throws Failure run-invalid for a file that is none. */
 export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
-  const path = join(folder, fileName);
+  const path = join(folder, noiseKeyFile);
   try {
     const key = await readFile(path);
     if (key.length === 32) return key;
@@ -28,5 +28,5 @@ export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
 
 /** Call it when nothing more is trained: with the key, noise could be taken off again. */
 export async function forgetNoiseKey(folder: string): Promise<void> {
-  await rm(join(folder, fileName), { force: true });
+  await rm(join(folder, noiseKeyFile), { force: true });
 }

@@ -2,7 +2,7 @@
 // process. It asks whether the use is permitted, leaves out who was withdrawn, and writes down what was used by whom. It is
 // asked again all along, so that what ends in the meantime ends the run.
 
-import { Failure } from '../base/failure.ts';
+import { Failure, hasCode } from '../base/failure.ts';
 import type { TaskDataset } from '../data/task-data.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import type { DatasetCard } from '../protocol/datasets/dataset.ts';
@@ -13,8 +13,9 @@ import { sealGrant } from '../storage/key-grant.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { permissionFor, requirePermission } from './permission.ts';
 import { rowsOf } from './card-facts.ts';
-import { expectBudgetFor, hasPaid, spendPrivacy } from './privacy-account.ts';
+import { expectBudgetFor, hasBudget, hasPaid, spendPrivacy } from './privacy-account.ts';
 import { leftOutOf } from './left-out.ts';
+import { deleteDueSecrets, withdrawSecrets } from './run-secrets.ts';
 import { catchUp, removeStates } from './run-traces.ts';
 import { relatedIn } from './same-people.ts';
 import { certifyRetraining } from './withdrawal.ts';
@@ -58,16 +59,18 @@ export type OpenDataset = {
    * Nothing to do where none had. @throws Failure not-permitted, disk-full when it cannot be logged.
    */
   goOnWithout(run: string): Promise<void>;
-  /** Cheap: ask at every step. @throws Failure not-permitted, people-withdrawn, with the reason in words. */
-  expectPermitted(): void;
+  /**
+   * The one question that a use asks while it goes on. It is cheap, so ask it at every step.
+   * @param learning The DP-SGD steps that will have been taken after the next one: they are written to the privacy account first. With
+   * zero steps, the budget must last for all planned ones, and nothing is spent. Null means that the rows are about to be used without
+   * differential privacy, which any budget forbids. If it is left out, only the permission is checked.
+   * @throws Failure not-permitted, people-withdrawn, with the reason in words; disk-full when it cannot be logged.
+   */
+  expectPermitted(learning?: Learning | null): Promise<void>;
   /** Before a run begins to learn; null: without noise. @throws Failure not-permitted when the privacy budget does not last to its end. */
   expectBudget(planned: readonly Learning[] | null): Promise<void>;
-  /**
-   * Before steps are taken: writes down what they tell of single people; null where no noise hides them. Cheap where they are
-   * paid already.
-   * @throws Failure not-permitted when the dataset's privacy budget forbids it; disk-full when it cannot be logged.
-   */
-  spend(learning: Learning | null): Promise<void>;
+  /** Returns true if this dataset, or one about the same people, has a privacy budget. */
+  hasBudget(): Promise<boolean>;
   /** People were withdrawn since the rows were last read or granted, and the run goes on: read them again. */
   hasLostPeople(): boolean;
   /** A round of a study begins: it learns from the rows, and cannot be taken back once they are sent. */
@@ -154,6 +157,19 @@ async function openDataset(
   });
   /** Steps by party, as far as this opening knows. */
   const paid = new Map<string, number>();
+  const spend = async (name: string, learning: Learning | null): Promise<void> => {
+    // Without noise, a budget that is set meanwhile is looked for every few seconds.
+    const [party, steps] =
+      learning === null ? ['', Math.floor(nowMs() / budgetLookMs)] : [learning.party, learning.steps];
+    const before = paid.get(party);
+    if (before !== undefined && steps <= before) return;
+    const learner = learnerOf(name);
+    // The others of a study would wait for one that cannot go on to the end.
+    if (kind === 'join' && (before ?? 0) === 0 && !(await hasPaid(log, name)))
+      await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);
+    await spendPrivacy(log, learner, learning);
+    paid.set(party, steps);
+  };
   let lastBegun = 0;
   const isPermitted = (name: string): boolean =>
     datasets.stoppedBy(name) === null && permissionFor(question(), data).kind === 'permitted';
@@ -161,7 +177,10 @@ async function openDataset(
     const place = datasets.placeOf(name);
     if (place?.kind !== 'join') return;
     await catchUp(place, datasets);
-    await confirmedCertificates(data);
+    await confirmedCertificates(data).catch((error: unknown) => {
+      // A confined relay cannot look into a study that began after it. Whoever reads the certificates next confirms them.
+      if (!hasCode(error, 'EACCES')) throw error;
+    });
   };
   return {
     name: `${dataset}@${version}`,
@@ -179,11 +198,13 @@ async function openDataset(
       rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
       // A study of several hospitals goes on with fewer rows; what trains on this computer alone must end with the same bits.
       const before = isResumed && kind !== 'join' ? datasets.rowsUsedBy(name, dataset) : null;
-      if (before !== null && before !== rowsUsed)
+      if (before !== null && before !== rowsUsed) {
+        await withdrawSecrets({ run: name }, datasets);
         throw new Failure(
           'run-invalid',
           `People were taken out of ${dataset} since this run began, so it cannot end with the same numbers. Start a new run; it leaves their rows out.`,
         );
+      }
       await log.append(audit(isResumed ? 'run.resumed' : 'run.started', 'done', name));
       run = name;
       if (isLearnedFrom)
@@ -199,27 +220,16 @@ async function openDataset(
       await log.append({ ...audit('run.resumed', 'done', name), ids: { dataset, kind, certificate } });
       datasets.stopRun(name, null);
     },
-    expectPermitted: () => {
+    expectPermitted: async (learning) => {
       ask();
-      if (run !== null) expectNotStopped(data, run, request);
+      if (run === null) return;
+      expectNotStopped(data, run, request);
+      if (learning !== undefined) await spend(run, learning);
     },
     expectBudget: async (planned) => {
-      if (run !== null && isLearnedFrom) await expectBudgetFor(log, learnerOf(run), planned);
+      if (run !== null) await expectBudgetFor(log, learnerOf(run), planned);
     },
-    spend: async (learning) => {
-      if (run === null || !isLearnedFrom) return;
-      // Without noise, a budget that is set meanwhile is looked for every few seconds.
-      const [party, steps] =
-        learning === null ? ['', Math.floor(nowMs() / budgetLookMs)] : [learning.party, learning.steps];
-      const before = paid.get(party);
-      if (before !== undefined && steps <= before) return;
-      const learner = learnerOf(run);
-      // The others of a study would wait for one that cannot go on to the end.
-      if (kind === 'join' && before === undefined && !(await hasPaid(log, run)))
-        await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);
-      await spendPrivacy(log, learner, learning);
-      paid.set(party, steps);
-    },
+    hasBudget: async () => await hasBudget(log, learnerOf(run ?? '')),
     hasLostPeople: () => leftOutOf(vault, dataset).size !== peopleLeftOut,
     roundBegun: (round) => {
       if (run !== null && isLearnedFrom && round > lastBegun) datasets.recordRoundBegun(run, round);
@@ -240,6 +250,9 @@ async function openDataset(
         await catchUp(place, datasets);
         if (kind !== 'join' && !isPermitted(ended)) await removeStates(place);
         datasets.endUse(ended, nowMs());
+        // A run that finishes deletes them itself.
+        if (how === 'done') datasets.setSecrets(ended, 'deleted');
+        await deleteDueSecrets(data, nowMs());
       }
       await log.append(audit(how === 'done' ? 'run.finished' : 'run.stopped', how, ended));
       const again = how === 'done' ? datasets.retrainedBy(ended) : null;

@@ -1,12 +1,12 @@
 // A dataset as lists show it: its newest version without the people who were taken out, and where it was used.
 
 import { z } from 'zod';
-import { Failure } from '../base/failure.ts';
 import type { DatasetView } from '../protocol/datasets/dataset.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { leftOutOf } from './left-out.ts';
 import { misreadingsOf } from './misreadings.ts';
+import { nullIfUnreadable } from './row-marks.ts';
 
 type Registry = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
 type Left = Pick<DatasetView, 'withdrawn' | 'rowsLeft'>;
@@ -20,7 +20,7 @@ export async function datasetView(dataset: string, registry: Registry): Promise<
   return { ...version, ...(await leftOf(version, registry)), uses: [...registry.datasets.usesOf(dataset)], misread };
 }
 
-/** Reads the rows once after each withdrawal. */
+/** Counts the rows once after each withdrawal. */
 async function leftOf({ card, state }: RegisteredVersion, { vault, datasets }: Registry): Promise<Left> {
   const all = { withdrawn: 0, rowsLeft: card.rows };
   const onList = leftOutOf(vault, card.dataset);
@@ -52,7 +52,6 @@ async function leftOf({ card, state }: RegisteredVersion, { vault, datasets }: R
     return { withdrawn: people, rowsLeft };
   } catch (error) {
     // A damaged copy gives no rows to anybody. Whoever uses or checks it is told.
-    if (error instanceof Failure) return all;
-    throw error;
+    return nullIfUnreadable(error) ?? all;
   }
 }

@@ -18,11 +18,15 @@ import { countedAs } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import { specOf } from '../protocol/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
+import { RowMarks, type MarkElsewhere } from './row-marks.ts';
 import { isAmong, rowsOfContent, taskDatasetOf, type LeftOut } from './stored-rows.ts';
 
 const versionRow = z.object({ state: datasetStateSchema, card: z.string() });
 const yesOrNo = z.number().transform((answer) => answer === 1);
 const useRow = datasetUseSchema.omit({ models: true });
+const secretsRow = useRow
+  .pick({ run: true, version: true, study: true })
+  .extend({ dataset: z.string(), secrets: z.enum(['kept', 'due']) });
 
 export type RegisteredVersion = { readonly card: DatasetCard; readonly state: z.infer<typeof datasetStateSchema> };
 
@@ -64,9 +68,11 @@ const places = `select run, study, kind, folder, ended_at_ms is not null as hasE
   from dataset_use`;
 
 export class DatasetRegistry {
+  readonly marks: RowMarks;
   readonly #vault: Pick<Vault, 'database' | 'content'>;
 
-  constructor(vault: Pick<Vault, 'database' | 'content'>) {
+  constructor(vault: Pick<Vault, 'database' | 'content'>, markElsewhere?: MarkElsewhere) {
+    this.marks = new RowMarks(vault, markElsewhere);
     this.#vault = vault;
   }
 
@@ -152,12 +158,13 @@ export class DatasetRegistry {
   }
 
   /** Rows spread over the beginning of a version, enough to measure them. They stay in this process. */
-  async someRows(card: DatasetCard, most: number): Promise<readonly Example[]> {
+  async someRows(card: DatasetCard, most: number, leftOut: LeftOut = new Set()): Promise<readonly Example[]> {
     const every = Math.max(1, Math.floor(Math.min(rowsOf(card), mostLookedAt) / most));
     const some: Example[] = [];
     let row = -1;
-    for await (const { first, second, outcome } of this.rows(card)) {
-      if (++row % every !== 0) continue;
+    for await (const stored of this.rows(card)) {
+      if (++row % every !== 0 || isAmong(stored, leftOut)) continue;
+      const { first, second, outcome } = stored;
       const target = specOf(card.task).target.numbered(outcome, (label) => card.labels.indexOf(label));
       if (some.push({ row, first, second, ...target }) === most) break;
     }
@@ -196,14 +203,18 @@ export class DatasetRegistry {
     return { path, fileKey: Buffer.from(fileKey).toString('base64'), card, leftOut: [...leftOut] };
   }
 
-  /** How many rows and people a version has of those that `isMeant`. */
-  async countRows(card: DatasetCard, isMeant: LeftOut): Promise<Pick<DatasetCard, 'rows'> & { people: number }> {
+  /** Returns how many rows and people a version has of the given people. It reads marks, not rows. */
+  async countRows(
+    card: DatasetCard,
+    hashes: ReadonlySet<string>,
+  ): Promise<Pick<DatasetCard, 'rows'> & { people: number }> {
     const rows = { train: 0, validation: 0, test: 0 };
-    const people = new Set<string>();
-    for await (const row of this.rows(card)) {
-      if (row.person === null || !isAmong(row, isMeant)) continue;
-      rows[row.part]++;
-      people.add(row.person);
+    const wanted = new Set([...hashes].map(countedAs));
+    const people = new Set<number>();
+    for (const { part, person, stored } of wanted.size === 0 ? [] : await this.marks.of(card)) {
+      if (person === null || !(wanted.has(person) || (stored !== null && wanted.has(stored)))) continue;
+      rows[part]++;
+      people.add(person);
     }
     return { rows, people: people.size };
   }
@@ -238,7 +249,11 @@ export class DatasetRegistry {
     const versions = all.map(registered);
     const contentOf = ({ card }: RegisteredVersion): string => card.contentSha256;
     const kept = new Set(versions.filter(({ state }) => state !== 'removed').map(contentOf));
-    for (const hash of new Set(versions.map(contentOf))) if (!kept.has(hash)) await this.#vault.content.remove(hash);
+    for (const hash of new Set(versions.map(contentOf))) {
+      if (kept.has(hash)) continue;
+      await this.#vault.content.remove(hash);
+      await this.marks.erase({ contentSha256: hash });
+    }
   }
 
   /** A run begins to use a version, or goes on; then only the rows may be others. */
@@ -249,7 +264,7 @@ export class DatasetRegistry {
          (run, dataset, version, kind, study, started_at_ms, rows_used, folder, again_for, again_certificate)
        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
        on conflict (run, dataset, version) do update set
-         rows_used = excluded.rows_used, folder = excluded.folder, ended_at_ms = null`,
+         rows_used = excluded.rows_used, folder = excluded.folder, ended_at_ms = null, secrets = 'kept'`,
       [run, dataset, version, kind, study, startedAtMs, rowsUsed, folder, againFor, certificate],
     );
   }
@@ -292,6 +307,18 @@ export class DatasetRegistry {
   stoppedBy(run: string): string | null {
     const sql = 'select stopped_by from dataset_use where run = ? and stopped_by is not null';
     return this.#vault.database.one(sql, [run], z.object({ stopped_by: z.string() }))?.stopped_by ?? null;
+  }
+
+  /** Returns false, and changes nothing, if they are deleted already. The folder may belong to another run by now. */
+  setSecrets(run: string, secrets: 'due' | 'deleted'): boolean {
+    const sql = `update dataset_use set secrets = ? where run = ? and secrets != 'deleted'`;
+    return this.#vault.database.run(sql, [secrets, run]) > 0;
+  }
+
+  /** Returns the uses whose folder may still hold a noise key. It is `due` if a withdrawal has not been able to delete it yet. */
+  usesWithSecrets(): readonly z.infer<typeof secretsRow>[] {
+    const sql = `select run, dataset, version, study, secrets from dataset_use where secrets != 'deleted'`;
+    return this.#vault.database.all(sql, [], secretsRow);
   }
 
   /** The rows are in a round from its start, whether or not an adapter comes of it. */

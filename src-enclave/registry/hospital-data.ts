@@ -12,6 +12,8 @@ import { dayOf } from '../protocol/datasets/days.ts';
 import type { ImportAuditEvent, ImportRecords, PermissionNow } from './import-surroundings.ts';
 import { Imports } from './imports.ts';
 import { Records } from './records.ts';
+import type { MarkElsewhere } from './row-marks.ts';
+import { deleteDueSecrets } from './run-secrets.ts';
 import type { Vault } from '../storage/vault.ts';
 
 export type HospitalData = {
@@ -25,17 +27,23 @@ export type HospitalData = {
 };
 
 /** Takes over the vault: it is closed with this. @throws Failure disk-full, no-permission. */
-export async function openHospitalData(dataRoot: string, vault: Vault, nowMs: () => number): Promise<HospitalData> {
+export async function openHospitalData(
+  dataRoot: string,
+  vault: Vault,
+  nowMs: () => number,
+  markElsewhere?: MarkElsewhere,
+): Promise<HospitalData> {
   const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
-  const datasets = new DatasetRegistry(vault);
+  const datasets = new DatasetRegistry(vault, markElsewhere);
+  const records = new Records(vault);
   try {
     // A certificate may say so already, of a process that was killed before it was done.
     if (vault.isAlone) await datasets.eraseRemoved();
+    if (vault.isAlone) await deleteDueSecrets({ datasets, records }, nowMs());
   } catch (error) {
     vault.close();
     throw error;
   }
-  const records = new Records(vault);
   const imports = new Imports({
     vault,
     records: importRecords(records, nowMs),

@@ -368,6 +368,7 @@ export class Imports {
       this.#registry.register(card, 'ready');
       if (permission?.when === 'now') records.consent(card, permission);
     });
+    await this.#registry.marks.write(card);
     await this.#drafts.remove(id);
     this.#planned = null;
     return card;

@@ -13,20 +13,23 @@ import { rowsOf } from './card-facts.ts';
 import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { leftOutOf } from './left-out.ts';
+import { requireLocalUse } from './permission.ts';
 import { isAmong } from './stored-rows.ts';
 
-type Registry = Pick<HospitalData, 'vault' | 'datasets'>;
+type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'>;
 export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
 export type PooledRow = DatasetRow & { readonly row: number };
 
-/** The version whose rows are labelled now. @throws Failure dataset-missing, option-invalid, not-permitted. */
-export function cardToLabel({ datasets }: Pick<Registry, 'datasets'>, dataset: string): UnlabelledCard {
+/** Returns the version whose rows are labelled now, if that is permitted. @throws Failure dataset-missing, option-invalid, not-permitted. */
+export function cardToLabel({ datasets, records }: Registry, dataset: string, atMs: number): UnlabelledCard {
   const newest = datasets.version(dataset, null).card;
   const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
   const { toLabel } = card;
   if (toLabel === undefined)
     throw new Failure('option-invalid', `${card.title} came with its answers. Import it without them to label it.`);
   if (state !== 'ready') throw new Failure('not-permitted', `${card.title} cannot be labelled: it is ${state}.`);
+  // A consent may name a labelled version. It covers the later ones, so the newest decides.
+  requireLocalUse(newest, { records }, atMs);
   return { ...card, toLabel };
 }
 
@@ -68,7 +71,7 @@ export async function keepLabels(
   atMs: number,
 ): Promise<DatasetCard> {
   const { vault, datasets, log } = data;
-  const { toLabel, ...source } = cardToLabel(data, dataset);
+  const { toLabel, ...source } = cardToLabel(data, dataset, atMs);
   const newest = datasets.version(dataset, null).card;
   if (newest.labelled !== undefined && !hasNewLabels(vault, newest)) return newest;
   const answered = new GivenLabels(vault, source).all();
@@ -114,12 +117,13 @@ export async function keepLabels(
       hashes: { content: sealed.sha256 },
     });
     // It may have been erased meanwhile.
-    cardToLabel(data, dataset);
+    cardToLabel(data, dataset, atMs);
     datasets.register(card, 'ready');
   } catch (error) {
     const isKept = datasets.versionsOf(dataset).some((one) => one.card.contentSha256 === sealed.sha256);
     if (!isKept) await vault.content.remove(sealed.sha256);
     throw error;
   }
+  await datasets.marks.write(card);
   return card;
 }

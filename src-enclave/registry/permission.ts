@@ -3,7 +3,7 @@
 
 import { assertNever } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import { coversVersion } from '../protocol/datasets/dataset.ts';
+import { coversVersion, type DatasetCard } from '../protocol/datasets/dataset.ts';
 import { matchUse } from '../protocol/datasets/duo.ts';
 import { isForTerms, type Consent, type Permission, type PermissionRefusal } from '../protocol/datasets/records.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
@@ -35,7 +35,17 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   if (version === null) return refuse('dataset-unknown', question.dataset);
   const unusable = unusableVersion(version);
   if (unusable !== null) return unusable;
-  if (question.isTrial === true && version.card.labelled !== undefined) return forTrial(question, records);
+  if (question.isTrial === true && version.card.labelled !== undefined) {
+    const { study } = question;
+    const permitted = {
+      kind: 'permitted',
+      consent: study,
+      approval: study,
+      untilMs: Infinity,
+      endsSoon: false,
+    } as const;
+    return refusalOfLocalUse(version.card, records, atMs) ?? permitted;
+  }
   const study = records.find(question.study);
   if (study?.kind !== 'study') return refuse('study-unknown', question.study);
   if (endOf(study.endsOn) <= atMs) return refuse('study-ended', study.id, endOf(study.endsOn));
@@ -43,7 +53,7 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
     .consentsOf(question.dataset)
     .filter((consent) => termsHash === undefined || isForTerms(consent, study, termsHash))
     .filter((consent) => consent.study === study.id && coversVersion(consent, version.card));
-  const outcomes = consents.map((consent) => ofConsent(consent, question, { datasets, records }));
+  const outcomes = consents.map((consent) => ofConsent(consent, atMs, records));
   const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
   if (permitted === undefined) return outcomes.at(-1) ?? refuse('consent-missing', study.id);
   const untilMs = Math.min(permitted.untilMs, endOf(study.endsOn));
@@ -57,13 +67,31 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   return { ...permitted, untilMs, endsSoon: untilMs - atMs < soonMs };
 }
 
-/** Unless the hospital has withdrawn every consent that it gave. */
-function forTrial({ dataset, study }: PermissionQuestion, records: Registry['records']): Permission {
-  const consents = records.consentsOf(dataset);
-  const last = consents.at(-1);
-  if (last !== undefined && consents.every(({ withdrawnAtMs }) => withdrawnAtMs !== null))
-    return refuse('consent-withdrawn', last.id, last.withdrawnAtMs);
-  return { kind: 'permitted', consent: study, approval: study, untilMs: Infinity, endsSoon: false };
+/**
+ * Decides about a use outside any study: labelling, a test run in the app, or measuring the length of texts. These need no consent, but
+ * they end with it: when all consents of the dataset are withdrawn, or all consents for this version have ended.
+ */
+function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs: number): Refused | null {
+  const consents = records.consentsOf(card.dataset);
+  const areAllWithdrawn = consents.every(({ withdrawnAtMs }) => withdrawnAtMs !== null);
+  const endings = consents
+    .filter((consent) => areAllWithdrawn || coversVersion(consent, card))
+    .map((consent) => {
+      const study = records.find(consent.study);
+      if (study?.kind === 'study' && endOf(study.endsOn) <= atMs)
+        return refuse('study-ended', study.id, endOf(study.endsOn));
+      const outcome = ofConsent(consent, atMs, records);
+      // A consent that is not in force yet is like none at all.
+      const hasEnded = consent.withdrawnAtMs !== null || (outcome.untilMs ?? Infinity) <= atMs;
+      return outcome.kind === 'refused' && hasEnded ? outcome : null;
+    });
+  return endings.includes(null) ? null : (endings.at(-1) ?? null);
+}
+
+/** Call it before rows are used outside any study. @throws Failure not-permitted with the reason in words. */
+export function requireLocalUse(card: DatasetCard, { records }: Pick<Registry, 'records'>, atMs: number): void {
+  const refusal = refusalOfLocalUse(card, records, atMs);
+  if (refusal !== null) throw notUsable(card.dataset, refusal);
 }
 
 function unusableVersion({ state, card }: RegisteredVersion): Permission | null {
@@ -79,7 +107,7 @@ function unusableVersion({ state, card }: RegisteredVersion): Permission | null 
   }
 }
 
-function ofConsent(consent: Consent, { atMs }: PermissionQuestion, { records }: Registry): Permission {
+function ofConsent(consent: Consent, atMs: number, records: Registry['records']): Permission {
   if (consent.withdrawnAtMs !== null) return refuse('consent-withdrawn', consent.id, consent.withdrawnAtMs);
   if (consent.needsSecondSignature && consent.signatures.length < 2) return refuse('consent-unsigned', consent.id);
   const approval = records.find(consent.approval);
@@ -119,8 +147,11 @@ export function requirePermission(
 ): Extract<Permission, { kind: 'permitted' }> {
   const permission = permissionFor(question, registry);
   if (permission.kind === 'permitted') return permission;
-  throw new Failure('not-permitted', `${question.dataset} is not usable: ${describeRefusal(permission)}`);
+  throw notUsable(question.dataset, permission);
 }
+
+const notUsable = (dataset: string, refusal: Refused): Failure =>
+  new Failure('not-permitted', `${dataset} is not usable: ${describeRefusal(refusal)}`);
 
 /**
  * Files are for trials. Whatever hospitals train together for real is registered, and so has its approval and consent.

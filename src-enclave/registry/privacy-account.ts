@@ -185,7 +185,7 @@ async function withSpending<Result>(
   related: Related,
   work: (spending: Spending, chain: AuditChain) => Result | Promise<Result>,
 ): Promise<Result> {
-  // Rows may have to be read for it: others can write to the log meanwhile.
+  // Comparing datasets can take a while, so the log is not held during it.
   const spending = new Spending(dataset, await related(dataset, await log.use(datasetsWithAccount)));
   return await log.use(async (chain) => {
     const entries = await entriesOf(chain, ({ action }) => action.startsWith('privacy.') || action === 'run.started');
@@ -196,6 +196,10 @@ async function withSpending<Result>(
 
 export async function privacyAccount(log: AuditLog, dataset: string, related = unrelated): Promise<PrivacyAccount> {
   return await withSpending(log, dataset, related, (spending) => spending.account());
+}
+
+export async function hasBudget(log: AuditLog, { dataset, related = unrelated }: Learner): Promise<boolean> {
+  return await withSpending(log, dataset, related, ({ budget }) => budget !== null);
 }
 
 /** The most that single people may be exposed to from now on. @throws Failure disk-full. */

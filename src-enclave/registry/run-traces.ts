@@ -48,10 +48,14 @@ export async function voidStates(use: UsePlace): Promise<void> {
 /** Of a run on this computer: its own, and those of its virtual hospitals and their server. */
 export async function removeStates({ folder }: UsePlace): Promise<void> {
   if (folder === null || !existsSync(folder)) return;
+  for (const holder of await foldersOfParties(folder)) await removeOfStates(join(holder, hiddenStatesFolder));
+}
+
+/** Returns the folder of a run, and those of its virtual hospitals and their server. */
+export async function foldersOfParties(folder: string): Promise<readonly string[]> {
   const federation = join(folder, 'federation');
   const parties = existsSync(federation) ? await readdir(federation, { withFileTypes: true }) : [];
-  const holders = [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
-  for (const holder of holders) await removeOfStates(join(holder, hiddenStatesFolder));
+  return [folder, ...parties.filter((one) => one.isDirectory()).map(({ name }) => join(federation, name))];
 }
 
 /** Writes down the rounds that a part in a study has told of. Returns whether the study may have gone on since. */

@@ -1,9 +1,7 @@
 // Which datasets are about the same people, whatever they are called: one that is imported again, in whole or in part, must not get a
 // fresh privacy account. Told by the hashes of person keys, and where there are none in common by texts that are the same.
 
-import { hash } from 'node:crypto';
 import { z } from 'zod';
-import { countedAs } from '../storage/person-key.ts';
 import type { Vault } from '../storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 
@@ -69,9 +67,9 @@ async function marksOf(dataset: string, { vault, datasets }: Registry): Promise<
     marks[kind].add(mark);
   for (const { card, state } of datasets.versionsOf(dataset)) {
     if (state === 'removed' || state === 'damaged') continue;
-    for await (const { person, first, second } of datasets.rows(card)) {
-      if (person !== null) marks.person.add(countedAs(person));
-      marks.text.add(countedAs(hash('sha256', `${first}\u0000${second ?? ''}`)));
+    for (const { person, text } of await datasets.marks.of(card)) {
+      if (person !== null) marks.person.add(person);
+      marks.text.add(text);
     }
   }
   return marks;

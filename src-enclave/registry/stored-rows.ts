@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { Failure } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
+import { expectMayReadRows } from '../confinement/row-guard.ts';
 import { linesOf } from '../data/import/staging.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import {
@@ -29,6 +30,7 @@ export async function* rowsOfContent(
   card: Pick<DatasetCard, 'contentSha256'>,
   pieces: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<DatasetRow, void, undefined> {
+  expectMayReadRows();
   const hash = createHash('sha256');
   const hashed = async function* () {
     for await (const piece of pieces) {

@@ -20,6 +20,7 @@ import type { DatasetRegistry } from './datasets.ts';
 import { eraseWithdrawnLabels } from './given-labels.ts';
 import { datasetsWithAccount } from './privacy-account.ts';
 import type { Records } from './records.ts';
+import { withdrawSecrets } from './run-secrets.ts';
 import { voidStates } from './run-traces.ts';
 import { keepMarks } from './same-people.ts';
 import { datasetsOf, effectOf, type WithdrawalRequest } from './withdrawal-effect.ts';
@@ -93,6 +94,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     for (const run of runsBarred) datasets.stopRun(run, id);
     keepCertificate(vault, signed);
   });
+  for (const use of touched) await withdrawSecrets(use, datasets);
   if (!isOfPeople) await datasets.eraseRemoved();
   return { ...found, signed };
 }

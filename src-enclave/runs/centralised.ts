@@ -23,22 +23,21 @@ export async function* readOnce(
   context: RunContext,
   texts: readonly EncodedText[],
 ): AsyncGenerator<RunEvent, void, void> {
-  const { frozen, definition, registered } = context.prepared;
+  const { frozen, definition } = context.prepared;
   if (frozen === null) return;
   const bytesOf = (some: readonly EncodedText[]): number => bytesOfStates(some, definition.config.hiddenSize, 'fp32');
   const missing = texts.filter((text) => !frozen.isRead(text));
   const totalBytes = bytesOf(missing);
   let [piece, windows, doneBytes]: [EncodedText[], number, number] = [[], 0, 0];
-  if (totalBytes > 0) yield { kind: 'states', hospital: null, doneBytes, totalBytes };
+  if (totalBytes > 0) yield* context.progress({ kind: 'states', hospital: null, doneBytes, totalBytes });
   for (const [place, text] of missing.entries()) {
     piece.push(text);
     windows += text.windows?.length ?? 1;
     if (windows < windowsInPiece && place + 1 < missing.length) continue;
-    registered?.expectPermitted();
     await frozen.read(piece, context);
     doneBytes += bytesOf(piece);
     [piece, windows] = [[], 0];
-    yield { kind: 'states', hospital: null, doneBytes, totalBytes };
+    yield* context.progress({ kind: 'states', hospital: null, doneBytes, totalBytes });
     await context.pausePoint();
   }
 }

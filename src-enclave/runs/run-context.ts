@@ -37,6 +37,7 @@ import {
 } from './plan/run-warnings.ts';
 import { seenWarnings } from './plan/seen-rows.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
+import { deleteNoiseKeys } from '../registry/run-secrets.ts';
 import { privacySpent } from '../local/site-noise.ts';
 
 /** Most steps between two journal entries: what a crash may cost is this much work, never a different result. */
@@ -204,12 +205,29 @@ export class RunContext {
     return last?.kind === 'result' ? last : null;
   }
 
-  /** Every way of training tells of its steps here, and so is asked here whether it may go on. @throws Failure not-permitted. */
-  async *emit(event: RunEvent): AsyncGenerator<RunEvent, void, void> {
-    const { registered } = this.prepared;
-    if (event.kind === 'step') registered?.roundBegun(event.round ?? 1);
-    registered?.expectPermitted();
+  /**
+   * The one place where a run asks for permission and charges the privacy account. `emit`, `progress` and `train` call it, so work that
+   * reports what it does need not ask. @param learning See `OpenDataset.expectPermitted`. @throws Failure not-permitted.
+   */
+  async permit(learning?: Learning | null): Promise<void> {
+    await this.prepared.registered?.expectPermitted(learning);
+  }
+
+  /** Writes an event to the run's folder, if the run is still permitted. @throws Failure not-permitted. */
+  async record(event: RunEvent, learning?: Learning | null): Promise<void> {
+    if (event.kind === 'step') this.prepared.registered?.roundBegun(event.round ?? 1);
+    await this.permit(learning);
     await this.folder.append(event);
+  }
+
+  async *emit(event: RunEvent): AsyncGenerator<RunEvent, void, void> {
+    await this.record(event);
+    yield event;
+  }
+
+  /** Like `emit`, for an event that is shown but not written to the folder. */
+  async *progress(event: RunEvent): AsyncGenerator<RunEvent, void, void> {
+    await this.permit();
     yield event;
   }
 
@@ -246,30 +264,26 @@ export class RunContext {
     toEvent: (step: TimedStep) => RunEvent | null,
     afterStep?: AfterStep,
   ): AsyncGenerator<RunEvent, Trainer, void> {
-    const { registered } = this.prepared;
-    registered?.expectPermitted();
     const { progress } = this.state;
     const from = progress?.party === training.name ? { snapshot: progress.snapshot } : start;
     const trainer = new Trainer(training.session ?? this.prepared.session, texts, options, from);
     if (this.state.earlyStopping.shouldStop) return trainer;
-    const spend = async (done: number): Promise<void> => {
-      const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / spendings);
-      if (training.learningOf !== undefined && done % each === 0 && done < trainer.steps)
-        await registered?.spend(training.learningOf(Math.min(trainer.steps, done + each)));
-    };
+    const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / spendings);
+    const learningAfter = (done: number): Learning | null =>
+      training.learningOf?.(Math.min(trainer.steps, (Math.floor(done / each) + 1) * each)) ?? null;
     // What was begun before a crash is paid.
-    await spend(0);
+    await this.permit(learningAfter(0));
     const write = async (snapshot: TrainerSnapshot, next: Next): Promise<void> => {
       this.state.progress = { party: training.name, snapshot };
       await this.journal();
-      registered?.expectPermitted();
       if (next !== 'stop' && !training.isRound) await this.pausePoint();
     };
-    const emit = this.emit.bind(this);
+    const [record, permit] = [this.record.bind(this), this.permit.bind(this)];
     const tell = async function* (step: TimedStep): AsyncGenerator<RunEvent, Next, void> {
-      await spend(step.step);
       const event = toEvent(step);
-      if (event) yield* emit(event);
+      const learning = learningAfter(step.step);
+      await (event ? record(event, learning) : permit(learning));
+      if (event) yield event;
       return afterStep ? yield* afterStep(trainer, step) : 'continue';
     };
     yield* trainResumably(trainer, { isDue: journalPace(journalEvery), write }, tell, this.signal);
@@ -309,13 +323,14 @@ export class RunContext {
     return await this.#judge.withAnswers({ evaluation: { ...evaluation, metrics }, said }, trained, true);
   }
 
-  /** Saves the adapter, writes the report around the result and ends the run. */
+  /** Deletes the noise keys, saves the adapter, writes the report around the result and ends the run. */
   async *finish(
     { parameters, words = null }: Trained,
     results: Pick<RunResult, 'federated' | 'localOnly' | 'centralised' | 'test' | 'checkpoint'>,
   ): AsyncGenerator<RunEvent, void, void> {
     const { plan, executor, registered, definition } = this.prepared;
-    registered?.expectPermitted();
+    await this.permit();
+    await deleteNoiseKeys(this.folder.path);
     if (plan.federation === null)
       registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
     const adapter = join(this.folder.path, 'adapter');

@@ -54,6 +54,8 @@ export class StudyPermit implements Permit {
         : { run, folder: resolve(folder), isResumed },
     );
     this.#dataset = dataset;
+    // The local-only model is trained without differential privacy, which a budget forbids.
+    if (isCompared) await this.ask({ hasNews: false });
     if (isCompared || isResumed) return;
     await whileDoing(`making ${folder}`, mkdir(folder, { recursive: true, mode: 0o700 }), 'join again');
     await whileDoing(
@@ -78,10 +80,10 @@ export class StudyPermit implements Permit {
     const dataset = this.#dataset;
     if (dataset === null) return 'read-again';
     if (hasNews) await dataset.catchUp();
-    dataset.expectPermitted();
-    if (dataset.hasLostPeople()) return 'read-again';
-    if (learning !== undefined) await dataset.spend(learning);
-    return 'go-on';
+    // Nothing is spent on rows that have to be read again.
+    const isStale = dataset.hasLostPeople();
+    await dataset.expectPermitted(isStale ? undefined : this.#use.isCompared ? null : learning);
+    return isStale ? 'read-again' : 'go-on';
   }
 
   async hasStatesAtServer(): Promise<boolean> {

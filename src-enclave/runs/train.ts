@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
-import { forgetNoiseKey } from '../privacy/noise-key.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import type { OpenDatasets } from '../registry/dataset-access.ts';
@@ -169,7 +168,6 @@ export async function* train(
       split: 'test',
       ...evaluation,
     });
-    await forgetNoiseKey(context.folder.path);
     const checkpoint = trained.isTuned ? context.state.earlyStopping.kept : null;
     yield* context.finish(trained, { test: evaluation.metrics, ...(checkpoint && { checkpoint }) });
   } finally {

@@ -41,6 +41,11 @@ export const sumMemorySchema = z.strictObject({
 });
 export type SumMemory = z.infer<typeof sumMemorySchema>;
 
+/** Returns the memory with a new seed, from which no earlier mask follows. `respond` then helps with no further sum of an opened round. */
+export function withoutSecrets(memory: SumMemory, draw: (bytes: number) => Uint8Array): SumMemory {
+  return { ...memory, root: Buffer.from(draw(32)).toString('base64'), digest: '', answered: [] };
+}
+
 /** A question that an honest server does not ask. The message is a sentence without a subject: “the server …”. */
 export class UnsafeQuestion extends Error {
   override readonly name = 'UnsafeQuestion';

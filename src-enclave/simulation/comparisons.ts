@@ -5,6 +5,7 @@ import { expectDefined } from '../base/expect.ts';
 import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { usualNumbers } from '../protocol/options/usual-numbers.ts';
+import { remarks } from '../protocol/words/en/findings.ts';
 import { aloneRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
 import { learnInOnePlace, plainTuning, readOnce } from '../runs/centralised.ts';
@@ -61,6 +62,17 @@ async function* tried(
     isTuningAsked: isTuningChosen({ ...options, open }),
   });
   return await context.testOther(learned, limit);
+}
+
+/** Both comparisons train without differential privacy. If the dataset has a privacy budget, they are skipped with a warning. */
+export async function* mayCompare(
+  context: RunContext,
+  { local, compare }: Pick<SimulateOptions, 'local' | 'compare'>,
+): AsyncGenerator<RunEvent, boolean, void> {
+  if (!(local || compare) || (await context.prepared.registered?.hasBudget()) !== true) return true;
+  const code = 'comparisons-skipped';
+  yield* context.emit({ kind: 'warning', code, message: remarks[code] });
+  return false;
 }
 
 /** The hospitals that are left. @param shared What the shared model said of the test rows that they are tried on. */

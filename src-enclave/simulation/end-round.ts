@@ -17,7 +17,7 @@ export async function* endRound(
   adapter: NamedTensors,
   coordinator: CoordinatorSnapshot | null,
 ): AsyncGenerator<RunEvent, void, void> {
-  const { state, folder, prepared } = context;
+  const { state, prepared } = context;
   const { round } = told;
   const sumOf = (way: 'bytesUp' | 'bytesDown'): number => exchange.reduce((sum, one) => sum + one[way], 0);
   const { rounds } = expectDefined(prepared.plan.federation, 'federation');
@@ -30,10 +30,8 @@ export async function* endRound(
     bytesDown: sumOf('bytesDown'),
     exchange: [...exchange],
   };
-  // With people in it who were taken out meanwhile, the round does not count.
-  prepared.registered?.expectPermitted();
-  // Whoever hears of a combined round can rely on it, whatever happens next.
-  await folder.append(ended);
+  // A round with people who were withdrawn meanwhile is refused here. One that is reported stands, whatever happens next.
+  await context.record(ended);
   prepared.registered?.roundTrained(round, adapterHash(adapter));
   state.shared = { round, adapter };
   state.coordinator = coordinator;

@@ -30,8 +30,9 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
     const data = registered && {
       grantTo: async (publicKey: string) => await registered.grantTo(publicKey),
       expectPermitted: async (learning: Learning | null) => {
-        registered.expectPermitted();
-        if (learning !== null) await registered.spend({ ...learning, ...whose(context.prepared.plan, learning.party) });
+        const spent = learning && { ...learning, ...whose(prepared.plan, learning.party) };
+        // Under differential privacy, a question without steps is about the permission alone.
+        await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
       },
     };
     const { keptLayers = 0 } = study.terms.recipe;

@@ -4,7 +4,6 @@
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../engine/parameter-layout.ts';
-import { forgetNoiseKey } from '../privacy/noise-key.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
 import { chosenOptions } from '../runs/plan/chosen-options.ts';
@@ -19,7 +18,7 @@ import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
 import { evenlySpread, type Said } from '../training/evaluation/evaluation.ts';
 import { classOf } from '../model/objectives/objective.ts';
-import { eachAlone, inOnePlace } from './comparisons.ts';
+import { eachAlone, inOnePlace, mayCompare } from './comparisons.ts';
 import { worseThanAlone } from './early-comparison.ts';
 import { meanMetrics } from './mean-metrics.ts';
 import { measured } from './measured.ts';
@@ -157,9 +156,10 @@ export async function* simulate(
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
     // Hospitals with accelerators are parts of the process that has them.
     const trained = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
-    if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(trained));
-    if (options.compare) yield* inOnePlace(context, options);
-    await forgetNoiseKey(context.folder.path);
+    if (yield* mayCompare(context, options)) {
+      if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(trained));
+      if (options.compare) yield* inOnePlace(context, options);
+    }
     const { federated, localOnly, centralised } = context.state.results;
     yield* context.finish(trained, {
       federated: expectDefined(federated, 'federated metrics'),

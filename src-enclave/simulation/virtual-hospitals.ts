@@ -67,10 +67,9 @@ function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
 
 /** The event of a step is written to the run's folder before the gradient is sent. */
 function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepping<RunEvent> {
-  const { session, plan, frozen, registered, texts } = context.prepared;
+  const { session, plan, frozen, texts } = context.prepared;
   const terms = plan.federation?.linear;
   const validation = validationShare(texts.validation, site.hospitals.indexOf(site.name), site.hospitals.length);
-  let chargedSteps = 0;
   return stepTrainer(site, {
     session: () => session,
     frozen: frozen === null ? undefined : () => Promise.resolve(frozen),
@@ -80,12 +79,7 @@ function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepp
     journal: null,
     // The run has read all texts already.
     linear: terms && { terms, validation, journal: null, status: () => [] },
-    charge: async (spent) => {
-      registered?.expectPermitted();
-      if (spent === null || spent.steps <= chargedSteps) return;
-      chargedSteps = spent.steps;
-      await registered?.spend(spent);
-    },
+    charge: (spent) => context.permit(spent),
     report: (step) =>
       context.emit({
         kind: 'step',

@@ -80,4 +80,13 @@ export const migrations: readonly Migration[] = [
     foreign key (dataset, version) references dataset_version (dataset, version));
 `,
   },
+  // The sealed file that holds the marks of a version's rows (registry/row-marks.ts), and whether a run's folder may still hold
+  // secrets (registry/run-secrets.ts).
+  {
+    version: 9,
+    sql: `
+  create table row_marks (content text primary key, marks text not null) without rowid;
+  alter table dataset_use add column secrets text not null default 'kept';
+`,
+  },
 ];

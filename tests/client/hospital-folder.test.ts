@@ -1,12 +1,18 @@
 // What a hospital keeps of a study from one start to the next.
 
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { makeInvitation, readInvitation, type CheckedInvitation } from '../../src-enclave/channel/invitation.ts';
 import { eventsOfFolder } from '../../src-enclave/storage/study-events.ts';
 import { HospitalFolder } from '../../src-enclave/client/hospital/hospital-folder.ts';
+import { createRandom } from '../../src-enclave/base/random.ts';
+import { openJournal } from '../../src-enclave/base/journal.ts';
+import { hasNoiseKey, noiseKeyIn } from '../../src-enclave/privacy/noise-key.ts';
+import { respond, sumMemorySchema } from '../../src-enclave/secagg/sum-hospital.ts';
+import { askOne, beginSum, membersOf } from '../secagg/summing.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -82,4 +88,32 @@ it('masks to its end in the style that it began with: padded, where the folder d
   expect([await style(), await style()]).toEqual(['words', 'words']);
   rmSync(join(path, 'mask-style.json'));
   expect([await style(), await style()]).toEqual(['padded', 'padded']);
+});
+
+it('deletes the noise key and the seeds of its masks, and still gives no second sum of a round', async () => {
+  const random = createRandom(1);
+  const members = membersOf(3, random);
+  const sum = beginSum(members);
+  for (let isOpen = false; !isOpen;) {
+    isOpen = sum.stage === 'open';
+    for (const member of members) askOne(sum, member, random);
+    if (!isOpen) sum.goOn();
+  }
+  const { hospital, memory } = expectDefined(members[0], 'member');
+  const { root } = expectDefined(memory, 'memory');
+  const path = temporaryFolder();
+  const folder = await HospitalFolder.open(path, invitationOfSomeOffice(), new Date());
+  await noiseKeyIn(path);
+  for (const journal of [folder.sums, folder.sums, await openJournal(path, 'counts-results')])
+    await journal.write([Buffer.from(JSON.stringify(memory))]);
+  const filesWithSeed = () => readdirSync(path).filter((name) => readFileSync(join(path, name)).includes(root));
+  expect(filesWithSeed()).toHaveLength(3);
+
+  await folder.deleteSecrets();
+  await folder.close();
+  expect([hasNoiseKey(path), filesWithSeed()]).toEqual([false, []]);
+  const { bytes } = expectDefined(await folder.sums.read(), 'entry');
+  const known = sumMemorySchema.parse(JSON.parse(Buffer.from(bytes).toString()));
+  const { answer } = respond(hospital, { round: 1, attempt: 2, question: { kind: 'keys' } }, known, randomBytes);
+  expect(answer).toEqual({ kind: 'forgotten' });
 });

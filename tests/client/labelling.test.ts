@@ -194,6 +194,26 @@ it('allows a trial without records to the app’s own runs only, and only on lab
   await expect(importFile(data, path, twice)).rejects.toThrow('labels-wrong');
 });
 
+it.each([
+  ['the consent is withdrawn', `replace(body, '"withdrawnAtMs":null', '"withdrawnAtMs":1')`, 'consent', 'withdrawn'],
+  ['the approval has expired', `replace(body, '2089-12-31', '2025-01-02')`, 'approval', 'expired'],
+  ['the study has ended', `replace(body, '2089-12-31', '2025-01-02')`, 'study', 'ended'],
+])('shows, keeps and tries nothing once %s, in the middle of a sitting too', async (_name, body, kind, reason) => {
+  const { service, data, labelling, label } = await imported(24, {
+    ...labellingAnswers(),
+    permission: pilotPermission,
+  });
+  await label(12);
+  await labelling.keep({ dataset });
+  data.vault.database.run(`update record set body = ${body} where kind = ?`, [kind]);
+  const refusal = { code: 'not-permitted', message: expect.stringContaining(reason) };
+  await expect(labelling.answer({ dataset, row: 0, state: 'given', labels: [0], by })).rejects.toMatchObject(refusal);
+  await expect(labelling.show({ dataset })).rejects.toMatchObject(refusal);
+  await expect(labelling.keep({ dataset })).rejects.toMatchObject(refusal);
+  await expect(service.openForRun({ dataset, study: trialStudy, kind: 'train' })).rejects.toMatchObject(refusal);
+  await expect(service.handlers.datasets.lengths({ dataset, model: 'minilm-med' })).rejects.toMatchObject(refusal);
+});
+
 it('finds room for labels in a store of before there were any', () => {
   const [path, key] = [join(temporaryFolder(), 'vault.db'), new Uint8Array(32)];
   const before = openVaultDatabase(path, key, migrations.slice(0, 7));

@@ -8,6 +8,7 @@ const root = resolve(import.meta.dirname, '../..');
 const entries = [
   'src-enclave/client/client-enclave.ts',
   'src-enclave/client/hospital/hospital-process.ts',
+  'src-enclave/client/marks-process.ts',
   'src-enclave/engine/onnx/worker.ts',
   'src-enclave/engine/wasm/worker.ts',
 ];
@@ -30,6 +31,7 @@ const ofBoth = [
 ];
 const connecting: Readonly<Record<string, readonly string[]>> = {
   'src-enclave/client/client-enclave.ts': ofBoth,
+  'src-enclave/client/marks-process.ts': tryingConfinement,
   // HTTP and TLS of a study on Flower run over the relay's pipe; they open no socket (docs/flower.md).
   'src-enclave/client/hospital/hospital-process.ts': [
     ...ofBoth,

@@ -75,7 +75,7 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     for (const kind of ['train', 'join'] as const) {
       const folder = join(outside, kind);
       mkdirSync(join(folder, 'hidden-states'), { recursive: true });
-      for (const name of [...files[kind], 'hidden-states/0.part']) writeFileSync(join(folder, name), '');
+      for (const name of [...files[kind], 'hidden-states/0.part', 'noise-key']) writeFileSync(join(folder, name), '');
       const used = await datasetAccess(steward, () => Date.now())({
         dataset: 'questions',
         study: 'pilot',
@@ -91,6 +91,7 @@ describe.runIf(hasLibc)('the door to a person’s files', () => {
     await client.withdrawals.withdraw({ request: { scope: 'dataset', dataset: 'questions' }, hospital: 'Ash' });
     expect(readdirSync(join(outside, 'train')).sort()).toEqual(files.train.toSorted());
     expect(readdirSync(join(outside, 'join', 'hidden-states'))).toEqual(['voided']);
+    expect(readdirSync(join(outside, 'join'))).not.toContain('noise-key');
     // The other waits for its server's word.
     expect((await client.withdrawals.list())[0]?.certificate.fromNowOn.runsStopping).toEqual(['join']);
   });

@@ -31,14 +31,16 @@ it('goes on after a withdrawal only when a person says so, without the rows', as
     async (log) =>
       await withdraw({ scope: 'list', keys, dataset: null }, { ...data, log, hospital: 'Northern General', nowMs }),
   );
-  expect(() => first.expectPermitted()).toThrow(/people were taken out of questions \(WC-0001\).*--without-withdrawn/);
+  await expect(first.expectPermitted()).rejects.toThrow(
+    /people were taken out of questions \(WC-0001\).*--without-withdrawn/,
+  );
   await first.end('failed');
 
   const again = await open();
   await expect(again.begin({ ...part, isResumed: true })).rejects.toMatchObject({ code: 'people-withdrawn' });
   await again.goOnWithout(part.run);
   await again.begin({ ...part, isResumed: true });
-  again.expectPermitted();
+  await again.expectPermitted();
   const { train, validation, test } = (await again.read()).examples;
   expect(train.length + validation.length + test.length).toBe(60 - keys.length);
   await again.end('done');

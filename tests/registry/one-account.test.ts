@@ -49,7 +49,7 @@ async function hospital(home = temporaryFolder()): Promise<HospitalData> {
 async function train(data: HospitalData, dataset: string, isResumed = false): Promise<string> {
   const open = await datasetAccess(data, nowMs)({ dataset, study: 'pilot', kind: 'train' });
   const name = await open.begin({ run: '2027-01-05', folder: null, isResumed });
-  await open.spend(learning);
+  await open.expectPermitted(learning);
   await open.end('done');
   return name;
 }
@@ -84,6 +84,21 @@ it('charges a second run, and a second study, of the same name', async () => {
     { run: '2027-01-05', steps: 50 },
     { run: 'study-wards-ash', steps: 50 },
   ]);
+});
+
+it('lets a study with noise begin without spending, and still refuses its exact counts', async () => {
+  const data = await hospital();
+  const use = { dataset: 'first', study: 'pilot', termsHash, terms: { id: 'wards' }, hospital: 'ash' };
+  const permit = new StudyPermit(datasetAccess(data, nowMs), { ...use, folder: temporaryFolder(), isCompared: false });
+  await permit.begin();
+  expect(await permit.ask({ learning: { ...learning, steps: 0, planned: 50 }, hasNews: false })).toBe('go-on');
+  await expect(permit.ask({ learning: null, hasNews: false })).rejects.toThrow('has a privacy budget');
+  expect(await privacyAccount(data.log, 'first')).toMatchObject({ epsilon: 0, runs: [] });
+
+  // Another run spends the budget while this hospital waits for the others.
+  await train(data, 'first');
+  const first = { ...learning, steps: 1, planned: 50 };
+  await expect(permit.ask({ learning: first, hasNews: false })).rejects.toThrow('does not last');
 });
 
 it('is one for datasets with people or texts in common, also after the first was erased', async () => {

@@ -62,17 +62,21 @@ export class HospitalAtWork {
     await this.steward(async (data) => {
       data.records.add({ ...pilotStudy, ...study }, Date.now());
       data.records.add(pilotApproval, Date.now());
-      const task = {
-        task: 'classification',
-        dataset: 'notes',
-        title: 'Notes',
-        noun: 'note',
-        description: '',
-        licence: 'none',
-      } as const;
-      const fields = { columns: { patient: 'person', note: 'text', ward: 'answer' } } as const;
-      await importFile(data, this.file, questionAnswers({ task, fields }));
+      await this.importAs(data, 'notes');
     });
+  }
+
+  async importAs(data: HospitalData, dataset: string): Promise<void> {
+    const task = {
+      task: 'classification',
+      dataset,
+      title: 'Notes',
+      noun: 'note',
+      description: '',
+      licence: 'none',
+    } as const;
+    const fields = { columns: { patient: 'person', note: 'text', ward: 'answer' } } as const;
+    await importFile(data, this.file, questionAnswers({ task, fields }));
   }
 
   /** `cloister WORDS --json`; it is killed when the test ends. @param home Another party's, in the same folder. */

@@ -17,10 +17,12 @@ import type { TextReader } from '../../runs/labelling/text-reader.ts';
 import { rowsOf } from '../../registry/card-facts.ts';
 import { datasetAccess, findDataset, type OpenDataset, type OpenDatasets } from '../../registry/dataset-access.ts';
 import type { HospitalData } from '../../registry/hospital-data.ts';
-import { permissionFor } from '../../registry/permission.ts';
+import { leftOutOf } from '../../registry/left-out.ts';
+import { permissionFor, requireLocalUse } from '../../registry/permission.ts';
 import { datasetView } from '../../registry/dataset-view.ts';
 import { limitPrivacy, privacyAccount } from '../../registry/privacy-account.ts';
 import { usualDelta } from '../../protocol/dp/dp-plan.ts';
+import { withdrawSecrets } from '../../registry/run-secrets.ts';
 import { relatedIn } from '../../registry/same-people.ts';
 import { confirmedCertificates } from '../../registry/withdrawal-confirmation.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
@@ -169,7 +171,8 @@ export function createDataService(options: DataServiceOptions): DataService {
           }
           const data = vault.expectOpen();
           const card = findDataset(data, dataset);
-          const examples = await data.datasets.someRows(card, mostMeasured);
+          requireLocalUse(card, data, nowMs());
+          const examples = await data.datasets.someRows(card, mostMeasured, leftOutOf(data.vault, card.dataset));
           return await measureLengths({ task: card.task, examples }, model);
         },
         privacy: async ({ dataset }) => await accountOf(vault.expectOpen(), dataset),
@@ -202,6 +205,8 @@ export function createDataService(options: DataServiceOptions): DataService {
           const data = vault.expectOpen();
           await logConsent(data, id, 'consent.withdrawn');
           const consent = data.records.withdrawConsent(id, nowMs());
+          for (const use of data.datasets.placesOf(consent.dataset))
+            if (use.study === consent.study) await withdrawSecrets(use, data.datasets);
           changed();
           return consent;
         },

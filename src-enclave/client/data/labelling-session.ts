@@ -62,7 +62,7 @@ export class LabellingSession {
   /** @throws Failure as `cardToLabel`, dataset-damaged, disk-full where it cannot be logged. */
   static async open(dataset: string, options: SessionOptions): Promise<LabellingSession> {
     const { data } = options;
-    const card = cardToLabel(data, dataset);
+    const card = cardToLabel(data, dataset, options.nowMs());
     const leftOut = leftOutOf(data.vault, dataset).size;
     const pooled = await poolOf(data, card, new GivenLabels(data.vault, card).all());
     const session = new LabellingSession(options, { card, leftOut, ...pooled });
@@ -73,8 +73,8 @@ export class LabellingSession {
 
   /** False once people were taken out, by whichever program, or its rows are used up. @throws Failure as `cardToLabel`. */
   isFor(dataset: string): boolean {
-    const [{ data }, { card, leftOut, rows, pool }] = [this.#options, this.#opened];
-    if (dataset !== card.dataset || cardToLabel(data, dataset).version !== card.version) return false;
+    const [{ data, nowMs }, { card, leftOut, rows, pool }] = [this.#options, this.#opened];
+    if (dataset !== card.dataset || cardToLabel(data, dataset, nowMs()).version !== card.version) return false;
     const hasRows = pool.length === rows || this.#labels.size < pool.length;
     return hasRows && leftOutOf(data.vault, dataset).size === leftOut;
   }

@@ -24,7 +24,13 @@ export function createLabelling({ vault, onProgress, onChanged, ...options }: La
   };
   const sessionFor = async (dataset: string): Promise<LabellingSession> => {
     await vault.state();
-    if (session?.isFor(dataset) === true) return session;
+    try {
+      if (session?.isFor(dataset) === true) return session;
+    } catch (error) {
+      // The permission has ended: the rows are dropped from memory, and the model stops learning from them.
+      await end();
+      throw error;
+    }
     await end();
     const data = vault.expectOpen();
     session = await LabellingSession.open(dataset, {

@@ -4,6 +4,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
+import { hasCode } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { termsHash } from '../../channel/invitation.ts';
 import type { Transport } from '../../channel/transport.ts';
@@ -32,7 +33,7 @@ import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { hospitalSite, learningOfServer, privacyHere } from './hospital-site.ts';
+import { hospitalSite, learningOfServer, plannedLearning, privacyHere } from './hospital-site.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
@@ -57,7 +58,17 @@ export async function runHospital(job: HospitalJob, surroundings: HospitalSurrou
   await whileOpen(job, surroundings, {
     // Before data and model are opened.
     expect: (invitation, folder) => void hospitalLink(invitation, job, folder, surroundings.connect),
-    work: async (opened) => await new HospitalRun(opened, surroundings).run(),
+    work: async (opened) => {
+      // The permission and the budget are checked before anything connects.
+      if (job.data.dataset !== null)
+        await surroundings.data.expectPermitted(plannedLearning({ ...opened, folder: opened.folder.path }));
+      await new HospitalRun(opened, surroundings).run().catch(async (error: unknown) => {
+        // The study was called off, so it will not resume.
+        if (hasCode(error, 'study-too-small')) await opened.folder.deleteSecrets();
+        throw error;
+      });
+      await opened.folder.deleteSecrets();
+    },
   });
 }
 

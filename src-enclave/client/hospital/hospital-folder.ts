@@ -1,7 +1,7 @@
 // What a hospital keeps of one study: its device key, what was approved, the newest policy it has seen, its events and where
 // it stands. One process at a time.
 
-import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
+import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -9,8 +9,12 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { asFailure, Failure, whileDoing, orFail } from '../../base/failure.ts';
 import { takeFolder, type FolderLock } from '../../base/folder-lock.ts';
 import { openJournal, type Journal } from '../../base/journal.ts';
+import { jsonOrNull } from '../../base/json.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import type { CheckedInvitation } from '../../channel/invitation.ts';
+import { forgetNoiseKey } from '../../privacy/noise-key.ts';
+import { countTopics } from '../../protocol/study/count-terms.ts';
+import { sumMemorySchema, withoutSecrets } from '../../secagg/sum-hospital.ts';
 import { newestPolicy, renewalFile } from '../../runs/study-software.ts';
 import { maskStyleSchema, type MaskStyle } from '../../protocol/datasets/masking.ts';
 import type { InvitationBody } from '../../protocol/study/study.ts';
@@ -202,6 +206,24 @@ export class HospitalFolder {
     const name = verdict.isAccepted ? 'accepted.json' : 'refused.json';
     await writeFileAtomically(join(folder, name), `${JSON.stringify(text)}\n`, 0o600);
     if (verdict.isAccepted && policyVersion !== null) await this.acceptedPolicy(policyVersion);
+  }
+
+  /**
+   * Deletes the noise key and the seeds of the secure-aggregation masks, when the study has ended or this hospital leaves it. The journals
+   * keep what was answered, so that nothing is answered twice. @throws Failure disk-full, no-permission.
+   */
+  async deleteSecrets(): Promise<void> {
+    await forgetNoiseKey(this.path);
+    const counts = await Promise.all(countTopics.map(async (topic) => await openJournal(this.path, `counts-${topic}`)));
+    for (const journal of [this.sums, ...counts]) {
+      const entry = await journal.read();
+      const { data: memory } = sumMemorySchema.safeParse(entry && jsonOrNull(Buffer.from(entry.bytes).toString()));
+      if (memory === undefined) continue;
+      const bytes = Buffer.from(JSON.stringify(withoutSecrets(memory, randomBytes)));
+      // A journal holds its last two entries.
+      await journal.write([bytes]);
+      await journal.write([bytes]);
+    }
   }
 
   async close(): Promise<void> {

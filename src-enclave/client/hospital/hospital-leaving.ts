@@ -41,6 +41,7 @@ export async function tellLeaving(
   try {
     // Whether or not the server can be reached.
     await removeParts(states);
+    if (job.takesBack !== true) await folder.deleteSecrets();
     const connection = new HospitalConnection<never, void>({
       ...hospitalLink(invitation, job, folder, connect),
       // Nobody has to approve software in order to leave it.

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { Arrivals } from '../../base/arrivals.ts';
 import { asError, Failure, isAbort } from '../../base/failure.ts';
+import { guardRows } from '../../confinement/row-guard.ts';
 import {
   askingJobSchema,
   hospitalJobSchema,
@@ -27,6 +28,7 @@ import { runHospital } from './hospital-enclave.ts';
 import { tellLeaving } from './hospital-leaving.ts';
 import { RelayPort } from './relay-pipe.ts';
 
+guardRows();
 watchForBugs();
 
 const port = openParentPort();

@@ -17,7 +17,7 @@ import { privacySpent } from '../../local/site-noise.ts';
 import type { Site } from '../../local/trainer.ts';
 
 type Training = {
-  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital'>;
+  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
   readonly job: Pick<HospitalJob, 'privacy'>;
   readonly model: Pick<HospitalModel, 'train' | 'definition'>;
   /** Of this hospital in the study: the key of its noise is kept there. */
@@ -54,6 +54,17 @@ export function learningOfServer({ terms: { recipe }, hospital }: Training['invi
   if (privacy === undefined || dpSgd === undefined) return null;
   const noise = planNoise(dpSgd, privacy.epsilon, privacy.delta);
   return privacySpent({ ...noise, party: hospital, sharesPeople: false }, noise.steps);
+}
+
+/**
+ * Returns what this hospital plans to spend in the study, with no step taken yet. It returns null if its rows are used without
+ * differential privacy, as those of a validator always are.
+ */
+export function plannedLearning(training: Training): Learning | null {
+  const { terms, validates } = training.invitation;
+  if (validates) return null;
+  const noise = terms.recipe.split === undefined ? hospitalSite(training).noise : learningOfServer(training.invitation);
+  return noise && privacySpent(noise, 0);
 }
 
 /** Describes this hospital for the local trainer. @throws Failure option-invalid. */

@@ -6,7 +6,7 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, orFail } from '../../base/failure.ts';
 import { readTextIfThere } from '../../base/read-if-there.ts';
 import { hasNoiseKey } from '../../privacy/noise-key.ts';
-import { wantedPrivacySchema, type WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
+import { toldLoss, wantedPrivacySchema, type WantedPrivacy } from '../../protocol/dp/dp-plan.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 
 const fileName = 'own-privacy.json';
@@ -33,8 +33,10 @@ export async function ownPrivacyIn(
           wantedPrivacySchema.nullable().parse(JSON.parse(text)),
         );
   if (kept !== undefined && (given === undefined || isDeepStrictEqual(given, kept))) return kept;
-  // Earlier versions kept the key of their noise, and not its ε.
-  const hadNoise = kept === undefined && hasNoiseKey(folder.path);
+  // Earlier versions kept the key of their noise, and not its ε. If a withdrawal has deleted the key, the missing losses show it.
+  const hasHiddenLoss = async (): Promise<boolean> =>
+    (await folder.earlierEvents()).some(({ event }) => event.kind === 'contributed' && toldLoss(event.loss) === null);
+  const hadNoise = kept === undefined && (hasNoiseKey(folder.path) || (await hasHiddenLoss()));
   if (hadNoise && given === undefined && ofTerms === undefined)
     throw refusal('This hospital began the study with noise of its own. Give the same --epsilon again.');
   const hasBegun = async (): Promise<boolean> =>

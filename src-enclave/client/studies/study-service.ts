@@ -14,6 +14,7 @@ import { decodeEvidence } from '../../channel/evidence-message.ts';
 import { labelsOfColumn } from '../../data/labels-of-column.ts';
 import { readFirst } from '../../data/readers/read-first.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
+import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import type { Saved } from '../../protocol/contracts/app-records.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
@@ -233,6 +234,7 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
     async leave({ id }) {
       const { folder } = await agreed(id);
       await folder.keepLeft(nowMs());
+      await forgetNoiseKey(folder.path);
       return await recordOf(id);
     },
 

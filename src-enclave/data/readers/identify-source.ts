@@ -1,9 +1,11 @@
 // What a chosen path is, file or folder, and which files of it will be read.
 
 import { stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
+import { assetPath } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
+import { expectMayReadRows } from '../../confinement/row-guard.ts';
 import { isStandoff } from './annotations/brat.ts';
 import { readFhir, isFhirFile } from './fhir.ts';
 import type { FhirSource } from './fhir.ts';
@@ -49,6 +51,8 @@ const sizeOf = (files: readonly SourceFile[]): number => files.reduce((sum, { si
 export async function identifySource(path: string, options: ReadOptions): Promise<IdentifiedSource> {
   if (path === '' || path.includes('\0'))
     throw new Failure('data-missing', 'No file was chosen. Choose a file or a folder.');
+  // The samples that come with the program are made up.
+  if (dirname(path) !== assetPath('samples')) expectMayReadRows();
   const real = await realPathOf(path);
   const found = await stat(real).catch((error: unknown) => {
     throw asSourceFailure(error, basename(path));

@@ -85,6 +85,8 @@ export type PrivacyAccount = z.infer<typeof privacyAccountSchema>;
 
 /** What is about to be learned of people: so many steps with this noise, all that this party took before among them. */
 export const learningSchema = noisyTrainingSchema.omit({ people: true }).extend({
+  /** Zero before training begins: the budget is then checked for `planned`, and nothing is spent. */
+  steps: z.int().nonnegative(),
   /** Of several that learn from different rows of a dataset in one run. */
   party: z.string().min(1).max(150),
   /** A person may be in the rows of several of them. */

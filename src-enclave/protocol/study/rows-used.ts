@@ -19,6 +19,17 @@ function stepsOf(events: readonly HospitalEvent[]): readonly Step[] {
   return [...new Map(steps.map((step) => [`${step.round} ${step.step}`, step])).values()];
 }
 
+/** Returns true for the round that consists of the linear stage alone. In a study of one round, steps may follow in the same round. */
+export function isLinearRound(
+  {
+    steps,
+    rounds,
+  }: { readonly steps?: Pick<NonNullable<StudyTerms['steps']>, 'linear'> | undefined; readonly rounds: number },
+  round: number,
+): boolean {
+  return round === 1 && steps?.linear !== undefined && (rounds > 1 || steps.linear.isFinal === true);
+}
+
 /** Of gradients that left, whether or not they came in time. */
 export function passesIn(events: readonly HospitalEvent[], round?: number): number | null {
   const steps = stepsOf(events).filter((step) => round === undefined || step.round === round);

@@ -19,27 +19,27 @@ type Sent = { readonly offer: Offer; readonly bytes: number; readonly examples: 
 
 /** @param hospitals Whose texts they are, by name. */
 export async function* computeStates(
-  { prepared, signal }: Pick<RunContext, 'prepared' | 'signal'>,
+  context: Pick<RunContext, 'prepared' | 'signal' | 'progress'>,
   cache: HiddenStates,
   split: Omit<CutOptions, 'batchSize'>,
   batchSize: number,
   hospitals: ReadonlyMap<string, readonly EncodedText[]>,
 ): AsyncGenerator<RunEvent, CutExamples & { readonly sent: ReadonlyMap<string, Sent> }, void> {
-  const { session, initial, registered } = prepared;
+  const { prepared, signal } = context;
+  const { session, initial } = prepared;
   const width = session.definition.config.hiddenSize;
   const bytesOf = (texts: readonly EncodedText[]): number => bytesOfStates(texts, width, split.format);
   const totalBytes = bytesOf([...hospitals.values()].flat());
   const sent = new Map<string, Sent>();
   let doneBytes = 0;
   for (const [hospital, texts] of hospitals) {
-    yield { kind: 'states', hospital: hospital, doneBytes, totalBytes };
+    yield* context.progress({ kind: 'states', hospital, doneBytes, totalBytes });
     const key = randomBytes(32);
     const parts: string[] = [];
     const options = { ...split, batchSize, people: prepared.plan.privacy && numberPeople(texts) };
     let bytes = 0;
     await cache.missing(hospital, { key, parts });
     for (const [from, to] of planParts(texts, width, split.format)) {
-      registered?.expectPermitted();
       const part = texts.slice(from, to);
       const { about, records } = await computePart(session, part, initial, options, signal);
       const sealed = sealRecords(key, about, records);
@@ -47,7 +47,7 @@ export async function* computeStates(
       await cache.keep(hospital, { key, parts }, sealed);
       bytes += sealed.length;
       doneBytes += bytesOf(part);
-      yield { kind: 'states', hospital: hospital, doneBytes, totalBytes };
+      yield* context.progress({ kind: 'states', hospital, doneBytes, totalBytes });
     }
     sent.set(hospital, { offer: { key, parts }, bytes, examples: texts.length });
   }

@@ -95,6 +95,7 @@ const remarkCodes = [
   'test-rows-repeated',
   'test-people-known',
   'permission-ends',
+  'comparisons-skipped',
   'not-calibrated',
 ] as const;
 

@@ -127,5 +127,7 @@ export const remarks = {
     'Einige Personen kommen in Trainings- und Testdaten vor. Bei neuen Personen kann das Ergebnis schlechter sein.',
   'not-calibrated':
     'Mit Rauschen gibt es seine wahrscheinlichste Antwort und hat keine Schwelle: Eine, die an zurückgehaltenen Zeilen gewählt ist, würde etwas über sie verraten.',
+  'comparisons-skipped':
+    'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Datenschutzbudget.',
   'permission-ends': 'Die Erlaubnis, diesen Datensatz zu benutzen, endet bald. Dann enden auch die Läufe.',
 };

@@ -115,5 +115,7 @@ export const remarks = {
     'Some people have rows in both the training and the test set. For new people the result may be worse.',
   'not-calibrated':
     'With noise it gives its likeliest answer, and has no threshold: one chosen on held-out rows would leak information about them.',
+  'comparisons-skipped':
+    'The local-only and centralised comparisons were skipped. They train without differential privacy, and this dataset has a privacy budget.',
   'permission-ends': 'The permission to use this dataset ends soon. Runs stop then.',
 } as const;

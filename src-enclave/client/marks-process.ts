@@ -1,0 +1,28 @@
+// The process that host/marks-host.ts starts. It confines itself to one file of rows, and returns their marks but none of their text.
+
+import { openParentPort } from '../base/enclave-port.ts';
+import { Failure } from '../base/failure.ts';
+import { confine, expectConfined } from '../confinement/confine.ts';
+import { guardRows } from '../confinement/row-guard.ts';
+import type { MarksAnswer } from '../host/marks-host.ts';
+import { encodeMarks, sealedRowsSchema } from '../registry/row-marks.ts';
+import { enclaveExitCodes } from './exit-codes.ts';
+
+async function answerTo(message: unknown): Promise<MarksAnswer> {
+  const rows = sealedRowsSchema.parse(message);
+  try {
+    expectConfined(await confine({ reads: [rows.path] }));
+    const pieces: Uint8Array[] = [];
+    for await (const piece of encodeMarks(rows)) pieces.push(piece);
+    return { marks: Buffer.concat(pieces) };
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    return { code: error.code, message: error.message };
+  }
+}
+
+guardRows();
+const port = openParentPort();
+if (port === null) process.exit(enclaveExitCodes.badStart);
+port.onClose(() => process.exit(enclaveExitCodes.ok));
+port.onMessage((message) => void answerTo(message).then((answer) => port.send(answer)));

@@ -1,0 +1,38 @@
+// Has a confined process compute the marks of a dataset version (registry/row-marks.ts) for a command that may not read rows itself.
+// This is needed once for each version that an earlier release imported.
+
+import { fileURLToPath } from 'node:url';
+import { z } from 'zod';
+import { Failure, failureCodes } from '../base/failure.ts';
+import { ownModule } from '../base/source-program.ts';
+import type { SealedRows } from '../registry/row-marks.ts';
+import { nodeFork } from './node-fork.ts';
+import { scrubbedEnvironment } from './scrubbed-environment.ts';
+
+const answerSchema = z.union([
+  z.object({ marks: z.instanceof(Uint8Array) }),
+  z.object({ code: z.enum(failureCodes), message: z.string() }),
+]);
+export type MarksAnswer = z.infer<typeof answerSchema>;
+
+/** @throws Failure dataset-damaged, dataset-missing, not-confined, engine-failed. */
+export async function markInConfinedProcess(rows: SealedRows): Promise<Uint8Array> {
+  const child = nodeFork({
+    modulePath: fileURLToPath(ownModule(import.meta.url, '../client/marks-process.ts', 'marks')),
+    args: [],
+    environment: scrubbedEnvironment(process.env),
+    name: 'Cloister marks',
+    onOutput: () => {},
+  });
+  const answered = new Promise<unknown>((resolve) => {
+    child.onMessage(resolve);
+    child.onExit(resolve);
+  });
+  child.send(rows);
+  const { data: answer } = answerSchema.safeParse(await answered);
+  child.kill();
+  if (answer === undefined)
+    throw new Failure('engine-failed', 'The process that counts the rows of a dataset ended early. Try again.');
+  if ('code' in answer) throw new Failure(answer.code, answer.message);
+  return answer.marks;
+}

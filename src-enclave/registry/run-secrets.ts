@@ -1,0 +1,56 @@
+// Deletes the secrets in a run's folder once they have no purpose. Whoever has a noise key can subtract the noise of DP-SGD again, so it
+// must not outlive the run, nor the permission for the rows that it hid.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { hasCode } from '../base/failure.ts';
+import { noiseKeyFile } from '../privacy/noise-key.ts';
+import { trialStudy } from '../protocol/results/trial.ts';
+import { removeOfStates } from '../storage/sent-states.ts';
+import type { DatasetRegistry, UsePlace } from './datasets.ts';
+import { permissionFor } from './permission.ts';
+import type { Records } from './records.ts';
+import { foldersOfParties } from './run-traces.ts';
+
+/** Deletes the noise keys of a run or of a hospital's part in a study, including those of virtual hospitals. */
+export async function deleteNoiseKeys(folder: string): Promise<void> {
+  for (const party of await foldersOfParties(folder)) {
+    const path = join(party, noiseKeyFile);
+    if (existsSync(path)) await removeOfStates(path);
+  }
+}
+
+/**
+ * Deletes the noise keys of a run whose rows were withdrawn. A study that resumes without those rows makes a new key, and its journals
+ * still refuse to answer a step or a round twice. A folder that is out of reach does not hold up the withdrawal: `deleteDueSecrets` tries
+ * it again.
+ */
+export async function withdrawSecrets({ run }: Pick<UsePlace, 'run'>, datasets: DatasetRegistry): Promise<void> {
+  if (!datasets.setSecrets(run, 'due')) return;
+  const { folder, hasEnded } = datasets.placeOf(run) ?? { folder: null, hasEnded: true };
+  try {
+    if (folder !== null) await deleteNoiseKeys(folder);
+  } catch (error) {
+    if (hasCode(error, 'EACCES', 'EPERM', 'EROFS', 'EBUSY', 'no-permission')) return;
+    throw error;
+  }
+  // A program that is still running may write another key before it notices.
+  if (hasEnded) datasets.setSecrets(run, 'deleted');
+}
+
+/**
+ * Deletes the secrets of all runs whose dataset was erased, whose consent was withdrawn, whose study has ended, or which a withdrawal has
+ * stopped. An approval that has expired can be renewed, so its runs keep their keys.
+ */
+export async function deleteDueSecrets(
+  registry: { readonly datasets: DatasetRegistry; readonly records: Records },
+  atMs: number,
+): Promise<void> {
+  const { datasets } = registry;
+  for (const { secrets, ...use } of datasets.usesWithSecrets()) {
+    const permission = permissionFor({ ...use, atMs, isTrial: use.study === trialStudy }, registry);
+    const reason = permission.kind === 'refused' ? permission.reason : null;
+    const isOver = reason === 'dataset-removed' || reason === 'consent-withdrawn' || reason === 'study-ended';
+    if (secrets === 'due' || isOver || datasets.stoppedBy(use.run) !== null) await withdrawSecrets(use, datasets);
+  }
+}
