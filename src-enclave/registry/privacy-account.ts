@@ -49,6 +49,8 @@ class Spending {
   /** The newest of each dataset. */
   readonly #budgets = new Map<string, WantedPrivacy>();
   readonly #learned = new Set<string>();
+  /** A refusal shows that a run has learned nothing only if it comes at the run's first start. */
+  readonly #resumed = new Set<string>();
   readonly #dataset: string;
   readonly sharedWith: readonly string[];
 
@@ -70,13 +72,14 @@ class Spending {
     if (object === undefined || dataset === undefined) return;
     if (dataset !== this.#dataset && !this.sharedWith.includes(dataset)) return;
     const run = dataset === this.#dataset ? object.id : `${object.id} (${dataset})`;
-    if (action === 'privacy.spent' && outcome === 'refused') this.#learned.delete(run);
+    if (action === 'privacy.spent' && outcome === 'refused' && !this.#resumed.has(run)) this.#learned.delete(run);
     if (outcome !== 'done') return;
     if (action === 'privacy.limited') {
       const { counts } = budgetSchema.parse(event);
       this.#budgets.set(dataset, { epsilon: counts.epsilon / units.epsilon, delta: counts.delta / units.delta });
     }
     if (action === 'run.started' && ids?.['kind'] !== 'evaluate') this.#learned.add(run);
+    if (action === 'run.resumed') this.#resumed.add(run);
     if (action !== 'privacy.spent') return;
     const { counts, ids: of } = spentSchema.parse(event);
     const { noise, rate, steps, shared, planned } = counts;
@@ -188,7 +191,7 @@ async function withSpending<Result>(
   // Comparing datasets can take a while, so the log is not held during it.
   const spending = new Spending(dataset, await related(dataset, await log.use(datasetsWithAccount)));
   return await log.use(async (chain) => {
-    const entries = await entriesOf(chain, ({ action }) => action.startsWith('privacy.') || action === 'run.started');
+    const entries = await entriesOf(chain, ({ action }) => /^(privacy\.|run\.(started|resumed)$)/.test(action));
     for (const { event } of entries) spending.add(event);
     return await work(spending, chain);
   });

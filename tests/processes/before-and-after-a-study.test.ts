@@ -37,7 +37,8 @@ async function invited(flags: string, hospitals = 'ash') {
       ...words('study study --title Wards --office Office --purpose Wards --simulated --licence none --max-tokens 16'),
       ...words(`--task classification --labels north,south --server ws://127.0.0.1:${port} --hospitals ${hospitals}`),
       ...words(flags),
-      ...['--model', join(here.folder, 'tiny')],
+      '--model',
+      join(here.folder, 'tiny'),
     ],
     here.folder,
     join(here.folder, 'office'),
@@ -142,6 +143,11 @@ it('deletes the noise key when the hospital leaves, even if the server cannot be
   expect(existsSync(key)).toBe(true);
   await here.start(words('leave study/send/ash.cloister-study --state ash')).prints(({ kind }) => kind === 'offline');
   expect(existsSync(key)).toBe(false);
+});
+
+it('confines itself before it reads a file to suggest its columns', async () => {
+  const { exitCode, last } = await new HospitalAtWork(50, 8).start(words('train --data notes.csv')).ended;
+  expect([exitCode, last.message]).toEqual([2, expect.stringContaining('--text note --label ward')]);
 });
 
 it('skips the comparisons of a simulation if the dataset has a budget, and says so', async () => {

@@ -101,6 +101,25 @@ it('lets a study with noise begin without spending, and still refuses its exact 
   await expect(permit.ask({ learning: first, hasNews: false })).rejects.toThrow('does not last');
 });
 
+it('still counts a run that learned without noise when a later budget refuses to resume it', async () => {
+  const data = await hospital();
+  await register(
+    data,
+    'second',
+    rows.slice(60).map((line, index) => `other-${line.replace(',', `,visit ${index} `)}`),
+  );
+  const start = async (isResumed: boolean): Promise<void> => {
+    const open = await datasetAccess(data, nowMs)({ dataset: 'second', study: 'pilot', kind: 'train' });
+    await open.begin({ run: 'plain', folder: null, isResumed });
+    await open.expectBudget(null);
+  };
+  await start(false);
+  await limitPrivacy(data.log, 'second', { epsilon: 3, delta: 1e-5 });
+  await expect(start(true)).rejects.toThrow('has a privacy budget');
+  await expect(start(false)).rejects.toThrow('has a privacy budget');
+  expect(await privacyAccount(data.log, 'second')).toMatchObject({ withoutNoise: 1 });
+});
+
 it('is one for datasets with people or texts in common, also after the first was erased', async () => {
   const data = await hospital();
   await train(data, 'first');
