@@ -41,7 +41,7 @@ function open(terms: Partial<StudyTerms>, options: Partial<GateOptions> = {}) {
     terms: { ...sampleTerms(), hospitals: ['ash', 'birch', 'cedar'], ...terms },
     hospital: 'ash',
     hasNoise: false,
-    expectPermitted: null,
+    rows: 'a file',
     log: async () => {},
     ...options,
   });
@@ -74,7 +74,7 @@ it.each<[string, Partial<StudyTerms>, Uint8Array, Partial<GateOptions>?]>([
     encodeCountFrame({ kind: 'own', topic: 'results' }, values),
     { showsOwn: false },
   ],
-  ['anything about rows from a process that leaves', {}, contribution(1), { expectPermitted: 'no rows' }],
+  ['anything about rows from a process that leaves', {}, contribution(1), { rows: 'no rows' }],
 ])('refuses %s', async (_, terms, frame, options = {}) => {
   const { transport, sentFrames } = open(terms, options);
   await expect(transport.send(frame)).rejects.toMatchObject({ code: 'contribution-refused' });
@@ -97,10 +97,10 @@ it('refuses a readable answer to a question for a secure sum', async () => {
 
 it('sends nothing about a dataset that is not permitted, and still lets the hospital leave', async () => {
   const expectPermitted = async () => await Promise.reject(new Failure('not-permitted', 'The approval has ended.'));
-  const inSteps = open({ steps }, { expectPermitted });
+  const inSteps = open({ steps }, { rows: { expectPermitted, planned: null } });
   await expect(inSteps.transport.send(join({ rows: 80 }))).rejects.toMatchObject({ code: 'not-permitted' });
   await inSteps.transport.send(encodeFrame({ kind: 'leave', ...sender }, null));
-  const cut = open(split, { expectPermitted });
+  const cut = open(split, { rows: { expectPermitted, planned: null } });
   const offer = (key: string) => encodeSplitMessage({ kind: 'offer', planHash: hash, key, parts: [hash] });
   await expect(cut.transport.send(offer(Buffer.alloc(32, 1).toString('base64')))).rejects.toThrow(/approval/);
   await cut.transport.send(offer(noStatesKey));
@@ -109,13 +109,12 @@ it('sends nothing about a dataset that is not permitted, and still lets the hosp
 
 it('charges a round before it is trained and again before it is sent, and logs it once before it leaves', async () => {
   const order: unknown[] = [];
-  const spent = { noiseMultiplier: 1, sampleRate: 0.1, party: 'ash', sharesPeople: false };
+  const planned = { noiseMultiplier: 1, sampleRate: 0.1, steps: 0, planned: 20, party: 'ash', sharesPeople: false };
   const { transport, ask, sentFrames } = open(
-    {},
+    { rounds: 2 },
     {
       hasNoise: true,
-      privacySpent: (question) => ({ ...spent, steps: 10 * (question?.round ?? 0) }),
-      expectPermitted: async (learning) => await Promise.resolve(void order.push(learning?.steps)),
+      rows: { planned, expectPermitted: async (spent) => await Promise.resolve(void order.push(spent?.steps)) },
       log: async (entries) => {
         const logged = entries.map(({ kind, round, coveredByEpsilon }) => `${kind} ${round} ${coveredByEpsilon}`);
         await Promise.resolve(order.push([...logged, sentFrames()]));

@@ -5,6 +5,7 @@
 import { Failure } from '../../base/failure.ts';
 import { createInTurn } from '../../base/in-turn.ts';
 import type { Transport } from '../../channel/transport.ts';
+import { stepsCharged } from '../../federation/masked-part.ts';
 import type { Learning } from '../../protocol/dp/dp-plan.ts';
 import {
   disclosuresOf,
@@ -16,15 +17,17 @@ import { type InvitationBody, type StudyTerms } from '../../protocol/study/study
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { contentAskedFor, contentsOf, questionIn, type Content, type Question } from './message-contents.ts';
 
+type RegisteredDataset = {
+  /** Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. */
+  readonly expectPermitted: (spent: Learning | null) => Promise<void>;
+  /** What the study will cost its people, with no step taken yet. It is null without differential privacy. */
+  readonly planned: Learning | null;
+};
+
 export type GateOptions = Discloser & {
   readonly terms: StudyTerms;
-  /**
-   * Checks permission and withdrawals, and charges the budget. The argument is null for anything without differential privacy. The option is
-   * null if the rows are not a registered dataset, and `'no rows'` for a process that must not send anything about the dataset.
-   */
-  readonly expectPermitted: ((spent: Learning | null) => Promise<void>) | null | 'no rows';
-  /** Returns the privacy that is spent once this question is answered. A split study has no questions. */
-  readonly privacySpent?: (question: Question | null) => Learning | null;
+  /** A file needs no permission. A process with `no rows` may send nothing about the hospital's data. */
+  readonly rows: RegisteredDataset | 'a file' | 'no rows';
   /** Resolves once the entries are on disk. */
   readonly log: (disclosures: readonly LoggedDisclosure[]) => Promise<void>;
 };
@@ -46,7 +49,13 @@ export class DisclosureGate {
   constructor(options: GateOptions) {
     this.#options = options;
     const all = disclosuresOf(options.terms, options);
-    this.#disclosures = options.expectPermitted === 'no rows' ? all.filter(({ needs }) => needs === 'nothing') : all;
+    this.#disclosures = options.rows === 'no rows' ? all.filter(({ needs }) => needs === 'nothing') : all;
+  }
+
+  /** Checks, before anything connects, that the dataset is permitted and that its budget lasts for the whole study. */
+  async expectStudyAllowed(): Promise<void> {
+    const { rows } = this.#options;
+    if (typeof rows !== 'string') await rows.expectPermitted(rows.planned);
   }
 
   /** Returns a transport that sends only what passes the gate. It checks a question before the hospital begins to answer it, too. */
@@ -105,11 +114,22 @@ export class DisclosureGate {
   }
 
   async #expectPermitted(contents: readonly Content[]): Promise<void> {
-    const { expectPermitted, privacySpent } = this.#options;
+    const { rows } = this.#options;
     const needs = new Set(contents.map((content) => this.#declared(content).needs));
-    if (typeof expectPermitted !== 'function') return;
-    if (needs.has('permission')) await expectPermitted(null);
-    if (needs.has('charge')) await expectPermitted(privacySpent?.(this.#question) ?? null);
+    if (typeof rows === 'string') return;
+    const { planned } = rows;
+    if (needs.has('permission')) await rows.expectPermitted(null);
+    if (needs.has('charge'))
+      await rows.expectPermitted(planned && { ...planned, steps: this.#stepsTaken(planned.planned ?? 0) });
+  }
+
+  /** Returns how many of the planned DP-SGD steps are paid for once the last question is answered. */
+  #stepsTaken(planned: number): number {
+    const [{ rounds, recipe }, question] = [this.#options.terms, this.#question];
+    // The server can take all its steps on the hidden states.
+    if (recipe.split !== undefined) return planned;
+    if (question?.kind === 'step') return stepsCharged({ steps: planned }, question.part);
+    return (Math.min(question?.round ?? 0, rounds) * planned) / rounds;
   }
 
   async #log(contents: readonly Content[]): Promise<void> {
@@ -132,5 +152,5 @@ export function gateWithoutRows(
   log: GateOptions['log'],
 ): DisclosureGate {
   const { terms, hospital, validates } = invitation;
-  return new DisclosureGate({ terms, hospital, validates, hasNoise: false, expectPermitted: 'no rows', log });
+  return new DisclosureGate({ terms, hospital, validates, hasNoise: false, rows: 'no rows', log });
 }

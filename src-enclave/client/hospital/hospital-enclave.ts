@@ -4,6 +4,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
+import { hasCode } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { termsHash } from '../../channel/invitation.ts';
 import type { Transport } from '../../channel/transport.ts';
@@ -31,7 +32,7 @@ import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { hospitalLink, padBookLasts, toldOfLink, verified } from './hospital-link.ts';
 import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
-import { privacySpentBy, hospitalSite, privacyHere } from './hospital-site.ts';
+import { hospitalSite, plannedLearning, privacyHere } from './hospital-site.ts';
 import { clear } from './message-contents.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
@@ -59,7 +60,14 @@ export async function runHospital(job: HospitalJob, surroundings: HospitalSurrou
   await whileOpen(job, surroundings, {
     // Before data and model are opened.
     expect: (invitation, folder) => void hospitalLink(invitation, job, folder, surroundings.connect),
-    work: async (opened) => await new HospitalRun(opened, surroundings).run(),
+    work: async (opened) => {
+      await new HospitalRun(opened, surroundings).run().catch(async (error: unknown) => {
+        // The study was called off, so it will not resume.
+        if (hasCode(error, 'study-too-small')) await opened.folder.deleteSecrets();
+        throw error;
+      });
+      await opened.folder.deleteSecrets();
+    },
   });
 }
 
@@ -93,8 +101,13 @@ class HospitalRun {
       validates: invitation.validates,
       hasNoise: privacyHere(invitation.terms, job) !== null,
       showsOwn: job.showsOwn === true,
-      expectPermitted: job.data.dataset === null ? null : surroundings.data.expectPermitted,
-      privacySpent: privacySpentBy({ invitation, job, model, folder: folder.path }),
+      rows:
+        job.data.dataset === null
+          ? 'a file'
+          : {
+              expectPermitted: surroundings.data.expectPermitted,
+              planned: plannedLearning({ ...opened, folder: folder.path }),
+            },
       log: surroundings.log,
     });
     this.#counts = new HospitalCounts(opened, this.#gate);
@@ -102,6 +115,7 @@ class HospitalRun {
 
   async run(): Promise<void> {
     const { terms, validates } = this.#invitation;
+    await this.#gate.expectStudyAllowed();
     for (const { event, atMs } of await this.#folder.earlierEvents()) {
       if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
       this.#counts.hear(event);

@@ -42,6 +42,7 @@ export async function tellLeaving(
   try {
     // Whether or not the server can be reached.
     await removeParts(states);
+    if (job.takesBack !== true) await folder.deleteSecrets();
     const connection = new HospitalConnection<never, void>({
       ...hospitalLink(invitation, job, folder, connect),
       gate: gateWithoutRows(invitation, log),

@@ -3,7 +3,6 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../base/failure.ts';
-import { stepsCharged } from '../../federation/masked-part.ts';
 import { noiseKeyIn } from '../../privacy/noise-key.ts';
 import { planNoise } from '../../privacy/plan-noise.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
@@ -15,11 +14,10 @@ import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { privacySpent } from '../../local/site-noise.ts';
-import { stepsPerRound, type Site } from '../../local/trainer.ts';
-import type { Question } from './message-contents.ts';
+import type { Site } from '../../local/trainer.ts';
 
 type Training = {
-  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital'>;
+  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
   readonly job: Pick<HospitalJob, 'privacy'>;
   readonly model: Pick<HospitalModel, 'train' | 'definition'>;
   /** Of this hospital in the study: the key of its noise is kept there. */
@@ -50,12 +48,20 @@ export function privacyHere(
   return wanted;
 }
 
-/** All that the server of a split study is going to learn from what a hospital sends; null without noise. */
-function learningOfServer({ terms: { recipe }, hospital }: Training['invitation']): Learning | null {
-  const { privacy, dpSgd } = recipe;
-  if (privacy === undefined || dpSgd === undefined) return null;
-  const noise = planNoise(dpSgd, privacy.epsilon, privacy.delta);
-  return privacySpent({ ...noise, party: hospital, sharesPeople: false }, noise.steps);
+/**
+ * Returns what this hospital plans to spend in the study, with no step taken yet. It returns null if its rows are used without
+ * differential privacy, as those of a validator always are.
+ */
+export function plannedLearning(training: Training): Learning | null {
+  const { terms, hospital, validates } = training.invitation;
+  const { split, privacy, dpSgd } = terms.recipe;
+  if (validates) return null;
+  // The server of a split study adds the noise.
+  const ofServer = split &&
+    privacy &&
+    dpSgd && { ...planNoise(dpSgd, privacy.epsilon, privacy.delta), party: hospital, sharesPeople: false };
+  const noise = split === undefined ? hospitalSite(training).noise : ofServer;
+  return noise ? privacySpent(noise, 0) : null;
 }
 
 /** Describes this hospital for the local trainer. @throws Failure option-invalid. */
@@ -75,18 +81,4 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
   const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
   const federation = { hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation };
   return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
-}
-
-/** Returns a function that gives the privacy spent once a question of the server is answered, or null without differential privacy. */
-export function privacySpentBy(training: Training): (question: Question | null) => Learning | null {
-  const { invitation } = training;
-  if (invitation.terms.recipe.split) return () => learningOfServer(invitation);
-  let site: Site | null = null;
-  return (question) => {
-    site ??= hospitalSite(training);
-    const { noise, rounds } = site;
-    if (noise === null) return null;
-    if (question?.kind === 'step') return privacySpent(noise, stepsCharged(noise, question.part));
-    return privacySpent(noise, Math.min(question?.round ?? 0, rounds) * stepsPerRound(site));
-  };
 }

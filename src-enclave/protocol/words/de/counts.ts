@@ -2,11 +2,9 @@ export const counts = {
   terms: {
     validators:
       'Diese Krankenhäuser trainieren nicht, sondern testen das Modell auf allen eigenen Zeilen: {{names, list}}; diese Zahlen werden getrennt addiert',
-    mayValidate: 'Die Studienleitung kann Krankenhäuser einladen, die das Modell nur zum Testen erhalten',
-    given:
-      'nichts: Der Adapter {{name}} wird auf allen Ihren Zeilen getestet. Hinaus gehen Fallzahlen und Histogramme seiner Scores; Studienleitung und Krankenhäuser erhalten die gepoolten Kennzahlen',
-    youValidate:
-      'Sie trainieren nichts. Sie erhalten das Modell und testen es auf allen Ihren Zeilen; hinaus gehen nur Zahlen dazu',
+    mayValidate: 'die Studienleitung kann Krankenhäuser einladen, die das Modell nur zum Testen erhalten',
+    given: 'nichts: Der Adapter {{name}} wird auf allen Ihren Zeilen getestet',
+    youValidate: 'Sie trainieren nichts. Sie erhalten das Modell und testen es auf allen Ihren Zeilen',
     two: 'eine Summe aus zwei Krankenhäusern verbirgt wenig: Jedes der beiden kann die Zahlen des anderen errechnen',
     single:
       'es gibt keine schützende Summe: Der Server sieht die Zahlen von {{names, list}}, die Studienleitung die Kennzahlen mit Namen',
