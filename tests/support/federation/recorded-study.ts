@@ -116,7 +116,7 @@ const tunnelTo =
   (address: string): Connect =>
   async () => {
     const arrivals = new Arrivals<Uint8Array>();
-    const [opened, onClose] = [new Arrivals<unknown>(), (code: string): void => arrivals.end(new Error(code))];
+    const [opened, onClose] = [new Arrivals<object>(), (code: string): void => arrivals.end(new Error(code))];
     const relay = openTunnel(
       address,
       { onOpen: (skew) => opened.push({ skew }), onMessage: (bytes) => arrivals.push(bytes), onClose },
