@@ -28,7 +28,7 @@ const patient = {
 const wholeStudies = [
   'tests/processes/**/*.test.ts',
   'tests/confinement/*.test.ts',
-  'tests/cli/{end-to-end-*,whole-*,chat,data-commands,predict,retrain,samples,spans}.test.ts',
+  'tests/cli/{end-to-end-*,whole-*,chat,data-commands,predict,provenance,retrain,samples,spans}.test.ts',
   'tests/client/{enclave-process,enclave-runs,labelling}.test.ts',
   'tests/engine/shielded/exchanger.test.ts',
   'tests/flower/flower-node.test.ts',

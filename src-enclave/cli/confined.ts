@@ -45,7 +45,9 @@ export async function confineCommand(dataRoot: string, places: CommandPlaces): P
   const named = textsIn(places.named);
   const passphrase = textsIn(process.env['CLOISTER_PASSPHRASE_FILE']);
   // An adapter's folder stands in its run, whose options and plan are read too.
-  const beside = named.flatMap((path) => ['options.json', 'plan.json'].map((name) => join(path, '..', name)));
+  const beside = named.flatMap((path) =>
+    ['options.json', 'plan.json', 'app-run.json', 'run-name'].map((name) => join(path, '..', name)),
+  );
   const described = [...named, ...beside, ...named.flatMap((path) => [path, join(path, 'adapter')].flatMap(entriesOf))];
   expectConfined(
     await confine({

@@ -1,6 +1,6 @@
 // The flags of `cloister export`, and its examples.
 
-import { type FlagGroup, jsonFlag } from './flags.ts';
+import { type FlagGroup, jsonFlag, passphraseFlag } from './flags.ts';
 
 export const exportFlags: readonly FlagGroup[] = [
   [
@@ -12,6 +12,7 @@ export const exportFlags: readonly FlagGroup[] = [
     ['--precision <type>', 'gguf: f16, q8_0, f32; gguf-lora: f32, f16; safetensors: f32, bf16, f16', 'the first'],
     ['--model <name>', 'base model; without an adapter it is exported as it was published', 'the adapter’s'],
   ],
+  ['To check for withdrawals:', passphraseFlag],
   ['Output:', ['--out <path>', 'a new folder, or a .gguf file'], jsonFlag],
 ];
 

@@ -34,7 +34,10 @@ const groupsOf = (groups: OptionGroups): readonly FlagGroup[] => [
 
 export const simulateFlags = groupsOf(commandOptions.simulate);
 export const trainFlags = groupsOf(commandOptions.train);
-export const studyFlags = groupsOf(commandOptions.study);
+export const studyFlags = groupsOf(commandOptions.study).toSpliced(-1, 0, [
+  'To check for withdrawals:',
+  passphraseFlag,
+]);
 export const evaluateFlags = groupsOf(commandOptions.evaluate);
 export const generateFlags = groupsOf(commandOptions.generate);
 export const answerFlags = groupsOf(commandOptions.answer);

@@ -14,8 +14,9 @@ import { readTerms } from '../channel/invitation.ts';
 import { adapterHash } from '../federation/adapter-hash.ts';
 import { packFrames, unpackFrames } from '../flower/carried-frames.ts';
 import { writeDecision } from '../model/adapters/decision-file.ts';
-import { writeWordHead } from '../model/adapters/word-file.ts';
+import { wordFileName, writeWordHead } from '../model/adapters/word-file.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../model/weights/safetensors-file.ts';
+import { provenanceSchema } from '../protocol/results/provenance.ts';
 import { studyFiles } from '../protocol/study/study.ts';
 import { StudyDatabase, studyDatabaseFile } from '../server/study-database.ts';
 import { readNamedFile } from '../server/study-files.ts';
@@ -38,8 +39,12 @@ async function saveRound(study: string, folder: string, { adapter, words, decisi
   await writeSafetensorsFile(join(folder, adapterFile), adapter, { format: 'pt' });
   await writeWordHead(folder, words);
   await writeDecision(folder, decision);
-  const sidecar = z.looseObject({}).parse(JSON.parse(await readFile(join(study, sidecarFile), 'utf8')));
-  const described = { ...sidecar, ...(words && { words: true }) };
+  const sidecar = z
+    .looseObject({ provenance: provenanceSchema.optional() })
+    .parse(JSON.parse(await readFile(join(study, sidecarFile), 'utf8')));
+  const { provenance: first } = sidecar;
+  const provenance = first && { ...first, revealsText: [...first.revealsText, ...(words ? [wordFileName] : [])] };
+  const described = { ...sidecar, ...(words && { words: true }), provenance };
   await writeFileAtomically(join(folder, sidecarFile), `${JSON.stringify(described, null, 2)}\n`);
 }
 

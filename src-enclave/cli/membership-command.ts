@@ -52,7 +52,7 @@ function describeTest({ attacks, learned, others, allowed }: MembershipTest): re
     `By how sure it is               ${describeAttack(attacks.loss)}`,
     `Beside a model that did not     ${describeAttack(attacks.ratio)}`,
     isFound
-      ? 'It tells who was in its data. Share it only with those who may know that, or train again with --epsilon.'
+      ? 'It tells who was in its data. Share it only with those who may know that, or train it and any adapter that it started from again with --epsilon.'
       : 'These two attacks do no better than guessing. Others may; only noise (--epsilon) bounds them all.',
     ...(allowed === null
       ? []

@@ -1,45 +1,85 @@
-// cloister consent retrain: the runs that had learned from withdrawn rows, trained again from their beginning without them. The
-// certificate of the withdrawal is signed again when each has ended.
+// cloister consent retrain: trains the runs that learned from withdrawn rows again, from their beginning and without those rows. A run
+// that started from an affected adapter starts from the retrained one. The certificate is signed again when each run has ended.
 
+import { Failure } from '../base/failure.ts';
 import { datasetAccess } from '../registry/dataset-access.ts';
-import { certificateOf, runsToRetrain } from '../registry/withdrawal.ts';
+import type { HospitalData } from '../registry/hospital-data.ts';
+import { certificateOf, listCertificates, runsToRetrain, type Retrainable } from '../registry/withdrawal.ts';
+import { storedRunOptions } from '../runs/provenance/read-lineage.ts';
+import { parentForRetraining } from '../runs/provenance/retraining-parent.ts';
 import type { Asked } from './asked.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText } from './given-flags.ts';
+import { localRecords } from './local-records.ts';
 import { withHospital } from './open-hospital.ts';
+import { descentOf } from './parent-adapter.ts';
 import { parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { runToEnd, shellWord } from './run-to-end.ts';
 
-/** @throws Failure record-missing, run-missing, vault-locked. */
+type Retraining = Retrainable & { readonly certificate: string; readonly from: string | null };
+
+async function retrain(retraining: Retraining, data: HospitalData, asked: Asked): Promise<ExitCode> {
+  const { run, kind, folder, certificate, from } = retraining;
+  const { isJson, context } = asked;
+  const out = `${folder}-${certificate}`;
+  const anew = { out, from, resume: { kind: 'again', path: folder }, again: { certificate, run } } as const;
+  const options = { ...(kind === 'simulate' ? parseSimulateOptions : parseTrainOptions)({}, context), ...anew };
+  const descent = await descentOf(
+    options,
+    localRecords(asked, async () => await Promise.resolve(data)),
+  );
+  const open = datasetAccess(data, context.nowMs);
+  const start = (signal: AbortSignal) => {
+    const events =
+      'hospitals' in options
+        ? context.commands.simulate(options, signal, open)
+        : context.commands.train(options, signal, open);
+    return descent?.follow(events) ?? events;
+  };
+  const resumeCommand = `cloister ${kind} --resume ${shellWord(out)}`;
+  return await runToEnd({ command: kind, isJson, data: null, resumeCommand, start }, context);
+}
+
+const retrainedFolders = ({ vault, datasets }: HospitalData): readonly string[] =>
+  listCertificates(vault)
+    .flatMap(({ certificate }) => certificate.retrained)
+    .flatMap(({ by }) => datasets.placeOf(by)?.folder ?? []);
+
+/** @throws Failure record-missing, run-missing, vault-locked; not-permitted after all other runs were trained again. */
 export async function runRetrainCommand(id: string, asked: Asked): Promise<ExitCode> {
-  const { given, isJson, context, print } = asked;
+  const { given, context, print } = asked;
   return await withHospital(asked, { isBeside: true }, async (data) => {
     const runs = runsToRetrain({ certificate: id, run: optionalText(given, 'run') }, data);
+    const parents = runs.flatMap(({ folder }) => storedRunOptions(folder)?.from ?? []);
+    const replacements = parents.length === 0 ? [] : retrainedFolders(data);
     await context.confine?.({
-      named: runs.map(({ folder }) => folder),
+      named: [runs.map(({ folder }) => folder), parents, replacements],
       own: runs.map(({ folder }) => `${folder}-${id}`),
     });
-    const open = datasetAccess(data, context.nowMs);
-    for (const { run, kind, folder } of runs) {
-      const out = `${folder}-${id}`;
-      const anew = { out, resume: { kind: 'again', path: folder }, again: { certificate: id, run } } as const;
-      const code = await runToEnd(
-        {
-          command: kind,
-          isJson,
-          data: null,
-          resumeCommand: `cloister ${kind} --resume ${shellWord(out)}`,
-          start: (signal) =>
-            kind === 'simulate'
-              ? context.commands.simulate({ ...parseSimulateOptions({}, context), ...anew }, signal, open)
-              : context.commands.train({ ...parseTrainOptions({}, context), ...anew }, signal, open),
-        },
-        context,
-      );
+    const refusals: string[] = [];
+    for (const run of runs) {
+      let from: string | null;
+      try {
+        from = parentForRetraining(run.folder, data);
+      } catch (error) {
+        if (!(error instanceof Failure) || error.code !== 'not-permitted') throw error;
+        refusals.push(error.message);
+        continue;
+      }
+      const code = await retrain({ ...run, certificate: id, from }, data, asked);
       if (code !== exitCodes.ok) return code;
     }
-    print({ certificate: certificateOf(data.vault, id) }, [
+    if (refusals.length > 0) throw new Failure('not-permitted', refusals.join(' '));
+    const signed = certificateOf(data.vault, id);
+    const beyondReach = signed.certificate.notUndone.filter(
+      ({ run, buildsOn }) => buildsOn !== undefined && data.datasets.placeOf(run) === null,
+    );
+    print({ certificate: signed }, [
       `Certificate ${id} now says so: cloister consent certificate ${id} --out FILE writes it.`,
+      ...beyondReach.map(
+        ({ run, buildsOn }) =>
+          `Not trained again: ${run} builds on ${buildsOn}, but is not a run on a registered dataset. Start it again from the retrained adapter.`,
+      ),
       'The adapters of the earlier runs still hold what they learned. Delete them, and tell those who have copies.',
     ]);
     return exitCodes.ok;

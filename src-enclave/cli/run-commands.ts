@@ -8,6 +8,7 @@ import type { CommandPlaces } from './cli-context.ts';
 import type { RunCommand } from './commands.ts';
 import { withEarlierFlags } from './earlier-flags.ts';
 import type { ExitCode } from './exit-codes.ts';
+import type { Descent } from './parent-adapter.ts';
 import { parseEvaluateOptions, parseSimulateOptions, parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { runToEnd, shellWord } from './run-to-end.ts';
@@ -24,16 +25,21 @@ const runCommand =
   async (asked: Asked): Promise<ExitCode> => {
     const { isJson, context } = asked;
     const commands: { readonly [Each in keyof Options]: RunCommand<Options[Each]> } = context.commands;
-    return await withDatasets(asked, async ({ flags, machine, open }) => {
+    return await withDatasets(asked, async ({ flags, machine, open, store }) => {
       const all = await withEarlierFlags(flags, context.storeRoot);
-      const options = await parsed(all, () => parse(all, machine));
+      const chosen = await parsed(all, () => parse(all, machine));
+      const descent = await descentOfRun(chosen, asked, store);
+      const options = descent === null ? chosen : { ...chosen, out: descent.out };
       await context.confine?.(await placesOf(options, asked.given));
       return await runToEnd(
         {
           command,
           isJson,
           data: options.data,
-          start: (signal, onReading) => orStoredResult(commands[command](options, signal, open, onReading), options),
+          start: (signal, onReading) => {
+            const events = orStoredResult(commands[command](options, signal, open, onReading), options);
+            return descent?.follow(events) ?? events;
+          },
           resumeCommand: resumeCommandOf(command, options),
         },
         context,
@@ -46,6 +52,13 @@ export const runCommands = {
   train: runCommand('train', parseTrainOptions),
   evaluate: runCommand('evaluate', parseEvaluateOptions),
 };
+
+/** The modules that it needs are loaded only for a run with `--from`. */
+async function descentOfRun(options: RunOptions, asked: Asked, store: WithDatasets['store']): Promise<Descent | null> {
+  if (!('from' in options) || options.from === null) return null;
+  const [{ descentOf }, { localRecords }] = [await import('./parent-adapter.ts'), await import('./local-records.ts')];
+  return await descentOf(options, localRecords(asked, store));
+}
 
 /** Of a run that goes on, what it began with. Where that cannot be read, the run says why. */
 async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPlaces> {

@@ -22,6 +22,7 @@ import type { Asked, GivenFlags } from './asked.ts';
 import type { CliContext } from './cli-context.ts';
 import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy, neededText, wholeNumber } from './given-flags.ts';
+import { localRecords } from './local-records.ts';
 import { planStudy } from './study-choices.ts';
 import { describeTogether } from '../report/describe-together.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
@@ -55,10 +56,13 @@ function placeFlags(
 }
 
 /** @throws Failure. */
-export async function makeStudy(path: string, { given, isJson, context, print }: Asked): Promise<void> {
+export async function makeStudy(path: string, asked: Asked): Promise<void> {
+  const { isJson, context, print } = asked;
+  const { passphraseFile: _passphraseFile, ...given } = asked.given;
   const { choices, proposal, like } = await planStudy(given, context);
   const place = placeFlags(given, choices);
-  const terms = await createStudy(path, choices);
+  const warnings: string[] = [];
+  const terms = await createStudy(path, choices, { records: localRecords(asked), warn: (line) => warnings.push(line) });
   const reason = proposal === null || isJson ? [] : ['', await proposalOf(terms, proposal, context)];
   const differences = like && differencesFrom(like, terms);
   const folder = readOfficeFolder(path);
@@ -67,12 +71,24 @@ export async function makeStudy(path: string, { given, isJson, context, print }:
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
   const { officeKey } = folder;
   print(
-    { folder: path, termsHash: termsHash(terms), officeKey, terms, ...files, ...(differences && { differences }) },
+    {
+      folder: path,
+      termsHash: termsHash(terms),
+      officeKey,
+      terms,
+      ...files,
+      ...(differences && { differences }),
+      ...(warnings.length > 0 && { warnings }),
+    },
     [
       ...describeTerms(terms),
       ...reason,
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
       ...withoutMasks(terms),
+      ...(warnings.length === 0
+        ? []
+        : ['', 'The server’s operator and all hospitals will receive the earlier adapter.']),
+      ...warnings.map((warning) => `warning: ${warning}`),
       '',
       `Hash of the terms   ${termsHash(terms)}`,
       `Key of the office   ${officeKey}`,

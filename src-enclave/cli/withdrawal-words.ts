@@ -68,8 +68,8 @@ export function describeUnconfirmed(certificate: Certificate): readonly string[]
 export function describeWithdrawal(certificate: Certificate, out: string | null): readonly string[] {
   const { id, unmatched, notUndone, fromNowOn } = certificate;
   const runs = notUndone.map(
-    ({ run, firstRound, lastRound, hasLaterModels }) =>
-      `${run}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}${hasLaterModels && lastRound !== null ? ' and every later model of that study' : ''}`,
+    ({ run, firstRound, lastRound, hasLaterModels, buildsOn }) =>
+      `${run}${buildsOn === undefined ? '' : ` (builds on ${buildsOn})`}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}${hasLaterModels && lastRound !== null ? ' and every later model of that study' : ''}`,
   );
   return [
     describeLeftOut(certificate),

@@ -1,4 +1,4 @@
-// What is done in the app besides datasets, in the audit log of this computer: runs, exports, models, studies, pad books. Written
+// What is done in the app besides datasets, in the audit log of this computer: runs, models, studies, pad books. Written
 // where there is such a log; uses of registered datasets write their own entries, without which nothing is done
 // (registry/dataset-access.ts). These come after the act and stop nothing: who only tries the sample needs no log that is whole.
 
@@ -8,7 +8,6 @@ import type { AuditAction, AuditEvent } from '../protocol/datasets/audit-event.t
 import type { Handlers } from '../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
-import type { ExportChoice } from '../protocol/results/export-formats.ts';
 
 type NoteActivity = (
   action: AuditAction,
@@ -56,14 +55,9 @@ type Noting<Request, Result> = (request: Request, result: Result) => Promise<voi
 
 /** The same calls; those that others will ask about are written down. */
 export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActivity): Handlers<EnclaveContract> {
-  const { runs, models, studies, pads, audit } = handlers;
-  const exported =
-    (kind: string) =>
-    async ({ id, as }: { readonly id: string; readonly as?: ExportChoice | undefined }) =>
-      await note('adapter.exported', kind, id, as && { ids: { format: as.format } });
+  const { models, studies, pads, audit } = handlers;
   return {
     ...handlers,
-    runs: { ...runs, exportAdapter: thenNoted(runs.exportAdapter, exported('run')) },
     models: {
       ...models,
       add: thenNoted(models.add, async (_, { name }) => await note('model.added', 'model', name)),
@@ -86,7 +80,6 @@ export function withActivity(handlers: Handlers<EnclaveContract>, note: NoteActi
         async ({ id, isPaused }) => await note(isPaused ? 'study.paused' : 'study.resumed', 'study', id),
       ),
       leave: thenNoted(studies.leave, async ({ id }) => await note('study.left', 'study', id)),
-      exportAdapter: thenNoted(studies.exportAdapter, exported('study')),
     },
     pads: {
       ...pads,

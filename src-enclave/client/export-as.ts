@@ -1,14 +1,26 @@
-// An adapter of a run or a study in a format of other programs, in a new folder inside the one that a person chose.
+// Saves the adapter of a run or a study in a new folder inside the one that the user chose.
 
+import { exportAdapter } from '../export/export-adapter.ts';
 import { exportModel, type ExportOptions } from '../export/export-model.ts';
 import type { Saved } from '../protocol/contracts/app-records.ts';
 import { underFreeName } from '../host/save-place.ts';
+import type { LocalRecords } from '../runs/release/withdrawals.ts';
 
-/** @throws Failure as `exportModel`. */
-export async function exportAs(folder: string, name: string, options: Omit<ExportOptions, 'out'>): Promise<Saved> {
-  return await underFreeName(
-    folder,
-    [`${name}-${options.format}`, ''],
-    async (out) => await exportModel({ ...options, out }),
-  );
+type Destination = { readonly folder: string; readonly name: string; readonly records: LocalRecords };
+
+/** Saves it in the format of another program. @throws Failure as `exportModel`. */
+export async function exportAs(
+  { folder, name, records }: Destination,
+  options: Omit<ExportOptions, 'out'>,
+): Promise<Saved> {
+  const save = async (out: string) => await exportModel({ ...options, out }, records);
+  return await underFreeName(folder, [`${name}-${options.format}`, ''], save);
+}
+
+/** Saves it in PEFT's layout. @throws Failure as `exportAdapter`. */
+export async function exportAsPeft(
+  { folder, name, records }: Destination,
+  options: Omit<Parameters<typeof exportAdapter>[0], 'out'>,
+): Promise<Saved> {
+  return await underFreeName(folder, [name, ''], async (out) => await exportAdapter({ ...options, out }, records));
 }

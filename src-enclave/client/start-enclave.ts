@@ -190,12 +190,14 @@ async function openEnclave(
   const removeEnded = async (): Promise<void> => await removeEndedTrials(runs, Date.now());
   void removeEnded();
   setInterval(() => void removeEnded(), 3_600_000).unref();
-  const exports = createRunExports({ files, surroundings, runs, openDataset: hospital.open });
+  const records = { log: openAuditLog(folders.ledger, () => Date.now()), certificates: hospital.certificates };
+  const exports = createRunExports({ files, surroundings, runs, openDataset: hospital.open, records });
   const pads = openPads(dataRoot);
   const studies = createStudyService({
     dataRoot,
     openDataset: hospital.open,
     padFolder: async (book) => await pads.folderOf(book),
+    records,
     nowMs: () => Date.now(),
   });
   const plain = enclaveHandlers({

@@ -1,12 +1,10 @@
 // A trained model in a format of other programs, with its card: the one way for the command and the app (docs/export.md).
 
-import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { z } from 'zod';
 
 import { sha256OfFile } from '../base/digest.ts';
+import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
-import { jsonOrNull } from '../base/json.ts';
 import { isEncoder } from '../model/config.ts';
 import { isPromptMethod } from '../model/model-definition.ts';
 import {
@@ -17,8 +15,12 @@ import {
 } from '../protocol/results/export-formats.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
 import { openAnswerer } from '../runs/open-adapter.ts';
-import { earlierWordsWarning } from '../model/adapters/word-file.ts';
-import { exportCard, givesAway, originOfRun, type Origin } from './export-card.ts';
+import { weightsFileName } from '../model/adapters/revealing-files.ts';
+import { folderAround } from '../runs/provenance/read-lineage.ts';
+import { auditIdOf, releaseModel, type Release, type ReleaseRequest } from '../runs/release/release-model.ts';
+import { describeStoredResult } from '../runs/release/run-result.ts';
+import type { LocalRecords } from '../runs/release/withdrawals.ts';
+import { formatCard } from './format-card.ts';
 import { cannotHold, fileOf, type Exported, type ExportJob, type Trained } from './export-parts.ts';
 import { loraGguf, mergedGguf } from './gguf.ts';
 import { encoderOnnx } from './onnx.ts';
@@ -32,17 +34,18 @@ const formats: Readonly<Record<ExportFormat, (job: ExportJob) => Exported>> = {
   onnx: encoderOnnx,
 };
 
-export type ExportOptions = ExportChoice & {
-  /** The folder of a run, of a hospital's study or of an adapter; null for `model` as it was published. */
-  readonly adapter: string | null;
-  /** Null: the one that the adapter names. */
-  readonly model: string | null;
-  readonly storeRoot: string;
-  /** A new folder; or a .gguf file, beside which the others then lie under its name. */
-  readonly out: string;
-  /** Else as the run around the adapter tells it. */
-  readonly origin?: Origin;
-};
+export type ExportOptions = ExportChoice &
+  Pick<ReleaseRequest, 'object' | 'fallback'> & {
+    /** The folder of a run, of a hospital's study or of an adapter; null for `model` as it was published. */
+    readonly adapter: string | null;
+    /** Null: the one that the adapter names. */
+    readonly model: string | null;
+    readonly storeRoot: string;
+    /** A new folder; or a .gguf file, beside which the others then lie under its name. */
+    readonly out: string;
+    /** The folder of the run whose result the card gives. By default it is the run that the adapter lies in. */
+    readonly run?: string;
+  };
 
 export type ExportResult = {
   readonly format: ExportFormat;
@@ -52,8 +55,12 @@ export type ExportResult = {
   readonly warnings: readonly string[];
 };
 
-/** Nothing is left of one that fails. @throws Failure option-invalid, not-permitted, as `openAnswerer`, and as `writeFiles`. */
-export async function exportModel(options: ExportOptions, controls: WriteControls = {}): Promise<ExportResult> {
+/** Nothing is left of one that fails. @throws Failure option-invalid, and as `openAnswerer`, `releaseModel` and `writeFiles`. */
+export async function exportModel(
+  options: ExportOptions,
+  records: LocalRecords,
+  controls: Omit<WriteControls, 'beforeShown'> = {},
+): Promise<ExportResult> {
   const { format, precision = precisionsOf[format][0] } = options;
   if (!precisionsOf[format].includes(precision))
     throw new Failure(
@@ -73,38 +80,44 @@ export async function exportModel(options: ExportOptions, controls: WriteControl
       'The format gguf-lora holds an adapter. Name the folder of a run or of an adapter.',
     );
   const folder = options.adapter === null ? null : adapterFolder(resolve(options.adapter));
-  const run = folder !== null && basename(folder) === 'adapter' ? dirname(folder) : folder;
-  if (run !== null) expectNoTrial(run);
   const nameOf = (name: string): string =>
     !isFile ? name : name.endsWith('.gguf') ? basename(out) : `${basename(out, extname(out))}.${name}`;
-  const trained: Trained = await openAnswerer({ ...options, weights: 'stored' });
-  try {
-    expectMergeable(format, trained);
+  const opened: Trained = await openAnswerer({ ...options, weights: 'stored' });
+  const deliver = async (release: Release): Promise<ExportResult> => {
+    expectMergeable(format, opened);
+    const trained = withSidecarToPassOn(opened, release);
     const made = formats[format]({ trained, precision, nameOf });
     const adapter =
-      folder === null || run === null
+      folder === null
         ? null
         : {
-            ...(options.origin ?? (await originOfRun(run))),
-            sha256: await sha256OfFile(join(folder, 'adapter_model.safetensors')),
+            sha256: await sha256OfFile(join(folder, weightsFileName)),
+            result: await describeStoredResult(options.run ?? folderAround(folder)),
           };
     const cautions = [...made.cautions, ...commonCautions(trained, precision)];
-    const card = fileOf('README.md', exportCard({ ...made, cautions, trained, format, precision, adapter }));
-    const named = [...made.files, card].map((file) => ({ ...file, name: nameOf(file.name) }));
-    const files = await writeFiles({ folder: isFile ? dirname(out) : out, isShared: isFile }, named, controls);
-    return {
-      format,
-      precision,
-      files,
-      warnings: [
-        ...cautions,
-        ...(adapter === null ? [] : givesAway(trained, adapter).slice(0, 1)),
-        ...earlierWordsWarning(trained.definition.words),
-      ],
-    };
+    const card = release.card(formatCard({ ...made, cautions, trained, format, precision, adapter }));
+    const named = [...made.files, fileOf('README.md', card)].map((file) => ({ ...file, name: nameOf(file.name) }));
+    const files = await writeFiles({ folder: isFile ? dirname(out) : out, isShared: isFile }, named, {
+      ...controls,
+      beforeShown: async ([weights]) => await release.log(expectDefined(weights, 'weights')),
+    });
+    return { format, precision, files, warnings: [...cautions, ...release.warnings] };
+  };
+  try {
+    const object =
+      options.object ?? (folder === null ? { kind: 'model', id: auditIdOf(options.model ?? '') } : undefined);
+    return await releaseModel({ adapter: folder, format, object, fallback: options.fallback }, records, deliver);
   } finally {
-    trained.checkpoint.close();
+    opened.checkpoint.close();
   }
+}
+
+/** The exported cloister.json gets the provenance record, and names the base model without its local path. */
+function withSidecarToPassOn(trained: Trained, { adapter }: Release): Trained {
+  const { sidecar, checkpoint } = trained;
+  if (sidecar === null || adapter === null) return trained;
+  const baseModel = sidecar.baseModel === undefined ? {} : { baseModel: checkpoint.name };
+  return { ...trained, sidecar: { ...sidecar, ...baseModel, provenance: adapter.provenance } };
 }
 
 /** Prefixes and prompts are no change of the weights; only a graph has a place for them. */
@@ -127,16 +140,4 @@ function commonCautions({ sidecar }: Trained, precision: Precision): readonly st
       ? [`${precision} rounds the weights, and a small change by the adapter with them. Test it on your own rows.`]
       : []),
   ];
-}
-
-const trialSchema = z.object({ choice: z.object({ trial: z.object({}) }) });
-
-/** A trial of the app learned from a file that nobody has signed off (client/runs/run-files.ts keeps that). */
-function expectNoTrial(run: string): void {
-  const file = join(run, 'app-run.json');
-  if (existsSync(file) && trialSchema.safeParse(jsonOrNull(readFileSync(file, 'utf8'))).success)
-    throw new Failure(
-      'not-permitted',
-      'A trial stays on this computer. Train on a registered dataset, with the permission of a study: that adapter can be taken along.',
-    );
 }

@@ -90,6 +90,7 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'counts.sent': ['export', 'R'],
   'model.received': ['import', 'C'],
   'adapter.exported': ['export', 'R'],
+  'adapter.continued': ['activity', 'R'],
   'egress.counted': ['export', 'E'],
   'egress.mismatched': ['security', 'E'],
   'gate.closed': ['network', 'E'],

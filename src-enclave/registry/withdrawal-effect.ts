@@ -7,6 +7,7 @@ import type { Certificate } from '../protocol/datasets/records.ts';
 import type { Vault } from '../storage/vault.ts';
 import { rowsOf } from './card-facts.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
+import { affectedUse, descendantsOf, type ReadableLog } from './descendants.ts';
 import { PeopleSearch } from './find-people.ts';
 import { leftOutOf } from './left-out.ts';
 import type { Records } from './records.ts';
@@ -29,7 +30,12 @@ type Effect = WithdrawalEffect & {
   readonly listed: readonly { readonly dataset: string | null; readonly hashes: readonly string[] }[];
 };
 
-type Registry = { readonly vault: Vault; readonly datasets: DatasetRegistry; readonly records: Records };
+type Registry = {
+  readonly vault: Vault;
+  readonly datasets: DatasetRegistry;
+  readonly records: Records;
+  readonly log: ReadableLog;
+};
 
 export function datasetsOf(request: WithdrawalRequest, datasets: DatasetRegistry): readonly string[] {
   if (request.scope === 'hospital' || request.dataset === null) return datasets.names();
@@ -38,7 +44,8 @@ export function datasetsOf(request: WithdrawalRequest, datasets: DatasetRegistry
 
 /** @throws Failure option-invalid, dataset-missing, dataset-damaged. */
 export async function effectOf(request: WithdrawalRequest, registry: Registry): Promise<Effect> {
-  return 'keys' in request ? await effectOnPeople(request, registry) : await effectOnWhole(request, registry);
+  const effect = 'keys' in request ? await effectOnPeople(request, registry) : await effectOnWhole(request, registry);
+  return { ...effect, notUndone: [...effect.notUndone, ...(await descendantsOf(effect.notUndone, registry))] };
 }
 
 async function effectOnWhole(request: WithdrawalRequest, { datasets }: Registry): Promise<Effect> {
@@ -131,10 +138,8 @@ async function effectOnRuns(
       barred.add(use.run);
       if (isOut || (await isAtWork(use))) stopped.add(use.run);
     }
-    for (const { run, study, firstRound, lastRound, models } of uses()) {
-      const later = unfinished.has(run) ? { hasLaterModels: true as const } : {};
-      notUndone.push({ run, study, firstRound, lastRound, models: models.map(({ sha256 }) => sha256), ...later });
-    }
+    for (const use of uses())
+      notUndone.push({ ...affectedUse(use), ...(unfinished.has(use.run) && { hasLaterModels: true }) });
   }
   return { runsStopped: [...stopped], runsBarred: [...barred], notUndone, touched, statesOut: [...statesOut] };
 }

@@ -118,10 +118,11 @@ export async function signAnew(
   return signed;
 }
 
-type Retrainable = { readonly run: string; readonly kind: 'simulate' | 'train'; readonly folder: string };
+export type Retrainable = { readonly run: string; readonly kind: 'simulate' | 'train'; readonly folder: string };
 
 /**
- * Runs that had used withdrawn rows and that this computer can train again: not parts of studies, and none twice.
+ * Runs that had used withdrawn rows and that this computer can train again: not parts of studies, and none twice. They are in the
+ * order in which they started, so a parent comes before the runs that started from it.
  * @param run Only this one; null: all. @throws Failure record-missing, run-missing where there is none.
  */
 export function runsToRetrain(
@@ -132,10 +133,14 @@ export function runsToRetrain(
   const left = [...new Set(notUndone.map(({ run }) => run))].filter(
     (run) => (asked === null || run === asked) && retrained.every((done) => done.run !== run),
   );
-  const found = left.flatMap((run) => {
-    const { kind, folder, study } = datasets.placeOf(run) ?? { kind: 'join', folder: null, study: null };
-    return kind === 'join' || folder === null || study === trialStudy ? [] : [{ run, kind, folder }];
-  });
+  const uses = datasets.names().flatMap((name) => datasets.usesOf(name));
+  const startOf = (run: string): number => uses.find((use) => use.run === run)?.startedAtMs ?? 0;
+  const found = left
+    .toSorted((one, other) => startOf(one) - startOf(other))
+    .flatMap((run) => {
+      const { kind, folder, study } = datasets.placeOf(run) ?? { kind: 'join', folder: null, study: null };
+      return kind === 'join' || folder === null || study === trialStudy ? [] : [{ run, kind, folder }];
+    });
   if (found.length === 0)
     throw new Failure(
       'run-missing',

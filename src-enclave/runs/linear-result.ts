@@ -15,8 +15,8 @@ export async function* reportLinearModel(
   { auroc, macroF1, examples }: Metrics,
   split: Split,
 ): AsyncGenerator<RunEvent, void, void> {
-  const { prepared, folder } = context;
-  const origin = { ...prepared, definition: prepared.definition.withWords(words) };
+  const { prepared, folder, lineage } = context;
+  const origin = { ...prepared, lineage, definition: prepared.definition.withWords(words) };
   await saveRunAdapter(join(folder.path, linearFolder), origin, parameters, decision);
   // A run that is stopped here has left a model, which a withdrawal must list.
   if (prepared.plan.federation === null)

@@ -19,7 +19,7 @@ import type { Decision } from '../protocol/results/decision.ts';
 import { besideUntrained } from './evaluation/beside-untrained.ts';
 import { environment } from './folder/environment.ts';
 import { MemoryWatch } from './compute/memory-watch.ts';
-import { whose } from './plan/plan-dp-sgd.ts';
+import { isByPerson, whose } from './plan/plan-dp-sgd.ts';
 import { profileOf, writeProfile } from './predict/text-profile.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { linearFolder, saveRunAdapter } from './folder/run-adapter.ts';
@@ -37,6 +37,10 @@ import {
 } from './plan/run-warnings.ts';
 import { seenWarnings } from './plan/seen-rows.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
+import { withParents, type Lineage } from '../protocol/results/provenance.ts';
+import { trialStudy } from '../protocol/results/trial.ts';
+import { isMarkedAsTestRun, readLineage } from './provenance/read-lineage.ts';
+import { trainingOfRun } from './provenance/trainings.ts';
 import { privacySpent } from '../local/site-noise.ts';
 
 /** Most steps between two journal entries: what a crash may cost is this much work, never a different result. */
@@ -80,9 +84,21 @@ async function expectPrivacy({ plan, registered }: PreparedRun): Promise<void> {
   );
 }
 
+/** The parent's record is read when the run starts, since the parent may be gone by the time the run ends. */
+function lineageOf({ plan, texts }: PreparedRun, options: Options, folder: string, run: string | undefined): Lineage {
+  const training = trainingOfRun(plan, {
+    run,
+    isSample: options.data === null,
+    unit: isByPerson(texts.train) ? 'person' : 'row',
+    isTestRun: options.study === trialStudy || isMarkedAsTestRun(folder),
+  });
+  return withParents(training, options.from ? readLineage(options.from) : null);
+}
+
 export class RunContext {
   readonly prepared: PreparedRun;
   readonly options: Options;
+  readonly lineage: Lineage;
   readonly folder: RunFolder;
   readonly state: RunState;
   readonly signal: AbortSignal;
@@ -99,7 +115,7 @@ export class RunContext {
 
   private constructor(
     prepared: PreparedRun,
-    options: Options,
+    { options, lineage }: Pick<RunContext, 'options' | 'lineage'>,
     folder: RunFolder,
     state: RunState,
     isResumed: boolean,
@@ -107,6 +123,7 @@ export class RunContext {
   ) {
     this.prepared = prepared;
     this.options = options;
+    this.lineage = lineage;
     this.folder = folder;
     this.state = state;
     this.signal = signal;
@@ -148,9 +165,10 @@ export class RunContext {
       again: options.again,
     });
     await expectPrivacy(prepared);
+    const described = { options, lineage: lineageOf(prepared, options, path, run) };
     if (resumed !== null) {
       const { folder, state, isRemasked } = await RunFolder.resume(resumed, prepared.plan, prepared.inputsSha256);
-      const context = new RunContext(prepared, options, folder, state, true, handles);
+      const context = new RunContext(prepared, described, folder, state, true, handles);
       context.#isRemasked = isRemasked;
       return context;
     }
@@ -171,7 +189,7 @@ export class RunContext {
       ...dataset,
     };
     const folder = await RunFolder.create(path, prepared.plan, kept);
-    return new RunContext(prepared, options, folder, initialRunState(prepared.inputsSha256), false, handles);
+    return new RunContext(prepared, described, folder, initialRunState(prepared.inputsSha256), false, handles);
   }
 
   get seconds(): number {
@@ -321,7 +339,7 @@ export class RunContext {
     const adapter = join(this.folder.path, 'adapter');
     await saveRunAdapter(
       adapter,
-      { ...this.prepared, definition: definition.withWords(words) },
+      { ...this.prepared, lineage: this.lineage, definition: definition.withWords(words) },
       parameters,
       this.state.decision,
     );

@@ -12,7 +12,7 @@ import type { OpenDataset, OpenDatasets, UseEnd } from '../registry/dataset-acce
 import { hiddenStatesFolder, maybeAtServer } from '../storage/sent-states.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
 
-const nameFile = 'run-name';
+export const runNameFile = 'run-name';
 
 type Part = { readonly folder: string; readonly terms: Pick<StudyTerms, 'id'>; readonly hospital: string };
 
@@ -27,7 +27,7 @@ export type StudyUse = Part & {
 
 /** What the records call a part in a study: the folder says, since two studies may have one title. Earlier releases went by the title. */
 export async function runOfStudy({ folder, terms, hospital }: Part): Promise<{ run: string; isResumed: boolean }> {
-  const kept = await readTextIfThere(join(folder, nameFile));
+  const kept = await readTextIfThere(join(folder, runNameFile));
   if (kept !== null) return { run: kept.trim(), isResumed: true };
   return { run: `study-${terms.id}-${hospital}`, isResumed: (await eventsOfFolder(folder)).length > 0 };
 }
@@ -58,7 +58,7 @@ export class StudyPermit implements Permit {
     await whileDoing(`making ${folder}`, mkdir(folder, { recursive: true, mode: 0o700 }), 'join again');
     await whileDoing(
       `writing in ${folder}`,
-      writeFileAtomically(join(folder, nameFile), `${name}\n`, 0o600),
+      writeFileAtomically(join(folder, runNameFile), `${name}\n`, 0o600),
       'join again',
     );
   }

@@ -22,7 +22,8 @@ import { writes, expectSupport, specOf } from '../protocol/tasks/index.ts';
 import { withPooling } from '../runs/choose-pooling.ts';
 import { hasMeanToRead } from '../model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
-import { givenAdapter } from './given-adapter.ts';
+import { givenFiles, givenTerms } from './given-adapter.ts';
+import { releaseToStudy, type StudyRelease } from './release-to-study.ts';
 import type { Recipe } from '../recipe/recipe.ts';
 import type { RecipeOptions } from '../recipe/facts.ts';
 import { resolveRecipe, type Resolved } from '../recipe/resolve.ts';
@@ -69,9 +70,14 @@ export async function resolveStudyRecipe(asked: Omit<RecipeOptions, 'reading'>):
 
 /**
  * Makes the folder; without one, only says what the terms would be.
- * @throws Failure run-exists, model-missing, option-invalid, study-invalid, disk-full, no-permission.
+ * @param release Needed if the study passes on an earlier adapter (`--from`, `--validate`).
+ * @throws Failure run-exists, model-missing, option-invalid, study-invalid, not-permitted, disk-full, no-permission.
  */
-export async function createStudy(folder: string | null, choices: StudyChoices): Promise<StudyTerms> {
+export async function createStudy(
+  folder: string | null,
+  choices: StudyChoices,
+  release?: StudyRelease,
+): Promise<StudyTerms> {
   const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, ...others } = choices;
   const checkpoint = await openNamedModel(storeRoot, name);
   try {
@@ -82,21 +88,22 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
     const hasNewHead = from === undefined && others.counts?.given === undefined;
     const describedLabels = recipe.privacy && hasNewHead && (await startFromDescriptions(others.meanings ?? {}, start));
     const { steps, ...agreed } = termsOfRecipe(recipe, definition);
-    const given = await givenAdapter(others.counts, agreed.recipe, choices);
+    const given = await givenTerms(others.counts, agreed.recipe, choices);
+    const validated = others.counts?.given?.name;
     expectSendable(definition);
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
     if (from === undefined)
       await withPlainSession(checkpoint, definition, (session) =>
         startPrefix(session, checkpoint.tokenizer(), initial),
       );
-    const adapter = given?.files ?? splitParameters(definition.layout, initial);
+    const adapter = validated === undefined ? splitParameters(definition.layout, initial) : givenFiles(validated);
     const terms: StudyTerms = {
       schema: 1,
       ...others,
       ...agreed,
-      ...given?.terms,
+      ...given,
       recipe: {
-        ...(given?.terms ?? agreed).recipe,
+        ...(given ?? agreed).recipe,
         ...(from && { from }),
         ...(describedLabels && { describedLabels }),
       },
@@ -113,8 +120,10 @@ export async function createStudy(folder: string | null, choices: StudyChoices):
         { cause: checked.error },
       );
     if (folder === null) return terms;
-    await makeNewFolder(folder);
-    await writeStudy(folder, terms, adapter);
+    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter);
+    const passedOn = validated ?? earlier;
+    if (passedOn === undefined) await makeNewFolder(folder).then(write);
+    else await releaseToStudy(passedOn, { folder, terms, write }, release);
     if (terms.flower !== undefined) await writeFlowerStudy(folder, terms, { definition, checkpoint }, initial);
     return terms;
   } finally {

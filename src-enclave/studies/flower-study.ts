@@ -8,6 +8,7 @@ import type { Checkpoint } from '../model/checkpoint.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { studyFiles, type StudyTerms } from '../protocol/study/study.ts';
 import { saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
+import { officeLineage } from '../runs/provenance/office-lineage.ts';
 import { withPlainSession } from '../local/open-model.ts';
 
 type Model = { readonly definition: ModelDefinition; readonly checkpoint: Checkpoint };
@@ -21,7 +22,8 @@ export async function writeFlowerStudy(
 ): Promise<void> {
   const folder = join(study, 'flower');
   const { recipe, model, isSimulated, rounds, hospitals, minimumHospitals, title } = terms;
-  const facts = { ...recipe, modelSha256: model.sha256 };
+  // The Flower app copies this folder's cloister.json, and with it the provenance record, to the result of each round.
+  const facts = { ...recipe, modelSha256: model.sha256, lineage: await officeLineage(study, terms) };
   await withPlainSession(checkpoint, definition, (session) =>
     saveTrainedAdapter(folder, { definition, session, baseModel: model.name }, { ...facts, isSimulated }, initial),
   );

@@ -1,15 +1,16 @@
 // A study that only validates (`--validate ADAPTER`): model, task, labels and the way of reading are the adapter's own.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { Failure } from '../base/failure.ts';
-import type { NamedTensors } from '../base/named-tensors.ts';
-import { modelFileNames, packFiles } from '../federation/counts/model-files.ts';
 import { plainReading, readingOf, type Reading } from '../protocol/options/reading.ts';
 import type { CountTerms } from '../protocol/study/count-terms.ts';
 import type { StudyRecipe } from '../protocol/study/study.ts';
 import { classesOf } from '../model/model-definition.ts';
 import { adapterFolder } from '../model/adapters/adapter-folder.ts';
+import type { NamedTensors } from '../base/named-tensors.ts';
+import { modelFileNames, packFiles } from '../federation/counts/model-files.ts';
+import { readLineage } from '../runs/provenance/read-lineage.ts';
+import { adapterFacts, filesToPassOn } from '../runs/release/adapter-facts.ts';
 import { namedBaseModel, openAdapter } from '../runs/open-adapter.ts';
 
 async function factsOf(adapter: string, model: string | null, storeRoot: string) {
@@ -33,29 +34,29 @@ export async function withGivenFlags<Given extends Flags>(given: Given, storeRoo
   return { ...given, ...own, model: model ?? namedBaseModel(adapterFolder(validate)), together: 'rounds' };
 }
 
-type GivenAdapter = {
-  readonly terms: { readonly counts: CountTerms; readonly recipe: StudyRecipe };
-  readonly files: NamedTensors;
-};
+type GivenTerms = { readonly counts: CountTerms; readonly recipe: StudyRecipe };
 
 /** Null for a study that trains. @param counts With the path of the adapter. @throws Failure option-invalid. */
-export async function givenAdapter(
+export async function givenTerms(
   counts: CountTerms | undefined,
   { whole: _whole, window: _window, system: _system, ...recipe }: StudyRecipe,
   { model, storeRoot }: { readonly model: string; readonly storeRoot: string },
-): Promise<GivenAdapter | null> {
+): Promise<GivenTerms | null> {
   if (counts?.given === undefined) return null;
   const path = counts.given.name;
   const { sidecar, classes } = await factsOf(path, model, storeRoot);
   if (sidecar === null && classes !== recipe.labels.length)
     throw new Failure('option-invalid', `This adapter has ${classes} labels. Name them in order with --labels.`);
   const reading: Reading = readingOf(sidecar ?? plainReading);
-  const there = modelFileNames.map((name) => join(adapterFolder(path), name)).filter((file) => existsSync(file));
   return {
-    terms: {
-      counts: { ...counts, given: { name: basename(resolve(path)), ...(sidecar?.masking && { isMasked: true }) } },
-      recipe: { ...recipe, ...reading, labels: sidecar?.labels ?? recipe.labels },
-    },
-    files: packFiles(new Map(there.map((file) => [basename(file), readFileSync(file)]))),
+    counts: { ...counts, given: { name: basename(resolve(path)), ...(sidecar?.masking && { isMasked: true }) } },
+    recipe: { ...recipe, ...reading, labels: sidecar?.labels ?? recipe.labels },
   };
+}
+
+/** Packs the files that the hospitals receive, with the provenance record among them. */
+export function givenFiles(path: string): NamedTensors {
+  const folder = adapterFolder(path);
+  const files = filesToPassOn(folder, adapterFacts(folder, readLineage(folder)));
+  return packFiles(new Map([...files].filter(([name]) => modelFileNames.some((sent) => sent === name))));
 }

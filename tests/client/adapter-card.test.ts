@@ -1,20 +1,23 @@
 // What the card beside an exported adapter says of it.
 
 import { expect, it } from 'vitest';
-import { adapterCard } from '../../src-enclave/client/runs/adapter-card.ts';
+import { runCardContent } from '../../src-enclave/client/runs/adapter-card.ts';
 import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 import { summary } from '../renderer/records.ts';
+import { cardOf, training } from '../support/model-cards.ts';
 import { planIn, simulateEvents } from '../support/run-events.ts';
 
 const plan = planIn(simulateEvents());
 const card = (metrics: Metrics, together: { readonly together?: 'steps' } = {}): string =>
-  adapterCard({
-    summary: summary({ state: 'finished' }),
-    words: null,
-    plan: { ...plan, federation: plan.federation && { ...plan.federation, ...together } },
-    round: 3,
-    metrics,
-  });
+  cardOf(
+    runCardContent({
+      summary: summary({ state: 'finished' }),
+      plan: { ...plan, federation: plan.federation && { ...plan.federation, ...together } },
+      round: 3,
+      metrics,
+    }),
+    [training()],
+  );
 
 it('calls an adapter fit only where enough test rows show that it learned something', () => {
   const measured = (right: number, examples: number) =>
@@ -28,4 +31,14 @@ it('says how hospitals became one adapter', () => {
   const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
   expect(card(metrics)).toContain('- Aggregation: FedAvg, weighted by examples\n');
   expect(card(metrics, { together: 'steps' })).toContain('- Aggregation: gradients of all hospitals at each step');
+});
+
+it('gives no result, hash or count of rows for a run with differential privacy', () => {
+  const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
+  const content = runCardContent({ summary: summary({ state: 'finished' }), plan, round: 3, metrics });
+  const fromRows = ['180 of 200', `SHA-256 \`${plan.data.sha256}\`; ${plan.data.train} training`, plan.data.name];
+  const withNoise = cardOf(content, [training({ privacy: { epsilon: 1, delta: 1e-5 } })]);
+  expect(withNoise).toContain('(ε 1, δ 0.00001)');
+  expect(fromRows.filter((figure) => withNoise.includes(figure))).toEqual([]);
+  expect(fromRows.filter((figure) => cardOf(content, [training()]).includes(figure))).toEqual(fromRows);
 });

@@ -53,6 +53,15 @@ it('says rows where noise hid rows', () => {
   expect(page({ recipe })).toContain('whether a given row was in the data');
 });
 
+it('gives no count of training rows beside ε, and no ε for a model that builds on an earlier adapter', () => {
+  const recipe = { ...sampleTerms().recipe, privacy: { epsilon: 3, delta: 1e-5 } };
+  expect(page({})).toContain('96 rows');
+  expect(page({ recipe })).not.toContain('96 rows');
+  expect(page({ recipe })).toContain('Differential privacy covers the model, but not the test results');
+  expect(page({ recipe }, [], 'de')).not.toContain('96 Zeilen');
+  expect(page({ recipe: { ...recipe, from: 'first (0123456789ab)' } })).not.toContain('ε');
+});
+
 it('counts the rounds and passes of a hospital that was away whenever a round ended', () => {
   const numbers = { loss: 1, learningRate: 1, gradientNorm: 1, tokens: 1, seconds: 0 };
   const answer = (round: number, step: number): HospitalEvent => ({

@@ -1,9 +1,18 @@
 // The card beside a study's adapter: whose rows are in it, and how people were hidden.
 
 import { expect, it } from 'vitest';
-import { studyCard } from '../../src-enclave/client/office/study-card.ts';
+import { officeCardContent } from '../../src-enclave/client/office/study-card.ts';
 import type { OfficeRound, OfficeView } from '../../src-enclave/protocol/study/office.ts';
+import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
+import { trainingOfStudy } from '../../src-enclave/runs/provenance/trainings.ts';
+import { cardOf } from '../support/model-cards.ts';
 import { noisyStudy } from '../support/study-views.ts';
+
+const studyCard = (agreed: StudyTerms, round: OfficeRound, seen: OfficeView): string =>
+  cardOf(officeCardContent(agreed, round, seen), [trainingOfStudy(agreed, null)]);
+
+const { privacy: _privacy, ...plainRecipe } = noisyStudy().terms.recipe;
+const terms = { ...noisyStudy().terms, recipe: plainRecipe };
 
 const roundOf = (loss: number): OfficeRound => ({
   round: 1,
@@ -32,13 +41,13 @@ const view: OfficeView = {
   refusals: [],
 };
 
-it('has no loss where none was told, and says how people were hidden', () => {
-  const { terms } = noisyStudy();
+it('names the hospitals of a study with differential privacy, but not their numbers of examples', () => {
   const hiding = { ...terms, recipe: { ...terms.recipe, privacy: { epsilon: 8, delta: 1e-5 } } };
   expect(studyCard(terms, roundOf(0.6676), view)).toContain('| ash | 80 | 0.6676 |');
   const card = studyCard(hiding, roundOf(0), view);
-  expect(card).toContain('| ash | 80 | – |');
-  expect(card).toContain('Noise hid each person, or each row where nothing says whose it is: ε 8, δ 0.00001');
+  expect(card).toContain('learned from the rows of: ash.');
+  expect(card).not.toMatch(/\b80\b/);
+  expect(card).toContain('(ε 8, δ 0.00001), which limits what it reveals about any one person, or any one row where');
 });
 
 it('names a hospital whose rows were in an earlier round only, and nobody of a later one', () => {
@@ -47,7 +56,7 @@ it('names a hospital whose rows were in an earlier round only, and nobody of a l
     return { ...rest, round, contributions: [...contributions, { hospital, examples: 12, loss: 0.7 }] };
   };
   const second = { ...roundOf(0.4), round: 2 };
-  const card = studyCard(noisyStudy().terms, second, {
+  const card = studyCard(terms, second, {
     ...view,
     completed: [alsoWith(1, 'birch'), second, alsoWith(3, 'cedar')],
   });

@@ -5,11 +5,13 @@ import { evidenceFolder } from '../../src-enclave/client/hospital/hospital-folde
 import { createStudyService } from '../../src-enclave/client/studies/study-service.ts';
 import { jobOfStudy, studyFolder } from '../../src-enclave/client/studies/study-folder.ts';
 import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
+import { emptyRecords } from '../support/local-records.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const nobody = async () => await Promise.reject(new TypeError('nothing is opened here'));
 const serviceOf = (dataRoot: string) =>
-  createStudyService({ dataRoot, openDataset: nobody, padFolder: nobody, nowMs: () => 0 }).handlers;
+  createStudyService({ dataRoot, openDataset: nobody, padFolder: nobody, records: emptyRecords(), nowMs: () => 0 })
+    .handlers;
 
 it('leaves nothing behind where evidence cannot be saved', async () => {
   const [dataRoot, target] = [temporaryFolder(), temporaryFolder()];

@@ -16,6 +16,7 @@ import { loadChosenData } from '../../src-enclave/runs/run-data.ts';
 import { noKeystore } from '../../src-enclave/storage/keystore.ts';
 import { modelsInTest, passphrase } from '../support/steward.ts';
 import { syntheticRun } from '../support/synthetic-run.ts';
+import { emptyRecords } from '../support/local-records.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { patientOf, writeWordLetters } from '../support/word-letters.ts';
 
@@ -124,6 +125,7 @@ it('shows three masked rows, and runs on masked letters without any record', asy
       files,
       surroundings,
       runs,
+      records: emptyRecords(),
       openDataset: async () => Promise.reject(new TypeError('no dataset')),
     }).adapter(id, out),
   ).rejects.toMatchObject({

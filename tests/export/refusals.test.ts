@@ -12,6 +12,7 @@ import { placeTensors, tensorFile } from '../../src-enclave/export/tensor-bytes.
 import { writeFiles } from '../../src-enclave/export/write-files.ts';
 import type { ExportFormat } from '../../src-enclave/protocol/results/export-formats.ts';
 import { cliHere } from '../support/cli-here.ts';
+import { emptyRecords } from '../support/local-records.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { exported, lora, trainedModel, type Training } from './trained-models.ts';
 
@@ -51,22 +52,21 @@ it('a model that its server keeps, and a trial, do not leave', async () => {
   await expect(exported(study, { format: 'gguf' })).rejects.toThrow(/its server keeps the model/);
   const trial = await trainedModel('qwen2');
   writeFileSync(join(trial, 'app-run.json'), JSON.stringify({ choice: { trial: { fileName: 'letters.csv' } } }));
-  await expect(exported(trial, { format: 'gguf' })).rejects.toEqual(failing('not-permitted', /A trial stays/));
+  await expect(exported(trial, { format: 'gguf' })).rejects.toEqual(
+    failing('not-permitted', /test run, and must stay/),
+  );
 });
 
 it('the card says what the files alone do not do, and what they give away', async () => {
   const sidecar = { window: 32, masking: { style: 'words' }, simulated: true } as const;
   const adapter = await trainedModel('bert', { pooling: 'mean', words, sidecar });
-  const card = readFileSync(
-    join(await exported(adapter, { format: 'onnx', origin: { privacy: null } }), 'README.md'),
-    'utf8',
-  );
+  const card = readFileSync(join(await exported(adapter, { format: 'onnx' }), 'README.md'), 'utf8');
   for (const said of [
     'SIMULATED',
     'more than 32 tokens',
     'word counts',
     'mask them first',
-    'Trained without noise',
+    'it is unknown what it was trained on and whether differential privacy was used',
     'can reveal patients’ sentences',
   ])
     expect(card).toContain(said);
@@ -142,7 +142,9 @@ it('warns when an adapter with the word pairs of an earlier release is exported'
       await trainedModel('bert', { pooling: 'mean', words: head }),
       join(temporaryFolder(), 'out'),
     ];
-    return (await exportModel({ adapter, model: null, storeRoot: out, format: 'onnx', out })).warnings.join('\n');
+    return (
+      await exportModel({ adapter, model: null, storeRoot: out, format: 'onnx', out }, emptyRecords())
+    ).warnings.join('\n');
   };
   expect(await warningsOf(words)).toContain('word_head.safetensors was made by an earlier release');
   expect(await warningsOf({ ...words, chars: words })).not.toContain('earlier release');

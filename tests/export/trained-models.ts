@@ -26,6 +26,7 @@ import type { Decision } from '../../src-enclave/protocol/results/decision.ts';
 import { openAnswerer } from '../../src-enclave/runs/open-adapter.ts';
 import { initialParameters } from '../../src-enclave/runs/run-model.ts';
 import { defaultPositions, makeExecutor, record, runOnce } from '../support/golden-models.ts';
+import { emptyRecords } from '../support/local-records.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const fixture = (...parts: readonly string[]): string => join(import.meta.dirname, '../fixtures/golden', ...parts);
@@ -193,7 +194,7 @@ export async function exported(
   controls?: WriteControls,
 ): Promise<string> {
   const out = options.out ?? join(temporaryFolder(), 'out');
-  await exportModel({ adapter, model: null, storeRoot: out, ...options, out }, controls);
+  await exportModel({ adapter, model: null, storeRoot: out, ...options, out }, emptyRecords(), controls);
   return out;
 }
 

@@ -19,6 +19,7 @@ import { decide, fitDecision } from '../../src-enclave/tasks/single-label/decisi
 import { ModelSession } from '../../src-enclave/training/model-session.ts';
 import { fittedWordHead, labelledText } from '../support/word-models.ts';
 import { longLetters } from '../support/long-letters.ts';
+import { training } from '../support/model-cards.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { encodeExamples } from '../../src-enclave/tasks/index.ts';
 import { rowsIn } from '../../src-enclave/training/batching/window-steps.ts';
@@ -134,7 +135,7 @@ it.runIf(withPeft).each(['lora', 'prefix'] as const)(
     await saveTrainedAdapter(
       folder,
       { definition: trained, session: new ModelSession(trained, executor), baseModel: base },
-      facts,
+      { ...facts, lineage: [training()] },
       values,
     );
     const saved = await openAdapter({ adapter: folder, model: base, weights: 'stored', storeRoot: folder });

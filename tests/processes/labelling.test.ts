@@ -48,5 +48,7 @@ it('loses no label that was answered when it is killed, and tests a trial on the
   const { id } = await enclave.client.trials.onLabels({ dataset });
   // So few cases would be cross-validated, were the training rows a random sample.
   expect(await ended).toMatchObject({ state: 'finished', trial: { dataset: 'letters@2' }, test: { examples: 8 } });
-  await expect(enclave.client.runs.exportAdapter({ id, folder: temporaryFolder() })).rejects.toThrow('A trial stays');
+  await expect(enclave.client.runs.exportAdapter({ id, folder: temporaryFolder() })).rejects.toThrow(
+    'a test run, and must stay',
+  );
 });

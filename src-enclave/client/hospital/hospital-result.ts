@@ -18,6 +18,10 @@ import { asTrained, type Decision } from '../../protocol/results/decision.ts';
 import type { Contender } from '../../protocol/study/counts.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
+import { withParents, type Lineage } from '../../protocol/results/provenance.ts';
+import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
+import { trainingOfStudy } from '../../runs/provenance/trainings.ts';
+import { runOfStudy } from '../../runs/study-permit.ts';
 import { profileOf, writeProfile } from '../../runs/predict/text-profile.ts';
 import { judgeModel, type Evaluation } from '../../training/evaluation/evaluation.ts';
 import type { CompleteModel } from '../../training/linear/fit-linear.ts';
@@ -93,12 +97,25 @@ export class HospitalResult {
     await this.#save(this.#unpack(tensors));
   }
 
+  async #lineage(): Promise<Lineage | null> {
+    const { invitation, job, model, folder } = this.#opened;
+    const { terms, hospital, validates } = invitation;
+    const { dataset, rows } = job.data;
+    // A virtual hospital was dealt its rows, and does not know where they came from.
+    if (rows !== null) return null;
+    const { run } = await runOfStudy({ folder: folder.path, terms, hospital });
+    const registered = dataset === null ? null : { dataset, run };
+    const own = { registered, unit: isByPerson(model.train) ? 'person' : 'row' } as const;
+    return withParents(trainingOfStudy(terms, validates ? null : own), null);
+  }
+
   async #save(published: CompleteModel): Promise<void> {
     const { invitation, job, model: own } = this.#opened;
     const { definition, labels, masking, train } = own;
     const { recipe, model, isSimulated } = invitation.terms;
     const { splitsByHash } = job.data;
-    const facts = { ...recipe, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
+    const lineage = await this.#lineage();
+    const facts = { ...recipe, lineage, labels, modelSha256: model.sha256, isSimulated, splitsByHash, masking };
     const trained = { definition, session: own.session(), baseModel: model.name };
     await savePublishedModel(this.folder, trained, facts, published);
     await writeProfile(this.folder, profileOf(train, this.#isPrivate));
@@ -117,7 +134,13 @@ export class HospitalResult {
     await this.#save({ ...published, decision });
     if (!job.evaluatesShared || model.test.length === 0) return null;
     const { signal } = this.#surroundings;
-    const { evaluation, judgement, baseline } = await testShared(model, judge, { ...published, decision }, signal);
+    const { evaluation, judgement, baseline } = await testShared(
+      model,
+      judge,
+      { ...published, decision },
+      this.#isPrivate,
+      signal,
+    );
     const { metrics } = evaluation;
     const decided = (by: Decision | null): Tested =>
       model.evaluator.judge(judgement.logits, model.test, by, metrics.loss);
@@ -131,8 +154,8 @@ export class HospitalResult {
         model: decision === null ? { ...judgement, metrics } : decided(shared),
         tuned:
           shared === null && model.labels.length > 0 && !invitation.validates ? decided(asTrained(decision)) : null,
-        // Both have learned from the training rows without noise.
-        baseline: untrained ?? (this.#isPrivate ? null : baseline),
+        baseline: untrained ?? baseline,
+        // It would learn from the training rows without noise.
         alone:
           counts?.alone && !invitation.validates && !this.#isPrivate
             ? await judgeAlone(this.#opened, this.#surroundings)

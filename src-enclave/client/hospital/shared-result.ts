@@ -45,15 +45,17 @@ export async function answersOf(
   return await scoreWriting(writer, toAnswer, initial, { signal });
 }
 
+/** @param isPrivate With differential privacy there is no baseline, because it would be fitted on the training rows without noise. */
 export async function testShared(
   model: HospitalModel,
   judge: Judge,
   { parameters, decision, baseline: shared }: Pick<Learned, 'parameters' | 'decision' | 'baseline'>,
+  isPrivate: boolean,
   signal: AbortSignal,
 ): Promise<{ readonly evaluation: Evaluation; readonly judgement: Judgement; readonly baseline: Judgement | null }> {
   const { test, initial } = model;
   const judgement = await judge(parameters, test, decision);
-  const baseline = await judgeWords({ ...model, baseline: shared }, { signal });
+  const baseline = isPrivate ? null : await judgeWords({ ...model, baseline: shared }, { signal });
   const metrics = baseline === null ? judgement.metrics : besideWords(judgement, baseline, model);
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
   const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);

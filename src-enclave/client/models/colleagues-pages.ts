@@ -97,7 +97,7 @@ export function pageOfRun(
     takenOut: kind === 'own' ? takenOutOf(certificates, summary.id) : [],
     server: null,
     adapter: plan.adapter,
-    hiding: summary.hiding,
+    hiding: plan.adapter.from === undefined ? summary.hiding : null,
     version: productVersion(),
   });
 }
@@ -203,8 +203,9 @@ export function pageOfStudy(
     trainedNumbers: null,
     maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
     seed: recipe.seed,
+    // A hospital does not know how the adapter that the study started from was trained.
     hiding:
-      wanted === null
+      wanted === null || recipe.from !== undefined
         ? null
         : {
             ...wanted,

@@ -14,7 +14,10 @@ import type { OfficeFolder } from '../../server/office-folder.ts';
 import { savePublishedModel } from '../../runs/folder/run-adapter.ts';
 import { unpackModel } from '../../training/linear/published-model.ts';
 import { openStudyModel, type StudyModel } from '../hospital/hospital-model.ts';
-import { studyCard } from './study-card.ts';
+import { officeLineage } from '../../runs/provenance/office-lineage.ts';
+import { adapterFacts } from '../../runs/release/adapter-facts.ts';
+import { filesSection, modelCard } from '../../runs/release/model-card.ts';
+import { officeCardContent } from './study-card.ts';
 import { productVersion } from '../../base/assets.ts';
 import { termsHash } from '../../channel/invitation.ts';
 import { resultLanguages } from '../../protocol/words/result-numbers.ts';
@@ -60,7 +63,8 @@ export class OfficeResults {
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));
     const { definition } = model;
     const { isSimulated } = terms;
-    const facts = { ...terms.recipe, modelSha256: terms.model.sha256, isSimulated };
+    const lineage = await officeLineage(this.#study.path, terms);
+    const facts = { ...terms.recipe, lineage, modelSha256: terms.model.sha256, isSimulated };
     const part = `${folder}.part`;
     try {
       await rm(part, { recursive: true, force: true });
@@ -68,7 +72,9 @@ export class OfficeResults {
       const trained = { definition, session: model.session(), baseModel: terms.model.name };
       const published = unpackModel(adapter, terms.recipe.labels.length);
       await savePublishedModel(part, trained, facts, published);
-      await writeFileAtomically(join(part, 'README.md'), studyCard(terms, round, view, published));
+      const [content, saved] = [officeCardContent(terms, round, view), adapterFacts(part, lineage)];
+      const card = modelCard({ ...content, sections: [...content.sections, filesSection(saved)] }, { adapter: saved });
+      await writeFileAtomically(join(part, 'README.md'), card);
       // There whole or not at all.
       await rename(part, folder);
     } catch (error) {

@@ -1,112 +1,110 @@
-// The model card beside the adapter of a study's round: what it is, who took part with how many examples, and what it is not for. A
-// README.md as model hubs read it. Counts and names of the terms only.
+// What the card of a study's adapter says about the study. runs/release/model-card.ts writes the card.
 
-import { formatIn } from '../../protocol/words/number-format.ts';
 import type { OfficeRound, OfficeView } from '../../protocol/study/office.ts';
 import { toldLoss } from '../../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import { adapterName } from '../../report/adapter-name.ts';
-import { whatWordsReveal } from '../../model/adapters/word-file.ts';
-import type { CompleteModel } from '../../training/linear/fit-linear.ts';
 import { termsHash } from '../../channel/invitation.ts';
+import { bullets, type CardContent, type CardSection } from '../../runs/release/model-card.ts';
+import { escaped } from '../../runs/release/privacy-statements.ts';
 
-const { epsilon } = formatIn('en');
-
-/** Names and reasons are others' words: they stay text in a table of Markdown. */
-const cell = (text: string): string => text.replaceAll(/[\\|`<>*_[\]]/g, (mark) => `\\${mark}`).replaceAll(/\s+/g, ' ');
-
-/** Everybody whose rows are in this adapter: it builds on all rounds before it. */
-function whoTookPart(last: OfficeRound, view: OfficeView): readonly string[] {
+/** Names every hospital whose rows are in this adapter, which builds on all earlier rounds. */
+function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
+  const title = 'Who took part';
   const rounds = [...view.completed.filter(({ round }) => round < last.round), last];
   const parts = rounds.flatMap(({ round, contributions }) => contributions.map((one) => ({ ...one, round })));
-  if (parts.length === 0)
-    return [
-      `${last.hospitals} hospitals${last.examples === 0 ? '' : ` with ${last.examples} examples in all`}. The server does not know what each of them had.`,
-      `The rows of these can be in it, from this round or an earlier one: ${view.hospitals.flatMap(({ hospital, validates }) => (validates ? [] : cell(hospital))).join(', ')}.`,
-    ];
+  if (parts.length === 0) {
+    const members = view.hospitals.flatMap(({ hospital, validates }) => (validates ? [] : escaped(hospital)));
+    return {
+      title,
+      lines: [
+        `${last.hospitals} hospitals contributed to this round. The adapter may have learned from the rows of: ${members.join(', ')}.`,
+      ],
+      fromRows:
+        last.examples === 0
+          ? []
+          : [`They had ${last.examples} examples in all. The server does not know how many each of them had.`],
+    };
+  }
   const names = [...new Set(parts.map(({ hospital }) => hospital))].toSorted();
-  return [
-    '| hospital | examples | mean training loss | rounds |',
-    '| --- | ---: | ---: | --- |',
-    ...names.map((name) => {
-      const own = parts.filter(({ hospital }) => hospital === name);
-      const examples = Math.max(...own.map((one) => one.examples));
-      const loss = toldLoss(own.at(-1)?.loss ?? 0)?.toPrecision(4) ?? '–';
-      const when = own.length === rounds.length ? 'all' : own.map(({ round }) => round).join(', ');
-      return `| ${cell(name)} | ${examples} | ${loss} | ${when} |`;
-    }),
-    '',
-    'Examples are the most of one round, each counted once however often it was read; the loss is of its last round.',
-  ];
+  return {
+    title,
+    lines: [`The adapter has learned from the rows of: ${names.map(escaped).join(', ')}.`],
+    fromRows: [
+      '',
+      '| hospital | examples | mean training loss | rounds |',
+      '| --- | ---: | ---: | --- |',
+      ...names.map((name) => {
+        const own = parts.filter(({ hospital }) => hospital === name);
+        const examples = Math.max(...own.map((one) => one.examples));
+        const loss = toldLoss(own.at(-1)?.loss ?? 0)?.toPrecision(4) ?? '–';
+        const when = own.length === rounds.length ? 'all' : own.map(({ round }) => round).join(', ');
+        return `| ${escaped(name)} | ${examples} | ${loss} | ${when} |`;
+      }),
+      '',
+      'The table gives each hospital’s largest number of distinct examples in one round, and the loss of its last round.',
+    ],
+  };
 }
 
-function whatLeft({ recipe, steps, aggregation }: StudyTerms): string {
-  if (recipe.split !== undefined) return 'Hospitals sent hidden states of their texts, on which the server trained';
+function whatWasSent({ recipe, steps, aggregation, counts }: StudyTerms): string {
+  if (counts?.given !== undefined)
+    return `The study trained nothing. It validated the adapter ${escaped(counts.given.name)}.`;
+  if (recipe.split !== undefined) return 'Hospitals sent hidden states of their texts, on which the server trained.';
   const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
   const sums = steps?.linear ? 'Hospitals fitted the linear models on sums under secure aggregation. ' : '';
-  if (steps?.linear?.isFinal) return sums.slice(0, -2);
-  return `${sums}Hospitals sent ${sent}${isSecure(aggregation) ? ', masked: the server could read their sum alone' : ', which the server could read'}`;
+  if (steps?.linear?.isFinal) return sums.trimEnd();
+  return `${sums}Hospitals sent ${sent}${isSecure(aggregation) ? ' with secure aggregation: the server saw only their total' : ', which the server could read'}.`;
 }
 
-type Contents = Pick<CompleteModel, 'words' | 'decision'>;
-
-export function studyCard(
-  terms: StudyTerms,
-  round: OfficeRound,
-  view: OfficeView,
-  { words, decision }: Contents = { words: null, decision: null },
-): string {
+function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent {
   const { model, recipe, isSimulated, title, office, purpose } = terms;
+  const labels = recipe.labels.length > 0 ? `, labels ${recipe.labels.map(escaped).join(', ')}` : '';
+  const adapter = terms.counts?.given ? '' : `Adapter: ${adapterName({ ...recipe, kind: recipe.adapter })}, `;
+  const parts = [
+    `Base model: ${escaped(model.name)}, licence ${escaped(model.licence)}, SHA-256 \`${model.sha256}\``,
+    `${adapter === '' ? 'Task' : `${adapter}task`} ${recipe.task}${labels}`,
+    `Hash of the terms: \`${termsHash(terms)}\``,
+  ];
+  return {
+    title: `${escaped(title)}${isSimulated ? ', SIMULATED study' : ''}`,
+    baseModel: model.name,
+    tags: ['federated-learning', ...(isSimulated ? ['simulated'] : []), 'peft'],
+    introduction: [
+      `Purpose: ${escaped(purpose)}. Study office: ${escaped(office)}.`,
+      whatWasSent(terms),
+      ...(isSimulated ? ['The server was not attested.'] : []),
+    ],
+    sections: [{ title: 'What it is made of', lines: bullets([...parts, ...moreParts]) }],
+  };
+}
+
+/** For the copy that a hospital exports. */
+export const hospitalCardContent = (terms: StudyTerms, hospital: string): CardContent =>
+  fromTerms(terms, [`Copy of the hospital ${escaped(hospital)}, from the last round that it received`]);
+
+/** For the office's copy of a round. */
+export function officeCardContent(terms: StudyTerms, round: OfficeRound, view: OfficeView): CardContent {
+  const content = fromTerms(terms, [`Adapter hash: \`${round.adapterHash}\``, `Completed at ${round.completedAt}`]);
   const isLast = view.state === 'finished' && round.round === view.rounds;
-  const refused = view.refusals.filter((refusal) => refusal.round === round.round);
-  return [
-    '---',
-    `base_model: ${JSON.stringify(model.name)}`,
-    `tags: [federated-learning, ${isSimulated ? 'simulated, ' : ''}peft]`,
-    '---',
-    '',
-    `# ${cell(title)}${isSimulated ? ', SIMULATED study' : ''}`,
-    '',
-    `Purpose: ${cell(purpose)}. Study office: ${cell(office)}.`,
-    ...(isSimulated ? ['Its server proved nothing about its hardware.'] : []),
-    '**Not for care decisions** before it was tested for them: this adapter was measured by the hospitals, not by the office.',
-    '',
-    isLast
-      ? `The result: the last of ${view.rounds} rounds.`
-      : `After round ${round.round}. The study went on, or goes on; the last round is its result.`,
-    '',
-    '## Who took part',
-    '',
-    ...whoTookPart(round, view),
-    '',
-    `${whatLeft(terms)}.`,
-    '',
-    ...(refused.length === 0
-      ? []
-      : [
-          '## What was refused',
-          '',
-          ...refused.map(({ at, hospital, reason }) => `- ${at}, ${cell(hospital ?? 'somebody')}: ${cell(reason)}`),
-          '',
-        ]),
-    '## What it is made of',
-    '',
-    `- Base model: ${cell(model.name)}, licence ${cell(model.licence)}, SHA-256 \`${model.sha256}\``,
-    `- Adapter: ${adapterName({ ...recipe, kind: recipe.adapter })}, task ${recipe.task}${recipe.labels.length > 0 ? `, labels ${recipe.labels.map(cell).join(', ')}` : ''}`,
-    ...(recipe.privacy === undefined
-      ? []
-      : [
-          `- Noise hid each person, or each row where nothing says whose it is: ε ${epsilon(recipe.privacy.epsilon)}, δ ${epsilon(recipe.privacy.delta)}`,
-        ]),
-    `- Adapter hash: \`${round.adapterHash}\`; hash of the terms: \`${termsHash(terms)}\``,
-    `- Complete since ${round.completedAt}`,
-    '',
-    'Files: PEFT’s `adapter_config.json` and `adapter_model.safetensors`, and `cloister.json` for what PEFT has no field for.',
-    decision === null
-      ? 'It is not calibrated and has no threshold: each hospital fits those on its own held-out rows, and keeps them with its copy.'
-      : '`decision.json` holds its calibration and threshold, which were fitted on held-out rows of all hospitals.',
-    ...(words === null ? [] : [whatWordsReveal(words)]),
-    '',
-  ].join('\n');
+  const refused = view.refusals
+    .filter((refusal) => refusal.round === round.round)
+    .map(({ at, hospital, reason }) => `${at}, ${escaped(hospital ?? 'unknown sender')}: ${escaped(reason)}`);
+  return {
+    ...content,
+    introduction: [
+      ...content.introduction,
+      isLast
+        ? `This is the study’s result, after the last of ${view.rounds} rounds.`
+        : `This is the adapter after round ${round.round}. The study’s result is that of its last round.`,
+      'The hospitals evaluate the adapter; the office has no data to do so.',
+    ],
+    // The reason for a refusal can quote a number that a hospital sent.
+    sections: [
+      whoTookPart(round, view),
+      { title: 'What was refused', fromRows: bullets(refused) },
+      ...content.sections,
+    ],
+  };
 }

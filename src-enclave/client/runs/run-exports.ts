@@ -1,8 +1,8 @@
-// What a person takes out of a run: its adapter as a PEFT folder with a card, its report as one page. An adapter is read
-// back and measured on the run's test rows, from the files that were written. Existing files are never replaced.
+// What a person takes out of a run: its adapter as a PEFT folder with a card, its report as one page. An adapter is
+// measured again on the run's test rows, from the files that are exported. Existing files are never replaced.
 
 import { existsSync } from 'node:fs';
-import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
@@ -20,21 +20,22 @@ import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { openChosenData } from '../../runs/run-data.ts';
 import { openStoredRun, type StoredRun } from '../../runs/folder/stored-run.ts';
 import { evaluateModel } from '../../training/evaluation/evaluation.ts';
-import { adapterCard } from './adapter-card.ts';
+import { runCardContent } from './adapter-card.ts';
 import { optionsOf, type ChoiceSurroundings } from './choice-options.ts';
-import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
 import type { RunFiles } from './run-files.ts';
 import type { RunManager } from './run-manager.ts';
-import { exportAs } from '../export-as.ts';
-import { originOfRun } from '../../export/export-card.ts';
+import { exportAs, exportAsPeft } from '../export-as.ts';
+import { readLineage } from '../../runs/provenance/read-lineage.ts';
+import { expectNoTestRun } from '../../runs/release/release-model.ts';
+import type { LocalRecords } from '../../runs/release/withdrawals.ts';
 import type { ExportChoice } from '../../protocol/results/export-formats.ts';
 
 export type RunExports = {
   /**
    * Saves the adapter in a new folder inside `folder`; of a run that is not finished, that of its last combined round.
    * @param as A format of other programs; else PEFT's.
-   * @throws Failure run-missing, run-busy, run-nothing-to-export, option-invalid, no-permission, disk-full and those of
+   * @throws Failure run-missing, run-busy, run-nothing-to-export, not-permitted, option-invalid, no-permission, disk-full and those of
    * opening a model.
    */
   adapter(id: string, folder: string, as?: ExportChoice): Promise<Saved>;
@@ -47,6 +48,7 @@ type RunExportsOptions = {
   readonly surroundings: ChoiceSurroundings;
   readonly runs: RunManager;
   readonly openDataset: OpenDatasets;
+  readonly records: LocalRecords;
 };
 
 /**
@@ -70,7 +72,7 @@ async function measureAgain(
   ).metrics;
 }
 
-export function createRunExports({ files, surroundings, runs, openDataset }: RunExportsOptions): RunExports {
+export function createRunExports({ files, surroundings, runs, openDataset, records }: RunExportsOptions): RunExports {
   return {
     async report(id, language = 'en') {
       runs.summary(id);
@@ -82,56 +84,41 @@ export function createRunExports({ files, surroundings, runs, openDataset }: Run
     },
     async adapter(id, folder, as) {
       const choice = runs.expectIdle(id);
-      if (choice.trial !== undefined)
-        throw new Failure(
-          'not-permitted',
-          'A trial stays on this computer. Train on a registered dataset, with the permission of a study: that adapter can be taken along.',
-        );
       const summary = runs.summary(id);
       const own = files.folder(id);
+      const lineage = readLineage(own);
+      // Refused before the model is loaded and measured.
+      expectNoTestRun(lineage);
       const stored = await openStoredRun(own, optionsOf(choice, own, surroundings));
+      // The last combined round of a simulation is only in its journal.
+      const adapter = join(own, choice.kind === 'train' ? 'adapter' : 'exporting');
       try {
-        const name = `${choice.kind === 'simulate' ? 'SIMULATED-' : ''}${stored.plan.model.name}-${id}`;
-        if (as !== undefined) {
-          const base = {
+        if (choice.kind === 'simulate') {
+          await saveRunAdapter(adapter, { ...stored, lineage }, stored.parameters, stored.decision);
+          await writeProfile(adapter, await readProfile(join(own, 'adapter')));
+        }
+        const { plan, round, checkpoint } = stored;
+        const name = `${choice.kind === 'simulate' ? 'SIMULATED-' : ''}${plan.model.name}-${id}`;
+        const [destination, source] = [
+          { folder, name, records },
+          { adapter, object: { kind: 'run', id } },
+        ];
+        if (as !== undefined)
+          return await exportAs(destination, {
             ...as,
-            model: stored.checkpoint.path,
+            ...source,
+            run: own,
+            model: checkpoint.path,
             storeRoot: surroundings.modelsFolder,
-            origin: await originOfRun(own),
-          };
-          if (choice.kind === 'train') return await exportAs(folder, name, { ...base, adapter: own });
-          // The last combined round is in the journal only.
-          const adapter = join(own, 'exporting');
-          try {
-            await saveRunAdapter(adapter, stored, stored.parameters, stored.decision);
-            return await exportAs(folder, name, { ...base, adapter });
-          } finally {
-            await rm(adapter, { recursive: true, force: true });
-          }
-        }
-        const saved = await underFreeName(folder, [name, ''], async (path) => await mkdir(path, { mode: 0o700 }));
-        const made = join(folder, saved.fileName);
-        try {
-          if (choice.kind === 'train') await cp(join(own, 'adapter'), made, { recursive: true });
-          else await saveRunAdapter(made, stored, stored.parameters, stored.decision);
-          await writeProfile(made, await readProfile(join(own, 'adapter')));
-          const metrics = await measureAgain(made, stored, openDataset);
-          await writeFile(
-            join(made, 'README.md'),
-            adapterCard({
-              summary,
-              plan: stored.plan,
-              round: stored.round,
-              metrics,
-              words: stored.definition.words,
-            }),
-          );
-          return { ...saved, checkedAccuracy: measureOf(metrics) === 'accuracy' ? (metrics?.accuracy ?? null) : null };
-        } catch (error) {
-          await rm(made, { recursive: true, force: true });
-          throw savingFailure(error);
-        }
+          });
+        const metrics = await measureAgain(adapter, stored, openDataset);
+        const saved = await exportAsPeft(destination, {
+          ...source,
+          card: runCardContent({ summary, plan, round, metrics }),
+        });
+        return { ...saved, checkedAccuracy: measureOf(metrics) === 'accuracy' ? (metrics?.accuracy ?? null) : null };
       } finally {
+        if (choice.kind === 'simulate') await rm(adapter, { recursive: true, force: true });
         await stored.dispose();
       }
     },

@@ -1,7 +1,7 @@
 // The studies of this hospital: invitations that were opened, what was agreed to, and what is taken out of them. Taking part
 // is done by a process of its own, which reads the same folders.
 
-import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { z } from 'zod';
@@ -30,7 +30,8 @@ import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { studyDataHandlers } from './study-data.ts';
 import { ownPrivacy, StudyFolder, studyFolder, type Agreement } from './study-folder.ts';
 import { readStudyRows } from './study-rows.ts';
-import { exportAs } from '../export-as.ts';
+import { exportStudyAdapter } from './study-export.ts';
+import type { LocalRecords } from '../../runs/release/withdrawals.ts';
 
 type Calls = Handlers<EnclaveContract>['studies'];
 type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string }>;
@@ -51,10 +52,12 @@ type StudyServiceOptions = {
   readonly openDataset: OpenDatasets;
   /** The folder of a pad book of this computer. @throws Failure pad-unusable. */
   readonly padFolder: (book: string) => Promise<string>;
+  readonly records: LocalRecords;
   readonly nowMs: () => number;
 };
 
-export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: StudyServiceOptions): StudyService {
+export function createStudyService(options: StudyServiceOptions): StudyService {
+  const { dataRoot, openDataset, padFolder, records, nowMs } = options;
   const root = dataFolders(dataRoot).studies;
 
   const recordOf = async (id: string): Promise<StudyRecord> => {
@@ -248,18 +251,8 @@ export function createStudyService({ dataRoot, openDataset, padFolder, nowMs }: 
     },
 
     async exportAdapter({ id, folder: target, as }) {
-      const { terms, hospital } = await recordOf(id);
-      const name = `${terms.isSimulated ? 'SIMULATED-' : ''}${terms.id}-${hospital}`;
-      const { folder: source } = await adapter(id);
-      if (as === undefined)
-        return await inNewFolder(target, name, async (path) => await cp(source, path, { recursive: true }));
-      const base = { model: terms.model.name, storeRoot: dataFolders(dataRoot).models };
-      return await exportAs(target, name, {
-        ...as,
-        ...base,
-        adapter: source,
-        origin: { privacy: terms.recipe.privacy ?? null },
-      });
+      const [study, { folder }] = [await recordOf(id), await adapter(id)];
+      return await exportStudyAdapter({ study, adapter: folder, dataRoot }, { folder: target, records }, as);
     },
 
     async saveEvidence({ id, folder: target }) {

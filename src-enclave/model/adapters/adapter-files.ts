@@ -10,6 +10,7 @@ import { asFailure, Failure, orFail } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { maskingOfEarlierRun, maskingSchema } from '../../protocol/datasets/masking.ts';
+import { provenanceSchema } from '../../protocol/results/provenance.ts';
 import { readingFields } from '../../protocol/options/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules, sentencePoolingOf } from '../heads/classification-head.ts';
@@ -59,6 +60,8 @@ const sidecarSchema = z.object({
   masking: maskingSchema.nullable().optional(),
   /** How a ratio divided its rows, so that `evaluate` finds the same test rows. */
   splitsByHash: z.literal(true).optional(),
+  /** Adapters of earlier releases have none. */
+  provenance: provenanceSchema.optional(),
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
 

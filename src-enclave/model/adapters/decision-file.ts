@@ -7,12 +7,12 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure, orFail } from '../../base/failure.ts';
 import { decisionSchema, type Decision } from '../../protocol/results/decision.ts';
 
-const fileName = 'decision.json';
+export const decisionFileName = 'decision.json';
 const largestBytes = 1_000_000;
 
 /** Null removes what an earlier adapter in this folder has left. */
 export async function writeDecision(folder: string, decision: Decision | null): Promise<void> {
-  const path = join(folder, fileName);
+  const path = join(folder, decisionFileName);
   if (decision === null) await rm(path, { force: true });
   else await writeFileAtomically(path, `${JSON.stringify(decision, null, 2)}\n`);
 }
@@ -23,10 +23,10 @@ export async function writeDecision(folder: string, decision: Decision | null): 
  * @throws Failure adapter-invalid.
  */
 export function readDecision(folder: string, classes?: number): Decision | null {
-  const path = join(folder, fileName);
+  const path = join(folder, decisionFileName);
   const size = statSync(path, { throwIfNoEntry: false })?.size;
   if (size === undefined) return null;
-  const damaged = `${fileName} in ${basename(folder)} is damaged, or belongs to another adapter. Export the adapter again.`;
+  const damaged = `${decisionFileName} in ${basename(folder)} is damaged, or belongs to another adapter. Export the adapter again.`;
   if (size > largestBytes) throw new Failure('adapter-invalid', damaged);
   const decision = orFail('adapter-invalid', damaged, () =>
     decisionSchema.parse(JSON.parse(readFileSync(path, 'utf8'))),

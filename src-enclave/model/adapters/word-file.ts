@@ -6,25 +6,23 @@ import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
-import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import type { TermWeights, WordHead } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 
 export const wordFileName = 'word_head.safetensors';
 
-/** Says in Markdown what the file reveals about the training rows. Model cards and exports quote it. */
-export function whatWordsReveal({ chars }: WordHead): string {
-  const labels = 'and their weights show which labels they go with';
-  return chars === null
-    ? `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, ${labels}. Train the model again before you share it.`
-    : `\`${wordFileName}\` lists the words and character n-grams that at least ${minTermPeople} people have in their training texts outside the identifiers that were found, ${labels}. If the data did not say whose each row is, every row counted as one person.`;
-}
+const charPrefix = 'char_';
+
+/** A word head without character n-grams was made by an earlier release, which counted pairs of words instead. */
+export const hasWordPairs = (folder: string): boolean =>
+  !readSafetensorsFile(join(folder, wordFileName)).tensors.has(`${charPrefix}terms`);
+
+/** Says in Markdown what such a word head reveals. */
+export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they go with. Train the model again before you share it.`;
 
 /** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
 export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>
-  words?.chars === null ? [whatWordsReveal(words).replaceAll(/[*`]/g, '')] : [];
-
-const charPrefix = 'char_';
+  words?.chars === null ? [wordPairsStatement.replaceAll(/[*`]/g, '')] : [];
 
 export function wordTensors({ bias, chars, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [

@@ -56,6 +56,7 @@ export const auditActions = [
   'counts.sent',
   'model.received',
   'adapter.exported',
+  'adapter.continued',
   'egress.counted',
   'egress.mismatched',
   'gate.closed',

@@ -212,6 +212,8 @@ export const certificateSchema = z.strictObject({
       models: z.array(hash),
       /** A study that had not ended: all its later models build on these. `models` has those that this computer has heard of. */
       hasLaterModels: z.literal(true).exactOptional(),
+      /** The run did not read the rows itself, but started from the adapter of this affected run or of one of its descendants. */
+      buildsOn: z.string().exactOptional(),
     }),
   ),
   /**

@@ -31,7 +31,8 @@ export type PageFacts = {
   readonly rounds: { readonly done: number; readonly planned: number };
   readonly data: {
     readonly name: string;
-    readonly train: number;
+    /** Null on a page that states ε. */
+    readonly train: number | null;
     readonly validation: number | null;
     readonly test: number;
     readonly sha256: string | null;
@@ -64,10 +65,24 @@ export type PageFacts = {
   /** Null where no text is cut. */
   readonly maxTokens: number | null;
   readonly seed: number;
-  /** Noise that hid each person while it learned; null: there was none. */
+  /** The privacy guarantee of the model. Null without differential privacy, and if the model builds on an earlier adapter. */
   readonly hiding: { readonly epsilon: number; readonly rightGuesses: number; readonly isByPerson?: boolean } | null;
   readonly version: string;
 };
+
+/**
+ * A page that states ε gives no hash or count of the training rows, and no baseline that was fitted on them. It keeps the test results,
+ * which are its purpose, and says that ε does not cover them.
+ */
+export function factsToShow(facts: PageFacts): PageFacts {
+  if (facts.hiding === null) return facts;
+  const withoutBaseline = ({ baseline: _baseline, ...metrics }: Metrics): Metrics => metrics;
+  return {
+    ...facts,
+    data: { ...facts.data, train: null, validation: null, sha256: null },
+    metrics: facts.metrics && withoutBaseline(facts.metrics),
+  };
+}
 
 export function modelFactsOf(
   plan: RunPlan,

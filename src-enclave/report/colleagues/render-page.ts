@@ -12,7 +12,7 @@ import { renderPage } from '../page.ts';
 import { figuresTable, byLabelTable } from '../sections/cases.ts';
 import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
 import { labelTable } from '../../protocol/words/label-words.ts';
-import type { PageFacts } from './page-facts.ts';
+import { factsToShow, type PageFacts } from './page-facts.ts';
 import { de } from '../words/page-de.ts';
 import { en } from '../words/page-en.ts';
 import type { PageWords } from './page-words.ts';
@@ -108,7 +108,8 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
 }
 
 /** A self-contained page without script, in the language of the facts. */
-export function renderColleaguesPage(facts: PageFacts): string {
+export function renderColleaguesPage(gathered: PageFacts): string {
+  const facts = factsToShow(gathered);
   const words = { en, de }[facts.language];
   const { heads } = words;
   const main = html`<div class="title">

@@ -144,7 +144,8 @@ export function labelsCard(view: RunView): Html | null {
   const { hospitals: say } = view.say;
   const { labels } = view.plan.data;
   const hospitals = view.hospitals.filter((hospital) => hospital.labelCounts.length > 0);
-  if (hospitals.length === 0 || labels.length === 0) return null;
+  // A report that states ε does not say how many training rows have each label.
+  if (hospitals.length === 0 || labels.length === 0 || view.plan.privacy !== undefined) return null;
   const rows = hospitals.map((hospital) => {
     const total = hospital.labelCounts.reduce((sum, count) => sum + count, 0);
     return {

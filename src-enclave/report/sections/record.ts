@@ -155,7 +155,9 @@ const cautionMark = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hi
 </svg>`;
 
 /** Warnings are written down as English sentences. The page's language has its own for the codes that it knows. */
-export function warningNotes({ warnings, plan, language, say: { page } }: RunView): Html | null {
+export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Html | null {
+  // A report is passed on and states ε. This warning names a rare label with its exact number of patients, so it stays on the screen.
+  const warnings = all.filter(({ code }) => code !== 'positives-few');
   if (warnings.length === 0) return null;
   const items = warnings.map(({ code, message, note }) => {
     const own = note && language !== 'en' ? noteInWords(note, language) : page.warned(code, plan.data);

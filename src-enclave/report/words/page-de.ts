@@ -54,7 +54,9 @@ export const de: PageWords = {
         ]),
   ],
   data: ({ kind, data, hospitals }) => [
-    `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
+    data.train === null
+      ? `${data.name}: Der Testdatensatz hat ${rows(data.test)}; aus ihm hat das Modell nie gelernt. Differential Privacy gilt für das Modell, nicht aber für die Testergebnisse und Anzahlen auf dieser Seite.`
+      : `${data.name}: ${rows(data.train)} zum Lernen${data.validation === null ? '' : `, ${count(data.validation)} zum Verfolgen des Trainings`}, ${count(data.test)} zum Testen, aus denen es nie gelernt hat.`,
     {
       sample: 'Sie sind mitgelieferte Beispieldaten. Kein Patient eines Krankenhauses ist darunter.',
       own: `Sie sind ein registrierter Datensatz dieses Krankenhauses${hospitals === 0 ? '' : ', auf diesem Computer an virtuelle Krankenhäuser verteilt'}.`,

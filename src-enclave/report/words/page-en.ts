@@ -54,7 +54,9 @@ export const en: PageWords = {
         ]),
   ],
   data: ({ kind, data, hospitals }) => [
-    `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
+    data.train === null
+      ? `${data.name}: the model was tested on ${rows(data.test)} that it never learned from. Differential privacy covers the model, but not the test results and counts on this page.`
+      : `${data.name}: ${rows(data.train)} to learn from${data.validation === null ? '' : `, ${count(data.validation)} to follow the training`}, ${count(data.test)} to test with, which it never learned from.`,
     {
       sample: 'They are a sample that came with the program. No patient of a hospital is among them.',
       own: `They are a registered dataset of this hospital${hospitals === 0 ? '' : ', dealt to virtual hospitals on this computer'}.`,

@@ -2,7 +2,6 @@
 // of the training and on held-out ones. `loss`: what was learned by heart is answered more surely. `ratio`: how much more surely than by
 // a model that never saw it, so that easy texts are not taken for learned ones (Watson et al. 2022, arXiv 2111.08440).
 
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -10,7 +9,9 @@ import { createRandom } from '../../base/random.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
 import { loadAdapter } from '../../model/adapters/adapter-files.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
-import { planSchema, type RunPlan } from '../../protocol/results/run-events.ts';
+import { guaranteeOf } from '../../protocol/results/provenance.ts';
+import { readRunPlan } from '../folder/run-folder.ts';
+import { readLineage } from '../provenance/read-lineage.ts';
 import type { SimulateOptions, TrainOptions } from '../../protocol/options/run-options.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { judgeAttack, type AttackResult } from '../../training/dp/membership.ts';
@@ -28,13 +29,18 @@ export type MembershipTest = {
   /** Texts of each kind. */
   readonly learned: number;
   readonly others: number;
-  /** The best guess that the run's noise allows; null for a run without. */
+  /** The best guess that the run's noise allows; null unless the run and all its parents used differential privacy. */
   readonly allowed: number | null;
 };
 
-/** As the run was approved, with its noise. */
-async function savedPlan(folder: string): Promise<Pick<RunPlan, 'privacy'>> {
-  return planSchema.pick({ privacy: true }).parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
+/** Returns the highest share of right guesses that the guarantee of the whole lineage allows, or null if there is no guarantee. */
+async function allowedGuesses(folder: string): Promise<number | null> {
+  const lineage = readLineage(folder);
+  const guarantee = guaranteeOf(lineage);
+  if (guarantee === null) return null;
+  if (lineage.length === 1) return (await readRunPlan(folder)).privacy?.rightGuesses ?? null;
+  // The record has only ε and δ of the parents, so this is the general bound (Kairouz et al. 2015, arXiv 1311.0776).
+  return 1 - (1 - guarantee.delta) / (1 + Math.exp(guarantee.epsilon));
 }
 
 /** Of each kind. More tell little more. */
@@ -88,7 +94,8 @@ export async function testMembership(
   signal: AbortSignal,
   datasets: OpenDatasets | null,
 ): Promise<MembershipTest> {
-  const prepared = await prepareRun((await chosenOptions(given)).options, datasets);
+  // The reference model must never have seen the texts, and the parent (`--from`) may have. So it starts from the base model.
+  const prepared = await prepareRun({ ...(await chosenOptions(given)).options, from: null }, datasets);
   try {
     const { definition, texts } = prepared;
     const { parameters: named, definition: saved } = loadAdapter(join(folder, 'adapter'), definition.config);
@@ -117,7 +124,7 @@ export async function testMembership(
       attacks: { loss: judgeAttack(of.loss, without.loss), ratio: judgeAttack(of.ratio, without.ratio) },
       learned: learned.length,
       others: others.length,
-      allowed: (await savedPlan(folder)).privacy?.rightGuesses ?? null,
+      allowed: await allowedGuesses(folder),
     };
   } finally {
     await prepared.dispose();

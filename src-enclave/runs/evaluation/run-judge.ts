@@ -59,11 +59,12 @@ export class RunJudge {
     return { evaluation: { metrics: briefly(metrics), confusion }, said };
   }
 
-  /** On all test rows, with curves and the baseline. */
+  /** On all test rows, with curves. The baseline is fitted without noise, so a run with differential privacy has none. */
   async test(trained: Trained, decision: Decision | null): Promise<Judged> {
-    const { texts, evaluator } = this.#prepared;
+    const { texts, evaluator, plan } = this.#prepared;
     const judgement = await this.#judgement(trained, 'test', Infinity, decision);
     const { confusion, said } = judgement;
+    if (plan.privacy !== undefined) return { evaluation: { metrics: judgement.metrics, confusion }, said };
     const patience = { signal: this.#signal, onSign: this.#onSign };
     const metrics = await withBaseline(judgement, { ...texts, evaluator, baseline: trained.baseline }, patience);
     return { evaluation: { metrics, confusion }, said };

@@ -2,6 +2,8 @@
 
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { saveAdapter } from '../../model/adapters/adapter-files.ts';
+import { hasEmbeddings, provenanceOf } from '../../model/adapters/revealing-files.ts';
+import type { Lineage } from '../../protocol/results/provenance.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { Masking } from '../../protocol/datasets/masking.ts';
@@ -20,13 +22,15 @@ type TrainedModel = {
   readonly baseModel: string;
 };
 
-export type AdapterOrigin = TrainedModel & { readonly plan: RunPlan };
+export type AdapterOrigin = TrainedModel & { readonly plan: RunPlan; readonly lineage: Lineage };
 
 type AdapterFacts = Reading & {
   readonly task: Task;
   readonly labels: readonly string[];
   readonly modelSha256: string;
   readonly isSimulated: boolean;
+  /** Null only for the copy of a virtual hospital, which the record of its simulation describes. */
+  readonly lineage: Lineage | null;
   readonly masking?: Masking | undefined;
   readonly splitsByHash?: true | undefined;
 };
@@ -34,11 +38,11 @@ type AdapterFacts = Reading & {
 /** @throws Failure disk-full, no-permission. */
 export async function saveRunAdapter(
   folder: string,
-  { plan, ...model }: AdapterOrigin,
+  { plan, lineage, ...model }: AdapterOrigin,
   parameters: Float32Array,
   decision: Decision | null = null,
 ): Promise<void> {
-  const facts = { ...plan.data, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
+  const facts = { ...plan.data, lineage, modelSha256: plan.model.sha256, isSimulated: plan.command === 'simulate' };
   await saveTrainedAdapter(folder, model, facts, parameters, decision);
 }
 
@@ -57,11 +61,16 @@ export async function savePublishedModel(
 export async function saveTrainedAdapter(
   folder: string,
   { definition, session, baseModel }: TrainedModel,
-  { task, labels, modelSha256, isSimulated, masking, splitsByHash, ...reading }: AdapterFacts,
+  { task, labels, modelSha256, isSimulated, masking, splitsByHash, lineage, ...reading }: AdapterFacts,
   parameters: Float32Array,
   decision: Decision | null = null,
 ): Promise<void> {
   const { head, layout } = definition;
+  const contents = {
+    isGenerative: head.kind === 'languageModel',
+    hasEmbeddings: hasEmbeddings(layout.entries.map(({ name }) => name)),
+    hasWords: definition.words !== null,
+  };
   await saveAdapter(folder, {
     definition,
     parameters: splitParameters(layout, parameters),
@@ -81,6 +90,7 @@ export async function saveTrainedAdapter(
       masking: masking ?? null,
       ...(splitsByHash && { splitsByHash }),
       ...(isSimulated ? { simulated: true } : {}),
+      ...(lineage && { provenance: provenanceOf(lineage, contents) }),
     },
   });
 }

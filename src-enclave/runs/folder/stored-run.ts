@@ -25,7 +25,7 @@ import { defineModel, initialParameters, openNamedModel, startPrefix } from '../
 import { decodeRunState } from './run-state.ts';
 import { sparseOf } from '../../recipe/recipe.ts';
 
-export type StoredRun = AdapterOrigin & {
+export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
   readonly options: SimulateOptions | TrainOptions;
   /** Before any training: what round 1 began with. */

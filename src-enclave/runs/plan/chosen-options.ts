@@ -60,7 +60,9 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     kept['split'] = { kind: 'file', path: splitBeside(options.data) };
   if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
   const { run: _run, again: _again, ...same } = kept;
-  return { options: withPlace({ ...options, ...same }, command), resumed: null };
+  // A retrained parent takes the place of the original one.
+  const parent = options.from === null ? {} : { from: options.from };
+  return { options: withPlace({ ...options, ...same, ...parent }, command), resumed: null };
 }
 
 async function earlierFolder(resume: Exclude<Options['resume'], { kind: 'no' }>): Promise<string> {

@@ -96,18 +96,18 @@ export function shiftFrom(profile: TextProfile | null, sums: TextSums): Shift | 
 }
 
 /** Beside the adapter's weights. */
-const fileName = 'text-profile.json';
+export const profileFileName = 'text-profile.json';
 
 /** Null removes what an earlier adapter in this folder has left. @throws Failure disk-full, no-permission. */
 export async function writeProfile(folder: string, profile: TextProfile | null): Promise<void> {
-  const path = join(folder, fileName);
+  const path = join(folder, profileFileName);
   await (profile === null ? rm(path, { force: true }) : writeFileAtomically(path, `${JSON.stringify(profile)}\n`));
 }
 
 /** Null where the adapter has none. @throws Failure adapter-invalid. */
 export async function readProfile(folder: string): Promise<TextProfile | null> {
-  const text = await readTextIfThere(join(folder, fileName));
+  const text = await readTextIfThere(join(folder, profileFileName));
   if (text === null) return null;
-  const damaged = `${fileName} in ${basename(folder)} is damaged. Export the adapter again, or delete that file.`;
+  const damaged = `${profileFileName} in ${basename(folder)} is damaged. Export the adapter again, or delete that file.`;
   return orFail('adapter-invalid', damaged, () => textProfileSchema.parse(JSON.parse(text)));
 }

@@ -1,0 +1,29 @@
+// The audit log and the withdrawal certificates of this computer, for a command that passes a model on or continues one.
+
+import { dataFolders } from '../base/data-root.ts';
+import { Failure } from '../base/failure.ts';
+import { openAuditLog } from '../ledger/audit-log.ts';
+import type { HospitalData } from '../registry/hospital-data.ts';
+import { listCertificates } from '../registry/withdrawal.ts';
+import type { LocalRecords } from '../runs/release/withdrawals.ts';
+import type { Asked } from './asked.ts';
+import { withHospital } from './open-hospital.ts';
+
+/** @param store Returns the stored data, if the command keeps it open itself. */
+export function localRecords(asked: Asked, store?: () => Promise<HospitalData>): LocalRecords {
+  const { dataRoot, nowMs } = asked.context;
+  const read = async ({ vault }: HospitalData) => await Promise.resolve(listCertificates(vault));
+  return {
+    log: openAuditLog(dataFolders(dataRoot).ledger, nowMs),
+    async certificates() {
+      try {
+        return await (store ? store().then(read) : withHospital(asked, { isBeside: true }, read));
+      } catch (error) {
+        if (error instanceof Failure && error.code === 'dataset-missing') return [];
+        // Scripts that export without a passphrase keep working. They get a warning that nothing was checked.
+        if (error instanceof Failure && error.code === 'vault-locked') return null;
+        throw error;
+      }
+    },
+  };
+}

@@ -1,0 +1,45 @@
+// A run that starts from an earlier adapter (`--from`) inherits what that adapter has learned. The user is warned if this includes
+// withdrawn data, and the audit log records the descent so that later withdrawals reach the new run.
+
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { adapterFolder } from '../model/adapters/adapter-folder.ts';
+import { weightsFileName } from '../model/adapters/revealing-files.ts';
+import type { SimulateOptions, TrainOptions } from '../protocol/options/run-options.ts';
+import type { RunEvent } from '../protocol/results/run-events.ts';
+import { chosenOptions } from '../runs/plan/chosen-options.ts';
+import { readLineage, storedRunOptions } from '../runs/provenance/read-lineage.ts';
+import { plainText, withdrawalStatements } from '../runs/release/privacy-statements.ts';
+import { auditIdOf } from '../runs/release/release-model.ts';
+import { logDescent, withdrawalsOf, type LocalRecords } from '../runs/release/withdrawals.ts';
+
+type Options = SimulateOptions | TrainOptions;
+type Events = AsyncIterable<RunEvent>;
+
+export type Descent = {
+  /** The folder of the new run. It is chosen here, because the run's name is read from it. */
+  readonly out: string;
+  /** Passes on the events of the run. It logs the descent before the first training step. */
+  readonly follow: (events: Events) => Events;
+};
+
+/** Returns null for a run without a parent, and for one that is resumed. @throws Failure as `withdrawalsOf`. */
+export async function descentOf(options: Options, records: LocalRecords): Promise<Descent | null> {
+  if (options.from === null || !['no', 'again'].includes(options.resume.kind)) return null;
+  const parent = adapterFolder(resolve(options.from));
+  // The run itself reports a missing parent.
+  if (!existsSync(join(parent, weightsFileName))) return null;
+  const out = options.out ?? (await chosenOptions(options)).options.out ?? '';
+  const parents = readLineage(parent);
+  const warnings = withdrawalStatements(await withdrawalsOf(parent, parents, records)).map(plainText);
+  async function* follow(events: Events): Events {
+    for await (const event of events) {
+      yield event;
+      if (event.kind !== 'started') continue;
+      const id = storedRunOptions(out)?.run ?? auditIdOf(out);
+      await logDescent(records.log, { kind: 'run', id, rounds: event.plan.federation?.rounds ?? 1 }, parents);
+      for (const message of warnings) yield { kind: 'warning', code: 'earlier-adapter-withdrawn', message };
+    }
+  }
+  return { out, follow };
+}

@@ -1,0 +1,39 @@
+// Exports a hospital's copy of a study's adapter from the app.
+
+import { dataFolders } from '../../base/data-root.ts';
+import type { Saved } from '../../protocol/contracts/app-records.ts';
+import type { ExportChoice } from '../../protocol/results/export-formats.ts';
+import { withParents, type Lineage } from '../../protocol/results/provenance.ts';
+import type { StudyRecord } from '../../protocol/study/study-record.ts';
+import { trainingOfStudy } from '../../runs/provenance/trainings.ts';
+import type { LocalRecords } from '../../runs/release/withdrawals.ts';
+import { runOfStudy } from '../../runs/study-permit.ts';
+import { exportAs, exportAsPeft } from '../export-as.ts';
+import { hospitalCardContent } from '../office/study-card.ts';
+import { studyFolder } from './study-folder.ts';
+
+type Source = { readonly study: StudyRecord; readonly adapter: string; readonly dataRoot: string };
+
+/** Rebuilds the lineage for an adapter of an earlier release. The terms say nothing about an adapter that the study only validated. */
+async function lineageFromTerms({ study, dataRoot }: Source): Promise<Lineage | undefined> {
+  const { id, terms, hospital, agreement } = study;
+  if (terms.counts?.given !== undefined) return undefined;
+  const { run } = await runOfStudy({ terms, hospital, folder: studyFolder(dataRoot, id) });
+  const registered = agreement?.registered ? { dataset: agreement.registered.dataset, run } : null;
+  return withParents(trainingOfStudy(terms, { registered, unit: 'unknown' }), null);
+}
+
+/** @param as The format of another program; without it, PEFT's layout. @throws Failure as `exportAs` and `exportAsPeft`. */
+export async function exportStudyAdapter(
+  source: Source,
+  target: { readonly folder: string; readonly records: LocalRecords },
+  as: ExportChoice | undefined,
+): Promise<Saved> {
+  const { id, terms, hospital } = source.study;
+  const destination = { ...target, name: `${terms.isSimulated ? 'SIMULATED-' : ''}${terms.id}-${hospital}` };
+  const request = { adapter: source.adapter, object: { kind: 'study', id }, fallback: await lineageFromTerms(source) };
+  if (as === undefined)
+    return await exportAsPeft(destination, { ...request, card: hospitalCardContent(terms, hospital) });
+  const storeRoot = dataFolders(source.dataRoot).models;
+  return await exportAs(destination, { ...as, ...request, model: terms.model.name, storeRoot });
+}

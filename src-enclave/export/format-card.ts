@@ -1,0 +1,37 @@
+// What the card of an export in another program's format says: how to load it, and where it may predict differently.
+
+import type { ExportFormat, Precision } from '../protocol/results/export-formats.ts';
+import { bullets, type CardContent } from '../runs/release/model-card.ts';
+import type { Exported, Trained } from './export-parts.ts';
+
+const titles = { gguf: 'merged GGUF', 'gguf-lora': 'GGUF LoRA', safetensors: 'merged safetensors', onnx: 'ONNX' };
+
+type FormatFacts = Omit<Exported, 'files'> & {
+  readonly trained: Trained;
+  readonly format: ExportFormat;
+  readonly precision: Precision;
+  /** Null for a base model as it was published. */
+  readonly adapter: { readonly sha256: string; readonly result: readonly string[] } | null;
+};
+
+export function formatCard({ trained, format, precision, adapter, loading, cautions }: FormatFacts): CardContent {
+  const { checkpoint, sidecar, definition } = trained;
+  const isSimulated = sidecar?.simulated === true;
+  const parts = [
+    `Base model: ${checkpoint.name}, SHA-256 of its weights \`${checkpoint.sha256()}\``,
+    ...(adapter ? [`Adapter: ${definition.adapterConfig.kind}, SHA-256 of its tensors \`${adapter.sha256}\``] : []),
+    ...(sidecar ? [`Task: ${sidecar.task}`] : []),
+  ];
+  return {
+    title: `${checkpoint.name}${adapter === null ? '' : ', fine-tuned'}${isSimulated ? ' in a SIMULATED federation' : ''}: ${titles[format]}, ${precision}`,
+    baseModel: checkpoint.name,
+    tags: [format, ...(isSimulated ? ['simulated'] : [])],
+    introduction: [],
+    sections: [
+      { title: 'Result', fromRows: adapter?.result ?? [] },
+      { title: 'How to load it', lines: loading },
+      { title: 'Where its predictions can differ from Cloister’s', lines: bullets(cautions) },
+      { title: 'What it is made of', lines: bullets(parts) },
+    ],
+  };
+}

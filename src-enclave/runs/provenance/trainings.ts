@@ -1,0 +1,56 @@
+// Describes the training of a run or a study for the provenance record of its adapter.
+
+import { termsHash } from '../../channel/invitation.ts';
+import type { PrivacyUnit, Training } from '../../protocol/results/provenance.ts';
+import type { RunPlan } from '../../protocol/results/run-events.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+
+type RunFacts = {
+  readonly run: string | undefined;
+  readonly isSample: boolean;
+  readonly unit: PrivacyUnit;
+  readonly isTestRun: boolean;
+};
+
+export function trainingOfRun({ command, data, adapter, privacy }: RunPlan, facts: RunFacts): Training {
+  const name = data.fields['dataset'];
+  return {
+    kind: command,
+    datasets: [name === undefined ? { kind: facts.isSample ? 'sample' : 'file' } : { kind: 'registered', name }],
+    ...(name !== undefined && facts.run !== undefined && { run: facts.run }),
+    privacy: privacy === undefined ? null : { epsilon: privacy.epsilon, delta: privacy.delta },
+    unit: privacy === undefined ? facts.unit : privacy.isByPerson ? 'person' : 'row',
+    isTestRun: facts.isTestRun,
+    ...(adapter.from !== undefined && { from: adapter.from }),
+  };
+}
+
+/** What one hospital knows about its own part in a study. */
+type HospitalPart = {
+  /** Null if it trained on a file. */
+  readonly registered: { readonly dataset: string; readonly run: string } | null;
+  readonly unit: PrivacyUnit;
+};
+
+/**
+ * The guarantee is that of the terms. A hospital's stricter ε of its own protects only its own patients, and so is not recorded.
+ * @param own Null at the study office, and at a hospital that only validates.
+ */
+export function trainingOfStudy(terms: StudyTerms, own: HospitalPart | null): Training {
+  const { privacy = null, from } = terms.recipe;
+  const registered = own?.registered ?? null;
+  return {
+    kind: 'study',
+    datasets: [
+      { kind: 'hospitals' },
+      ...(registered ? [{ kind: 'registered', name: registered.dataset } as const] : []),
+    ],
+    ...(registered && { run: registered.run }),
+    study: { id: terms.id, termsHash: termsHash(terms) },
+    privacy,
+    // Nobody knows whether the data of the other hospitals has a person column.
+    unit: own?.unit === 'row' ? 'row' : 'unknown',
+    isTestRun: false,
+    ...(from !== undefined && { from }),
+  };
+}

@@ -1,0 +1,56 @@
+// What the files of a stored adapter show about it, for its card and for the checks before it leaves. The base model is not needed.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { modelFileNames } from '../../federation/counts/model-files.ts';
+import { readSidecar, type AdapterSidecar } from '../../model/adapters/adapter-files.ts';
+import { hasEmbeddings, provenanceOf, weightsFileName } from '../../model/adapters/revealing-files.ts';
+import type { AdapterContents } from '../../model/adapters/revealing-files.ts';
+import { decisionFileName } from '../../model/adapters/decision-file.ts';
+import { hasWordPairs, wordFileName } from '../../model/adapters/word-file.ts';
+import { readSafetensorsFile } from '../../model/weights/safetensors-file.ts';
+import type { Lineage, Provenance } from '../../protocol/results/provenance.ts';
+import { writes } from '../../protocol/tasks/index.ts';
+import { profileFileName } from '../predict/text-profile.ts';
+
+export type AdapterFacts = AdapterContents & {
+  readonly provenance: Provenance;
+  readonly sidecar: AdapterSidecar | null;
+  /** The word head was made by an earlier release, and lists pairs of words. */
+  readonly hasWordPairs: boolean;
+  /** The files that were computed from rows without noise, whatever the training of the weights was. */
+  readonly filesWithoutNoise: readonly string[];
+};
+
+/** @param isWeightsOnly Describes the trained tensors without the files beside them. @throws Failure adapter-invalid, model-corrupt. */
+export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = false): AdapterFacts {
+  const sidecar = readSidecar(folder);
+  const beside = isWeightsOnly ? [] : [wordFileName, decisionFileName, profileFileName];
+  const filesWithoutNoise = beside.filter((name) => existsSync(join(folder, name)));
+  const tensorNames = [...readSafetensorsFile(join(folder, weightsFileName)).tensors.keys()];
+  const hasClassifier = tensorNames.some((name) => /\.(classifier|score)\./.test(name));
+  const contents = {
+    isGenerative: sidecar === null ? !hasClassifier : writes(sidecar.task),
+    hasEmbeddings: hasEmbeddings(tensorNames),
+    hasWords: filesWithoutNoise.includes(wordFileName),
+  };
+  return {
+    ...contents,
+    provenance: provenanceOf(lineage, contents),
+    sidecar,
+    hasWordPairs: contents.hasWords && hasWordPairs(folder),
+    filesWithoutNoise,
+  };
+}
+
+/** Reads the files of an adapter to pass them on. An adapter of an earlier release gets the record that was rebuilt for it. */
+export function filesToPassOn(folder: string, { provenance, sidecar }: AdapterFacts): ReadonlyMap<string, Uint8Array> {
+  const names = [...modelFileNames, profileFileName].filter((name) => existsSync(join(folder, name)));
+  const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(folder, name))]));
+  const stored = files.get('cloister.json');
+  if (stored !== undefined && sidecar?.provenance === undefined) {
+    const described = Object.assign({}, JSON.parse(stored.toString('utf8')), { provenance });
+    files.set('cloister.json', Buffer.from(`${JSON.stringify(described, null, 2)}\n`));
+  }
+  return files;
+}

@@ -1,0 +1,111 @@
+// Writes every model card: a README.md as model hubs read it. What a card says about privacy comes from the provenance record. The card
+// of a training with differential privacy omits everything that was computed from rows without noise.
+
+import type { Lineage, Training } from '../../protocol/results/provenance.ts';
+import type { AdapterFacts } from './adapter-facts.ts';
+import {
+  escaped,
+  guaranteeStatement,
+  textStatements,
+  withdrawalStatements,
+  type Withdrawals,
+} from './privacy-statements.ts';
+
+export type CardSection = {
+  readonly title: string;
+  /** Lines of Markdown that follow from settings and terms alone. */
+  readonly lines?: readonly string[];
+  /** Lines that were computed from rows without noise: results, losses, and counts and hashes of rows. They follow `lines`. */
+  readonly fromRows?: readonly string[];
+};
+
+export type CardContent = {
+  readonly title: string;
+  readonly baseModel: string;
+  readonly tags: readonly string[];
+  /** Lines below the title. They must not depend on rows. */
+  readonly introduction: readonly string[];
+  readonly sections: readonly CardSection[];
+};
+
+type CardSubject = {
+  /** Null for a base model as it was published. */
+  readonly adapter: AdapterFacts | null;
+  readonly withdrawals?: Withdrawals;
+};
+
+export const bullets = (lines: readonly string[]): readonly string[] => lines.map((line) => `- ${line}`);
+
+/** For the card of an adapter in PEFT's layout. */
+export function filesSection({ filesWithoutNoise }: AdapterFacts): CardSection {
+  const decision = '`decision.json` holds the calibration and the threshold. PEFT does not apply them.';
+  return {
+    title: 'Files',
+    lines: [
+      'PEFT reads `adapter_config.json` and `adapter_model.safetensors`. `cloister.json` holds the provenance record and the settings that PEFT has no field for.',
+      ...(filesWithoutNoise.includes('decision.json') ? [decision] : []),
+    ],
+  };
+}
+
+const datasetNames = { file: 'a local file', sample: 'the built-in sample', hospitals: 'the hospitals’ data' };
+
+function describeTraining({ kind, datasets, study, privacy }: Training): string {
+  if (kind === 'unknown') return 'its training data, its use of differential privacy and its own parents are unknown';
+  const data = datasets
+    .map((one) => (one.kind === 'registered' ? `the dataset ${escaped(one.name)}` : datasetNames[one.kind]))
+    .join(', including ');
+  const where = study ? `in the study ${escaped(study.id)}` : kind === 'simulate' ? 'in a simulation' : 'at one site';
+  return `trained ${where} on ${data}, ${privacy === null ? 'without' : 'with'} differential privacy`;
+}
+
+const describeLineage = (lineage: Lineage): readonly string[] =>
+  lineage.map((training, place) => {
+    const name = place === 0 ? 'This adapter' : `Started from ${escaped(lineage[place - 1]?.from ?? '')}`;
+    return `${name}: ${describeTraining(training)}.`;
+  });
+
+const omitted =
+  'This card gives no test results, losses, or counts or hashes of rows, because differential privacy does not cover them. Evaluate the model on your own data before you use it.';
+
+function privacySections(adapter: AdapterFacts, withdrawals: Withdrawals | undefined): readonly CardSection[] {
+  const { lineage } = adapter.provenance;
+  const isPrivate = lineage[0].privacy !== null;
+  const hasLabels = (adapter.sidecar?.labels.length ?? 0) > 0;
+  const statements = [
+    ...(withdrawals ? withdrawalStatements(withdrawals) : []),
+    guaranteeStatement(adapter),
+    ...(isPrivate ? [omitted] : []),
+    ...(isPrivate && hasLabels ? ['The names of the labels are treated as public.'] : []),
+    ...textStatements(adapter),
+    'Anyone who has these files can query the model without limit, and can recover a merged adapter by subtracting the public base model.',
+    'A later withdrawal does not reach copies of these files. Keep a record of who receives one.',
+  ];
+  return [
+    { title: 'Privacy', lines: bullets(statements) },
+    { title: 'Provenance', lines: bullets(describeLineage(lineage)) },
+  ];
+}
+
+export function modelCard(content: CardContent, { adapter, withdrawals }: CardSubject): string {
+  const isPrivate = adapter !== null && adapter.provenance.lineage[0].privacy !== null;
+  const sections = [...content.sections, ...(adapter === null ? [] : privacySections(adapter, withdrawals))];
+  return [
+    '---',
+    `base_model: ${JSON.stringify(content.baseModel)}`,
+    `tags: [${content.tags.join(', ')}]`,
+    '---',
+    '',
+    `# ${content.title}`,
+    '',
+    ...content.introduction,
+    '**Not for care decisions** before it was tested for them. The licence of the base model applies to it.',
+    ...sections.flatMap(({ title, lines = [], fromRows = [] }) => {
+      const shown = isPrivate ? lines : [...lines, ...fromRows];
+      return shown.length === 0 ? [] : ['', `## ${title}`, '', ...shown];
+    }),
+    '',
+  ]
+    .join('\n')
+    .replaceAll('\n\n\n', '\n\n');
+}

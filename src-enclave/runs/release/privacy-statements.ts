@@ -1,0 +1,100 @@
+// What a model card and the warnings of an export say about privacy, in Markdown. All of it follows from the provenance record.
+
+import { wordFileName, wordPairsStatement } from '../../model/adapters/word-file.ts';
+import { guaranteeOf, type Guarantee, type Lineage, type PrivacyUnit } from '../../protocol/results/provenance.ts';
+import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
+import { formatIn } from '../../protocol/words/number-format.ts';
+import type { AdapterFacts } from './adapter-facts.ts';
+
+/** Escapes a name that somebody else chose, so that it stays plain text in Markdown and in its tables. */
+export const escaped = (text: string): string =>
+  text.replaceAll(/[\\|`<>*_[\]]/g, (mark) => `\\${mark}`).replaceAll(/\s+/g, ' ');
+
+/** Turns a statement into plain text for the terminal. */
+export const plainText = (markdown: string): string => markdown.replaceAll(/\\(.)|[*`]/g, '$1');
+
+const quoted = (files: readonly string[]): string => files.map((name) => `\`${name}\``).join(', ');
+
+/** Returns the guarantee that may be claimed for an adapter with all of its files, or null if there is none. */
+const claimOf = ({ provenance, filesWithoutNoise }: AdapterFacts): Guarantee | null =>
+  filesWithoutNoise.length === 0 ? guaranteeOf(provenance.lineage) : null;
+
+const protectedUnit: Readonly<Record<PrivacyUnit, string>> = {
+  person: 'any one person.',
+  row: 'any one row. Training data had no person column, so a person with several rows is protected less.',
+  unknown: 'any one person, or any one row where a hospital’s data had no person column.',
+};
+
+function claimed({ epsilon, delta, unit }: Guarantee, lineage: Lineage): string {
+  const number = formatIn('en').epsilon;
+  return [
+    `This model was trained with differential privacy (ε ${number(epsilon)}, δ ${number(delta)}), which limits what it reveals about ${protectedUnit[unit]}`,
+    ...(lineage.length > 1 ? [`These values are the sums over all ${lineage.length} trainings that led to it.`] : []),
+    ...(lineage.some(({ kind }) => kind === 'study') ? ['A patient of two hospitals counts as two people.'] : []),
+  ].join(' ');
+}
+
+function whyNotClaimed({ provenance: { lineage }, filesWithoutNoise }: AdapterFacts): string {
+  const place = lineage.findIndex(({ privacy }) => privacy === null);
+  if (place === -1)
+    return `The weights were trained with differential privacy, but no guarantee holds for these files, which were computed without it: ${quoted(filesWithoutNoise)}.`;
+  const isUnknown = lineage[place]?.kind === 'unknown';
+  if (place === 0)
+    return isUnknown
+      ? 'This adapter has no provenance record, so it is unknown what it was trained on and whether differential privacy was used.'
+      : 'This model was trained without differential privacy.';
+  const parent = escaped(lineage[place - 1]?.from ?? '');
+  const why = isUnknown ? 'whose training is unknown' : 'which was trained without it';
+  return `The last training used differential privacy, but the model builds on the earlier adapter ${parent}, ${why}. No privacy guarantee holds for the model.`;
+}
+
+/** Says which guarantee holds for the model, or why none does and what follows from that. */
+export function guaranteeStatement(facts: AdapterFacts): string {
+  const claim = claimOf(facts);
+  if (claim !== null) return claimed(claim, facts.provenance.lineage);
+  const risk = facts.isGenerative
+    ? 'It may repeat passages of its training texts, and reveal whether a text was among them.'
+    : 'It may reveal whether a text was among its training texts.';
+  return `${whyNotClaimed(facts)} ${risk} Share it only as you would share those texts.`;
+}
+
+const countedUnit: Readonly<Record<PrivacyUnit, string>> = {
+  person: `the training texts of at least ${minTermPeople} people.`,
+  row: `at least ${minTermPeople} training rows. Training data had no person column, so these rows may all be about one patient.`,
+  unknown: `the training texts of at least ${minTermPeople} people, or in ${minTermPeople} rows where the data had no person column.`,
+};
+
+function wordsStatement({ hasWordPairs, provenance }: AdapterFacts): string {
+  return hasWordPairs
+    ? wordPairsStatement
+    : `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} The identifiers that were found are left out. Its weights show which labels the words go with.`;
+}
+
+/** Says what single files reveal about the training texts. */
+export const textStatements = (facts: AdapterFacts): readonly string[] => [
+  ...(facts.hasWords ? [wordsStatement(facts)] : []),
+  ...(facts.hasEmbeddings
+    ? ['The token embeddings were trained, so the weights show which tokens occur in the training texts.']
+    : []),
+];
+
+/** The withdrawals of this computer that concern a model. */
+export type Withdrawals = {
+  /** The numbers of their certificates. */
+  readonly certificates: readonly string[];
+  /** False if the stored data was locked. `certificates` then lists all withdrawals in the audit log. */
+  readonly isChecked: boolean;
+};
+
+export function withdrawalStatements({ certificates, isChecked }: Withdrawals): readonly string[] {
+  const named = certificates.join(', ');
+  if (!isChecked)
+    return [
+      `The stored data was locked, so it was not checked whether this model learned from data that has since been withdrawn${named === '' ? '' : ` (${named})`}.`,
+    ];
+  return certificates.length === 0
+    ? []
+    : [
+        `**This model, or an earlier adapter that it builds on, learned from data that has since been withdrawn (${named}).** The withdrawal did not undo that. Use a model that was trained again without the data.`,
+      ];
+}

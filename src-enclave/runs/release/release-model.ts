@@ -1,0 +1,96 @@
+// The one function through which a model leaves this computer: in an export from the command line or the app, or in the files of a new
+// study. It reads the provenance record, refuses test runs, checks for withdrawals, and writes the audit entry.
+
+import { basename, resolve } from 'node:path';
+import { Failure } from '../../base/failure.ts';
+import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
+import { auditName } from '../../protocol/datasets/audit-event.ts';
+import type { Lineage } from '../../protocol/results/provenance.ts';
+import { folderAround, readLineage } from '../provenance/read-lineage.ts';
+import { adapterFacts, type AdapterFacts } from './adapter-facts.ts';
+import { modelCard, type CardContent } from './model-card.ts';
+import { guaranteeStatement, plainText, textStatements, withdrawalStatements } from './privacy-statements.ts';
+import { withdrawalsOf, type LocalRecords } from './withdrawals.ts';
+
+export type ReleaseRequest = {
+  /** The folder of a run, of a hospital's study or of an adapter. Null stands for a base model as it was published. */
+  readonly adapter: string | null;
+  /** The format of an export; or `study-from` and `study-validate`, which send the adapter to the study `study`. */
+  readonly format: string;
+  readonly study?: string;
+  /** What the audit entry names. By default it is the folder of the adapter's run. */
+  readonly object?: { readonly kind: string; readonly id: string } | undefined;
+  /** What the caller knows about an adapter that may have no record. */
+  readonly fallback?: Lineage | undefined;
+};
+
+export type Release = {
+  /** Null for a base model as it was published. */
+  readonly adapter: AdapterFacts | null;
+  /** What the user has to know before passing the model on, in plain text. */
+  readonly warnings: readonly string[];
+  readonly card: (content: CardContent) => string;
+  /** Writes the audit entry. Call it before any file becomes visible, and keep none of them if it throws. */
+  readonly log: (weights: { readonly sha256: string; readonly sizeBytes: number }) => Promise<void>;
+};
+
+/** @throws Failure not-permitted. A test run learns from data that no data steward has signed off. */
+export function expectNoTestRun(lineage: Lineage): void {
+  const place = lineage.findIndex(({ isTestRun }) => isTestRun);
+  if (place === -1) return;
+  throw new Failure(
+    'not-permitted',
+    `${place === 0 ? 'This adapter comes from' : 'This adapter builds on the adapter of'} a test run, and must stay on this computer. To share a model, train it on a registered dataset with the permission of a study.`,
+  );
+}
+
+/** Returns the name of the adapter's run or study, or of a model, without its path. */
+export const auditIdOf = (path: string): string => auditName(basename(folderAround(path))) || 'unnamed';
+
+/**
+ * @param deliver Writes the model to its destination. It is not called if the model may not leave.
+ * @throws Failure not-permitted, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
+ */
+export async function releaseModel<Result>(
+  request: ReleaseRequest,
+  records: LocalRecords,
+  deliver: (release: Release) => Promise<Result>,
+): Promise<Result> {
+  const { format, study } = request;
+  const folder = request.adapter === null ? null : adapterFolder(resolve(request.adapter));
+  const subject = folder === null ? null : await inspect(folder, request, records);
+  const { adapter = null, withdrawals = { certificates: [], isChecked: true } } = subject ?? {};
+  const warnings = adapter && [
+    ...withdrawalStatements(withdrawals),
+    guaranteeStatement(adapter),
+    ...textStatements(adapter),
+  ];
+  const run = auditName(adapter?.provenance.lineage[0].run ?? '');
+  const certificate = withdrawals.isChecked ? withdrawals.certificates.at(-1) : undefined;
+  let isLogged = false;
+  const log: Release['log'] = async ({ sha256, sizeBytes }) => {
+    await records.log.append({
+      action: 'adapter.exported',
+      role: 'researcher',
+      outcome: 'done',
+      ...(study !== undefined && { study }),
+      object: request.object ?? { kind: 'adapter', id: auditIdOf(folder ?? '') },
+      ids: { format, ...(run !== '' && { run }), ...(certificate !== undefined && { certificate }) },
+      counts: { bytes: sizeBytes },
+      hashes: { weights: sha256 },
+    });
+    isLogged = true;
+  };
+  const card: Release['card'] = (content) => modelCard(content, { adapter, withdrawals });
+  const result = await deliver({ adapter, warnings: (warnings ?? []).map(plainText), card, log });
+  if (!isLogged) throw new TypeError('a model was released without its audit entry');
+  return result;
+}
+
+async function inspect(folder: string, { fallback, format }: ReleaseRequest, records: LocalRecords) {
+  const lineage = readLineage(folder, fallback);
+  expectNoTestRun(lineage);
+  // A study that continues an adapter sends only its trained tensors.
+  const adapter = adapterFacts(folder, lineage, format === 'study-from');
+  return { adapter, withdrawals: await withdrawalsOf(folder, lineage, records) };
+}

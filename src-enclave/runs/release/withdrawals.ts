@@ -1,0 +1,84 @@
+// Finds the withdrawals that concern an adapter, and logs which runs build on it so that later withdrawals can follow.
+
+import { everyEntry } from '../../ledger/audit-chain.ts';
+import type { AuditLog } from '../../ledger/audit-log.ts';
+import { auditName } from '../../protocol/datasets/audit-event.ts';
+import type { Certificate, SignedCertificate } from '../../protocol/datasets/records.ts';
+import { parentHashOf, type Lineage, type Training } from '../../protocol/results/provenance.ts';
+import { storedAdapterHash } from '../provenance/read-lineage.ts';
+import type { Withdrawals } from './privacy-statements.ts';
+
+/** The records of this computer that are consulted and written when a model leaves. */
+export type LocalRecords = {
+  readonly log: AuditLog;
+  /** Returns all withdrawal certificates, or null while the stored data is locked. */
+  readonly certificates: () => Promise<readonly SignedCertificate[] | null>;
+};
+
+/**
+ * Returns the certificates that list an adapter or one of its ancestors as having learned from withdrawn data. A certificate lists runs
+ * by name and their adapters by hash. The hash is used only where the record names no run, as
+ * for an adapter of an earlier release: a retrained adapter has the same hash if the withdrawn rows were all test rows.
+ */
+export function certificatesConcerning(
+  adapter: string,
+  lineage: Lineage,
+  signed: readonly SignedCertificate[],
+): readonly Certificate[] {
+  const runs = new Set(lineage.flatMap(({ run }) => run ?? []));
+  const hashes = lineage.flatMap(({ run }, place) => {
+    if (run !== undefined) return [];
+    return place === 0 ? storedAdapterHash(adapter) : (parentHashOf(lineage[place - 1]?.from) ?? []);
+  });
+  const isInLineage = (model: string): boolean => hashes.some((hash) => model.startsWith(hash));
+  return signed
+    .map(({ certificate }) => certificate)
+    .filter(({ notUndone }) => notUndone.some(({ run, models }) => runs.has(run) || models.some(isInLineage)));
+}
+
+/** Returns null if the log shows that no withdrawal can be stored here. Retention never removes the newest withdrawal from it. */
+async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | null> {
+  return await log.use(async (chain) => {
+    const certificates: string[] = [];
+    let mayBeStored = false;
+    for await (const entries of everyEntry(chain))
+      for (const { event } of entries) {
+        if (event.kind !== 'event') continue;
+        const isWithdrawal = event.action === 'records.withdrawn';
+        // A restored backup brings its own certificates.
+        mayBeStored ||= isWithdrawal || event.action === 'data.restored';
+        if (isWithdrawal) certificates.push(...[event.ids?.['certificate'] ?? []].flat());
+      }
+    // Retention may have removed the entry of a restoration.
+    const [first] = await chain.entries({ limit: 1 });
+    return mayBeStored || (first?.index ?? 1) > 1 ? certificates : null;
+  });
+}
+
+/** Nobody can be withdrawn from a file or from the sample. */
+const mayHaveRegisteredData = ({ kind, datasets }: Training): boolean =>
+  kind === 'unknown' || datasets.some((one) => one.kind === 'registered' || one.kind === 'hospitals');
+
+/** The stored data is opened only if the answer depends on it, since that can need a passphrase. */
+export async function withdrawalsOf(adapter: string, lineage: Lineage, records: LocalRecords): Promise<Withdrawals> {
+  const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
+  if (logged === null) return { certificates: [], isChecked: true };
+  const signed = await records.certificates();
+  if (signed === null) return { certificates: logged, isChecked: false };
+  return { certificates: certificatesConcerning(adapter, lineage, signed).map(({ id }) => id), isChecked: true };
+}
+
+type Descendant = { readonly kind: 'run' | 'study'; readonly id: string; readonly rounds: number };
+
+/** Writes one entry for each ancestor that learned from a registered dataset. registry/descendants.ts reads them. */
+export async function logDescent(log: AuditLog, { kind, id, rounds }: Descendant, parents: Lineage): Promise<void> {
+  for (const ancestor of parents.flatMap(({ run }) => auditName(run ?? '') || []))
+    await log.append({
+      action: 'adapter.continued',
+      role: 'researcher',
+      outcome: 'done',
+      object: { kind, id },
+      ids: { ancestor },
+      counts: { rounds },
+    });
+}

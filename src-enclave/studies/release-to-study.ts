@@ -1,0 +1,49 @@
+// A study that continues an adapter (`--from`) or validates one (`--validate`) sends it to the server's operator and to all hospitals.
+// The adapter therefore leaves through the same checks as an export.
+
+import { rmdir } from 'node:fs/promises';
+import { expectDefined } from '../base/expect.ts';
+import { Failure } from '../base/failure.ts';
+import { makeNewFolder } from '../base/new-folder.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { keepParentLineage } from '../runs/provenance/office-lineage.ts';
+import { releaseModel } from '../runs/release/release-model.ts';
+import { logDescent, type LocalRecords } from '../runs/release/withdrawals.ts';
+
+export type StudyRelease = {
+  readonly records: LocalRecords;
+  /** Receives what the office has to know before it sends the study's files. */
+  readonly warn: (warning: string) => void;
+};
+
+type NewStudy = { readonly folder: string; readonly terms: StudyTerms; readonly write: () => Promise<void> };
+
+/** Makes the study's folder and has it filled, unless the adapter may not leave. @throws Failure as `releaseModel`; run-exists. */
+export async function releaseToStudy(
+  adapter: string,
+  { folder, terms, write }: NewStudy,
+  options: StudyRelease | undefined,
+): Promise<void> {
+  if (options === undefined)
+    throw new Failure(
+      'not-permitted',
+      'A study that passes on an earlier adapter has to be logged as an export. Make it with cloister study.',
+    );
+  const { records, warn } = options;
+  const isContinued = terms.counts?.given === undefined;
+  const request = { adapter, format: isContinued ? 'study-from' : 'study-validate', study: terms.id };
+  await releaseModel(request, records, async (release) => {
+    const { lineage } = expectDefined(release.adapter ?? undefined, 'adapter').provenance;
+    await makeNewFolder(folder);
+    try {
+      await release.log({ sha256: terms.initialAdapter, sizeBytes: terms.adapterBytes });
+      if (isContinued) await logDescent(records.log, { kind: 'study', id: terms.id, rounds: terms.rounds }, lineage);
+    } catch (error) {
+      await rmdir(folder);
+      throw error;
+    }
+    if (isContinued) await keepParentLineage(folder, lineage);
+    await write();
+    for (const warning of release.warnings) warn(warning);
+  });
+}
