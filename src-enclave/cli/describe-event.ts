@@ -135,7 +135,10 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     );
   const noise = plannedNoise(plan);
   if (plan.privacy && noise)
-    lines.push(`Privacy  ${describePrivacy(plan.privacy)}`, `         ${inWords(costSentence(...noise))}`);
+    lines.push(
+      `Privacy  ${describePrivacy(plan.privacy, plan.adapter.from)}`,
+      `         ${inWords(costSentence(...noise))}`,
+    );
   const labels = plan.adapter.describedLabels;
   if (labels) lines.push(`         ${inWords(sentence('noise.described', { labels }))}`);
   if (federation?.split !== undefined)

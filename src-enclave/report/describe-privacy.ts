@@ -3,12 +3,14 @@
 
 import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
-import { rightOfHundred, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
+import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
 import { en } from './words/en.ts';
 
 const { epsilon: written } = formatIn('en');
 
-export const describePrivacy = en.people.says;
+/** A run that starts from an earlier adapter can promise nothing about the finished model by itself. */
+export const describePrivacy = (privacy: PlannedPrivacy, from: string | undefined, { people } = en): string =>
+  from === undefined ? people.says(privacy) : people.continues(privacy, from);
 
 function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): string {
   const right = rightOfHundred({ rightGuesses: usualGuesses(epsilon, delta) });

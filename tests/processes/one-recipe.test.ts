@@ -4,6 +4,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { readSidecar } from '../../src-enclave/model/adapters/adapter-files.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { longLetters } from '../support/long-letters.ts';
 import { runRealStudy } from '../support/real-study.ts';
@@ -77,4 +78,9 @@ it.each([
   }
   expect(tables[1]).toBe(tables[0]);
   expect(readFileSync(join(folder, office, 'README.md'), 'utf8')).toContain('at least 5 people');
+  for (const adapter of [office, 'ash/SIMULATED-adapter'])
+    expect(readSidecar(join(folder, adapter))?.provenance, adapter).toMatchObject({
+      lineage: [{ kind: 'study', datasets: [{ kind: 'hospitals' }], privacy: null, isTestRun: false }],
+      revealsText: ['word_head.safetensors'],
+    });
 });

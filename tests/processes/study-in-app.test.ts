@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { readSidecar } from '../../src-enclave/model/adapters/adapter-files.ts';
 import { readInvitation } from '../../src-enclave/channel/invitation.ts';
 import { verifyEvidenceFile } from '../../src-enclave/attestation/evidence-file.ts';
 import type { StudyView } from '../../src-main/contract/index.ts';
@@ -214,6 +215,11 @@ describe('a study in the app', () => {
         rowsUsed: rows.train + rows.validation + rows.test - keys.length,
       },
     ]);
+    const saved = join(second.exportsFolder, (await second.api.studies.exportAdapter({ id }))?.fileName ?? '');
+    expect(readSidecar(saved)?.provenance?.lineage).toMatchObject([
+      { run: 'study-small-ash', datasets: [{ kind: 'hospitals' }, { kind: 'registered', name: 'questions@1' }] },
+    ]);
+    expect(await readFile(join(saved, 'README.md'), 'utf8')).toContain('has since been withdrawn (WC-0001)');
   });
 
   it('stands still after a withdrawal that stops it, until a person lets it go on without the rows', async () => {

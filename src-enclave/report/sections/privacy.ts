@@ -2,6 +2,7 @@
 
 import { costSentence, plannedNoise } from '../../protocol/dp/noise-costs.ts';
 import { inWords, sentence } from '../../protocol/words/sentence.ts';
+import { describePrivacy } from '../describe-privacy.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { RunView } from '../run-view.ts';
 import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
@@ -12,7 +13,7 @@ export function privacyCard(view: RunView): Html | null {
   const { privacy } = plan;
   const noise = plannedNoise(plan);
   if (privacy === undefined || noise === null) return null;
-  const { title, help, says, byParty, where, columns, allRows } = say.people;
+  const { title, help, byParty, where, columns, allRows } = say.people;
   const table = dataTable(
     byParty,
     [textColumn(where), ...columns.map(numberColumn)],
@@ -29,7 +30,7 @@ export function privacyCard(view: RunView): Html | null {
     id: 'people',
     heading: title,
     help,
-    content: html`<p>${says(privacy)}</p>
+    content: html`<p>${describePrivacy(privacy, plan.adapter.from, say)}</p>
       <p>${inWords(costSentence(...noise), view.language)}</p>
       ${labels ? html`<p>${inWords(sentence('noise.described', { labels }), view.language)}</p>` : null}
       ${tableUnder(view, table)}`,

@@ -219,6 +219,8 @@ export const de: ReportWords = {
     help: 'Was Rauschen im Training verbirgt. Es gilt für das Modell; die Zahlen dieses Berichts haben kein Rauschen.',
     says: (privacy) =>
       `Wer das fertige Modell sieht, kann selbst bei Kenntnis aller übrigen Einträge höchstens in ${count(rightOfHundred(privacy))} von 100 Fällen sagen, ob ${privacy.isByPerson ? 'eine bestimmte Person' : 'eine bestimmte Zeile'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+    continues: (privacy, parent) =>
+      `Dieses Training verwendet Differential Privacy (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}). Das gilt nicht für das, was der frühere Adapter ${parent} gelernt hat. Die Modellkarte eines Exports gibt an, ob eine Garantie für das ganze Modell besteht.`,
     onlyRows,
     byParty: 'Rauschen nach Teilnehmer',
     where: 'Wo',

@@ -222,6 +222,8 @@ export const en = {
     help: 'What noise on the training hides. It holds for the model; the numbers of this report have no noise.',
     says: (privacy: PlannedPrivacy) =>
       `Whoever sees the finished model, even somebody who knows all other records, can tell whether ${privacy.isByPerson ? 'a given person' : 'a given row'} was in the data at most ${count(rightOfHundred(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}).${privacy.isByPerson ? '' : ` ${onlyRows}`}`,
+    continues: (privacy: PlannedPrivacy, parent: string) =>
+      `This training uses differential privacy (ε ${epsilon(privacy.epsilon)}, δ ${epsilon(privacy.delta)}). That does not cover what the earlier adapter ${parent} has learned. The card of an export says whether a guarantee holds for the whole model.`,
     onlyRows,
     byParty: 'Noise by party',
     where: 'Where',
