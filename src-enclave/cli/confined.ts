@@ -44,7 +44,7 @@ export async function confineCommand(dataRoot: string, places: CommandPlaces): P
   const relays = await Promise.all(remote.map(async (one) => [one, await startAcceleratorRelay(one)] as const));
   const named = textsIn(places.named);
   const passphrase = textsIn(process.env['CLOISTER_PASSPHRASE_FILE']);
-  // An adapter's folder stands in its run, whose options and plan are read too.
+  // An adapter's folder stands in its run, whose options, plan and provenance are read too.
   const beside = named.flatMap((path) =>
     ['options.json', 'plan.json', 'app-run.json', 'run-name'].map((name) => join(path, '..', name)),
   );

@@ -34,10 +34,13 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
   const warnings = withdrawalStatements(await withdrawalsOf(parent, parents, records)).map(plainText);
   async function* follow(events: Events): Events {
     for await (const event of events) {
-      yield event;
-      if (event.kind !== 'started') continue;
+      if (event.kind !== 'started') {
+        yield event;
+        continue;
+      }
       const id = storedRunOptions(out)?.run ?? auditIdOf(out);
       await logDescent(records.log, { kind: 'run', id, rounds: event.plan.federation?.rounds ?? 1 }, parents);
+      yield event;
       for (const message of warnings) yield { kind: 'warning', code: 'earlier-adapter-withdrawn', message };
     }
   }

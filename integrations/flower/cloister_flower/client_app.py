@@ -73,7 +73,7 @@ class Model:
         if self.card["adapter"] != "lora" or self.card["pooling"] != "mean":
             raise ValueError("This client trains LoRA on encoders with a classifier over the mean of their output.")
         if self.recipe.get("privacy") is not None:
-            raise ValueError("This client adds no noise, and the study promises differential privacy. Use cloister join.")
+            raise ValueError("This study promises differential privacy, and this client adds no noise.")
         weights = Path(base) / "model.safetensors"
         stored = load_file(str(weights)) if weights.exists() else {}
         if any(name.endswith("_scale") for name in stored):

@@ -61,10 +61,11 @@ function whatWasSent({ recipe, steps, aggregation, counts }: StudyTerms): string
 function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent {
   const { model, recipe, isSimulated, title, office, purpose } = terms;
   const labels = recipe.labels.length > 0 ? `, labels ${recipe.labels.map(escaped).join(', ')}` : '';
-  const adapter = terms.counts?.given ? '' : `Adapter: ${adapterName({ ...recipe, kind: recipe.adapter })}, `;
   const parts = [
     `Base model: ${escaped(model.name)}, licence ${escaped(model.licence)}, SHA-256 \`${model.sha256}\``,
-    `${adapter === '' ? 'Task' : `${adapter}task`} ${recipe.task}${labels}`,
+    // The recipe does not describe an adapter that is only validated.
+    ...(terms.counts?.given ? [] : [`Adapter: ${adapterName({ ...recipe, kind: recipe.adapter })}`]),
+    `Task: ${recipe.task}${labels}`,
     `Hash of the terms: \`${termsHash(terms)}\``,
   ];
   return {

@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
+import { asFailure } from '../../base/failure.ts';
 import { jsonOrNull } from '../../base/json.ts';
 import { adapterHash } from '../../federation/adapter-hash.ts';
 import { readSidecar } from '../../model/adapters/adapter-files.ts';
@@ -18,8 +19,16 @@ import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
 import { trainingOfRun } from './trainings.ts';
 
-const textIn = (folder: string, name: string): string | null =>
-  existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : null;
+/** A file that cannot be read is an error, since it may hold the mark of a test run. */
+function textIn(folder: string, name: string): string | null {
+  const path = join(folder, name);
+  try {
+    return existsSync(path) ? readFileSync(path, 'utf8') : null;
+  } catch (error) {
+    throw asFailure(error, `reading ${path}`, 'try again');
+  }
+}
+
 const jsonIn = (folder: string, name: string): unknown => jsonOrNull(textIn(folder, name) ?? '');
 
 const testRunMarkSchema = z.object({ choice: z.object({ trial: z.object({}) }) });
@@ -90,7 +99,7 @@ function lineageAt(adapter: string, visited: readonly string[], fallback?: Linea
 /**
  * @param path The folder of a run, of a hospital's study or of an adapter.
  * @param fallback What the caller knows about the adapter, in case it has no record.
- * @throws Failure adapter-invalid.
+ * @throws Failure adapter-invalid, no-permission.
  */
 export const readLineage = (path: string, fallback?: Lineage): Lineage =>
   lineageAt(resolve(adapterFolder(path)), [], fallback);

@@ -4,8 +4,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { modelFileNames } from '../../federation/counts/model-files.ts';
 import { readSidecar, type AdapterSidecar } from '../../model/adapters/adapter-files.ts';
-import { hasEmbeddings, provenanceOf, weightsFileName } from '../../model/adapters/revealing-files.ts';
-import type { AdapterContents } from '../../model/adapters/revealing-files.ts';
+import {
+  hasEmbeddings,
+  provenanceOf,
+  weightsFileName,
+  type AdapterContents,
+} from '../../model/adapters/revealing-files.ts';
 import { decisionFileName } from '../../model/adapters/decision-file.ts';
 import { hasWordPairs, wordFileName } from '../../model/adapters/word-file.ts';
 import { readSafetensorsFile } from '../../model/weights/safetensors-file.ts';

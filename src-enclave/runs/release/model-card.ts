@@ -1,6 +1,7 @@
 // Writes every model card: a README.md as model hubs read it. What a card says about privacy comes from the provenance record. The card
 // of a training with differential privacy omits everything that was computed from rows without noise.
 
+import { decisionFileName } from '../../model/adapters/decision-file.ts';
 import type { Lineage, Training } from '../../protocol/results/provenance.ts';
 import type { AdapterFacts } from './adapter-facts.ts';
 import {
@@ -43,7 +44,7 @@ export function filesSection({ filesWithoutNoise }: AdapterFacts): CardSection {
     title: 'Files',
     lines: [
       'PEFT reads `adapter_config.json` and `adapter_model.safetensors`. `cloister.json` holds the provenance record and the settings that PEFT has no field for.',
-      ...(filesWithoutNoise.includes('decision.json') ? [decision] : []),
+      ...(filesWithoutNoise.includes(decisionFileName) ? [decision] : []),
     ],
   };
 }
@@ -68,15 +69,16 @@ const describeLineage = (lineage: Lineage): readonly string[] =>
 const omitted =
   'This card gives no test results, losses, or counts or hashes of rows, because differential privacy does not cover them. Evaluate the model on your own data before you use it.';
 
+const isPrivate = ({ provenance }: AdapterFacts): boolean => provenance.lineage[0].privacy !== null;
+
 function privacySections(adapter: AdapterFacts, withdrawals: Withdrawals | undefined): readonly CardSection[] {
   const { lineage } = adapter.provenance;
-  const isPrivate = lineage[0].privacy !== null;
   const hasLabels = (adapter.sidecar?.labels.length ?? 0) > 0;
   const statements = [
     ...(withdrawals ? withdrawalStatements(withdrawals) : []),
     guaranteeStatement(adapter),
-    ...(isPrivate ? [omitted] : []),
-    ...(isPrivate && hasLabels ? ['The names of the labels are treated as public.'] : []),
+    ...(isPrivate(adapter) ? [omitted] : []),
+    ...(isPrivate(adapter) && hasLabels ? ['The names of the labels are treated as public.'] : []),
     ...textStatements(adapter),
     'Anyone who has these files can query the model without limit, and can recover a merged adapter by subtracting the public base model.',
     'A later withdrawal does not reach copies of these files. Keep a record of who receives one.',
@@ -88,7 +90,6 @@ function privacySections(adapter: AdapterFacts, withdrawals: Withdrawals | undef
 }
 
 export function modelCard(content: CardContent, { adapter, withdrawals }: CardSubject): string {
-  const isPrivate = adapter !== null && adapter.provenance.lineage[0].privacy !== null;
   const sections = [...content.sections, ...(adapter === null ? [] : privacySections(adapter, withdrawals))];
   return [
     '---',
@@ -101,7 +102,7 @@ export function modelCard(content: CardContent, { adapter, withdrawals }: CardSu
     ...content.introduction,
     '**Not for care decisions** before it was tested for them. The licence of the base model applies to it.',
     ...sections.flatMap(({ title, lines = [], fromRows = [] }) => {
-      const shown = isPrivate ? lines : [...lines, ...fromRows];
+      const shown = adapter !== null && isPrivate(adapter) ? lines : [...lines, ...fromRows];
       return shown.length === 0 ? [] : ['', `## ${title}`, '', ...shown];
     }),
     '',
