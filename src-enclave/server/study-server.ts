@@ -18,6 +18,7 @@ import { everyoneIn } from '../protocol/study/count-terms.ts';
 import { mostFrameBytes } from '../protocol/wire/tensor-frame.ts';
 import { mostPartBytes } from '../training/activations/cut-parts.ts';
 import { Admission, type Admitted } from './admission.ts';
+import { releaseCheck } from './release-check.ts';
 import { ServerLayers, serverLayersId } from './server-layers.ts';
 import { HiddenStates } from './hidden-states.ts';
 import { DurableRounds } from './durable-rounds.ts';
@@ -351,6 +352,8 @@ export class StudyServer {
     const frame = await transport.receive();
     this.#presence.hear(hospital);
     if (this.#counts.receive(hospital, frame)) return;
+    const check = releaseCheck(this.#options.terms, frame);
+    if (check !== null) this.#sendTo(hospital, check);
     if (this.#serverLayers === null) this.#rounds.receive(hospital, frame);
     else await this.#serverLayers.receive(hospital, frame);
   }

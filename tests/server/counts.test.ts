@@ -232,7 +232,7 @@ describe('figures', () => {
       inWords(termRows(terms, undefined, { hospital, validates: true }).map(({ says }) => says));
     expect(said('fir')).toContain('no sum to hide in');
     expect(said('fir')).not.toContain('under masks');
-    expect(said('ash')).toContain('only the sum of 3 hospitals or more');
+    expect(said('ash')).toContain('only the total of 3 or more hospitals');
   });
 });
 

@@ -1,0 +1,26 @@
+// Secure aggregation in rounds needs the `agree` question, which hospitals of an earlier release do not know. Nothing in their `join`
+// tells them apart, so they would train a whole round before they failed. The server therefore asks that question first.
+
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { isSecure } from '../protocol/wire/aggregation-rule.ts';
+import { encodeFrame, federationMessageSchema } from '../protocol/wire/federation-messages.ts';
+import { FrameError, readFrameHeader } from '../protocol/wire/tensor-frame.ts';
+
+function isJoin(frame: Uint8Array): boolean {
+  try {
+    return federationMessageSchema.safeParse(readFrameHeader(frame).message).data?.kind === 'join';
+  } catch (error) {
+    if (error instanceof FrameError) return false;
+    throw error;
+  }
+}
+
+/**
+ * Returns the question to send in reply to a hospital's `join`, or null if none is needed. An earlier release stops at it and says that the
+ * versions differ. Later ones answer `forgotten`, which the coordinator ignores because no sum has this attempt.
+ */
+export function releaseCheck({ steps, aggregation }: StudyTerms, frame: Uint8Array): Uint8Array | null {
+  if (steps !== undefined || !isSecure(aggregation) || !isJoin(frame)) return null;
+  const question = { kind: 'agree' as const, counted: [], proof: Buffer.alloc(32).toString('base64') };
+  return encodeFrame({ kind: 'sum-question', round: 1, attempt: 1e6, question }, null);
+}
