@@ -36,6 +36,7 @@ it.each([
     termsWith({ steps: { ...steps, head: { steps: 30, rate: 1, penalty: 0, tensors: [] } } }, { task: 'multi-label' }),
     /gradient of the head shows how many of its rows have each label\. If only one row has a label/,
   ],
+  [termsWith({}, { privacy, from: 'pilot' }), /ε covers only this study’s training, and not what the adapter pilot/],
   [termsWith({ flower: { app: 'ab' } }), /Flower app ab[^]*none against whoever runs the server/],
   [
     termsWith(

@@ -260,6 +260,7 @@ function ofNoise(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
       }),
     ],
     ['caution', sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwo(epsilon, delta, isOneSum)) / 10 })],
+    ['caution', recipe.from !== undefined && sentence('terms.parentOutsideEpsilon', { from: recipe.from })],
     ['cost', costSentence(run, null)],
     ['caution', sizeSentence(run, null)],
     [

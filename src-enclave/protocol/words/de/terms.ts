@@ -113,6 +113,8 @@ export const terms = {
   sharedNoise:
     'alle Krankenhäuser verbergen die Menschen in ihren Daten gemeinsam mit einem Rauschen, das auch ohne einen der Anteile vollständig ist. Wer die Summen sieht, auch der Server, kann in etwa {{right}} von 100 Fällen sagen, ob eine bestimmte Person in den Daten war; ein Münzwurf trifft in 50 (ε {{epsilon, epsilon}}, δ {{delta}}). Das gilt auch, wenn ein Krankenhaus mit dem Server zusammenarbeitet, nicht aber bei zweien',
   unit: 'ohne Personenschlüssel gilt das je Zeile, und wer mehrere hat, ist schwächer geschützt. Wer in zwei Krankenhäusern behandelt wurde, zählt als zwei Menschen: Dann ist ε etwa {{epsilon, epsilon}}',
+  parentOutsideEpsilon:
+    'ε deckt nur das Training dieser Studie ab und nicht, was der Adapter {{from}} zuvor gelernt hat',
   restsOnEvidence: 'beruht auf Verschlüsselung, Isolation und dem Nachweis des Servers',
   restsOnMasks:
     'beruht auf Verschlüsselung, Isolation und Masken, von denen nur die Summe aller Krankenhäuser frei ist',

@@ -108,6 +108,7 @@ export const terms = {
   sharedNoise:
     'all hospitals together hide the people in their data with one noise, which is still sufficient without any one share. Whoever sees the sums, the server too, can tell whether a given person was in the data about {{right}} times in 100; a coin is right 50 times (ε {{epsilon, epsilon}}, δ {{delta}}). That holds beside one hospital that works with the server, not beside two',
   unit: 'where your data does not say whose a row is, that holds for a row, and a person with several is hidden less. A patient of two hospitals counts as two people: for them ε is about {{epsilon, epsilon}}',
+  parentOutsideEpsilon: 'ε covers only this study’s training, and not what the adapter {{from}} had learned before',
   restsOnEvidence: 'rests on encryption, isolation and the server’s evidence',
   restsOnMasks: 'rests on encryption, isolation and masks that only the sum of all hospitals is free of',
   flowerNone: 'none against whoever runs the server: there is no secure aggregation',
