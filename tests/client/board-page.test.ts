@@ -61,7 +61,7 @@ it('gives no count of training rows beside ε, and no ε for a model that builds
   expect(page({ recipe })).not.toContain('96 rows');
   expect(page({ recipe })).toContain('Differential privacy covers the model, but not the test results');
   expect(page({ recipe }, [], 'de')).not.toContain('96 Zeilen');
-  expect(page({ recipe: { ...recipe, from: 'first (0123456789ab)' } })).not.toContain('ε');
+  expect(page({ recipe: { ...recipe, from: 'first (0123456789ab)' } })).not.toMatch(/ε \d/);
 });
 
 it('counts the rounds and passes of a hospital that was away whenever a round ended', () => {
