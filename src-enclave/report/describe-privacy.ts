@@ -4,7 +4,6 @@
 import { usualGuesses } from '../protocol/dp/gaussian-noise.ts';
 import { formatIn } from '../protocol/words/number-format.ts';
 import { rightOfHundred, type PlannedPrivacy, type WantedPrivacy } from '../protocol/dp/dp-plan.ts';
-import { inWords, sentence } from '../protocol/words/sentence.ts';
 import { en } from './words/en.ts';
 
 const { epsilon: written } = formatIn('en');
@@ -18,11 +17,8 @@ function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): str
   return `can tell whether a given ${whom} was in the data about ${right} times in 100; a coin is right 50 times (ε ${written(epsilon)}, δ ${written(delta)})`;
 }
 
-/** Describes one hospital's guarantee once its rows are read. `from` names the adapter that the study starts from. */
-export function describeHidden(wanted: WantedPrivacy, isByPerson: boolean, from?: string): string {
-  return [
-    `Noise: whoever gets the model ${guessed(wanted, isByPerson ? 'person' : 'row')}.`,
-    ...(isByPerson ? [] : [en.people.onlyRows]),
-    ...(from === undefined ? [] : [`${inWords(sentence('terms.parentOutsideEpsilon', { from }))}.`]),
-  ].join(' ');
+/** Of one hospital, once its rows are read. */
+export function describeHidden(wanted: WantedPrivacy, isByPerson: boolean): string {
+  const noise = `Noise: whoever gets the model ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
+  return isByPerson ? noise : `${noise} ${en.people.onlyRows}`;
 }

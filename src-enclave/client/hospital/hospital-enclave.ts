@@ -188,7 +188,7 @@ class HospitalRun {
     const { terms, validates } = this.#invitation;
     const hidden = validates ? null : privacyHere(terms, this.#job);
     const rows = validates ? `${test.length} to test with` : `${train.length} to train on, ${held}`;
-    const noise = hidden && describeHidden(hidden, isByPerson(train), terms.recipe.from);
+    const noise = hidden && describeHidden(hidden, isByPerson(train));
     for (const message of [`Rows: ${rows}.`, ...notes, cases, noise])
       if (message !== null) await this.#emit({ kind: 'status', message });
     for (const warning of this.#counts.warnings()) await this.#emit(warning);
