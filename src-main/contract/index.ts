@@ -94,6 +94,7 @@ export { isReadWhole } from '../../src-enclave/protocol/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/protocol/study/hospital-events.ts';
 export { adapterSentence, optionClauses } from '../../src-enclave/protocol/options/recorded.ts';
 export { formRanges } from '../../src-enclave/protocol/options/table.ts';
+export { describeServerView } from '../../src-enclave/protocol/study/server-view.ts';
 export { labelMeanings, noisyStudy, termRows, type TermRow } from '../../src-enclave/protocol/study/term-rows.ts';
 export { aggregationClauses } from '../../src-enclave/protocol/wire/aggregation-clauses.ts';
 export { unconfirmedOf } from '../../src-enclave/protocol/datasets/records.ts';

@@ -1,7 +1,7 @@
 // Who can learn what about the rows of this hospital in a study. Never that it is “private”: always against whom, and how much.
 
 import type { ReactElement } from 'react';
-import { isSecure, type StudyView } from '../../../src-main/contract/index.ts';
+import { describeServerView, inWords, isSecure, type StudyView } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValue } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -15,35 +15,16 @@ export function canWorkOutOthers({ minimumHospitals, recipe }: Terms): boolean {
 }
 
 type Seen = {
-  readonly server:
-    | 'serverSplit'
-    | 'serverSteps'
-    | 'serverStepSums'
-    | 'serverNoisySums'
-    | 'serverSums'
-    | 'serverNoise'
-    | 'serverRounds';
   readonly operator: 'operatorAll' | 'operatorSealed';
   readonly others: 'othersKept' | 'othersSplit' | 'othersSteps' | 'othersRounds';
   /** Null: a SuperLink has no office of Cloister's. */
   readonly office: 'officeKept' | 'officeSums' | 'officeCounts' | null;
 };
 
-export function seenBy(terms: Terms, hasNoise: boolean): Seen {
+export function seenBy(terms: Terms): Seen {
   const { recipe, steps, isSimulated, flower } = terms;
   const keepsModel = recipe.split?.keepsModel === true;
-  const ofSteps = hasNoise ? 'serverNoisySums' : isSecure(terms.aggregation) ? 'serverStepSums' : 'serverSteps';
   return {
-    server:
-      recipe.split !== undefined
-        ? 'serverSplit'
-        : steps !== undefined
-          ? ofSteps
-          : isSecure(terms.aggregation)
-            ? 'serverSums'
-            : hasNoise
-              ? 'serverNoise'
-              : 'serverRounds',
     operator: isSimulated || flower !== undefined ? 'operatorAll' : 'operatorSealed',
     others: keepsModel
       ? 'othersKept'
@@ -64,9 +45,9 @@ export function seenBy(terms: Terms, hasNoise: boolean): Seen {
 }
 
 export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'> }): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
-  const seen = seenBy(terms, epsilon !== null);
+  const seen = seenBy(terms);
   const line = (who: 'server' | 'operator' | 'others' | 'office' | 'model' | 'counts', value: string): KeyValue => ({
     term: t(who === 'counts' ? 'counts.seers' : `privacy.sees.${who}`),
     value,
@@ -76,7 +57,7 @@ export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | '
     <Card title={t('privacy.sees.title')} help={t('privacy.sees.help')}>
       <KeyValues
         items={[
-          line('server', t(`privacy.sees.${seen.server}`, { rows: format.count(terms.steps?.leastRows ?? 0) })),
+          line('server', `${inWords(describeServerView(terms, { ...study, hasNoise: epsilon !== null }), language)}.`),
           line('operator', t(`privacy.sees.${seen.operator}`)),
           line('others', canWorkOutOthers(terms) ? `${others} ${t('privacy.sees.othersTwo')}` : others),
           ...(seen.office === null ? [] : [line('office', t(`privacy.sees.${seen.office}`))]),

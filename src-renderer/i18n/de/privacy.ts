@@ -24,16 +24,6 @@ export const privacy: Texts<typeof english> = {
     others: 'Die anderen Krankenhäuser',
     office: 'Die Studienleitung',
     model: 'Wer das Modell bekommt',
-    serverRounds: 'den Adapter dieses Krankenhauses nach jeder Runde. Er kann Spuren einzelner Personen enthalten.',
-    serverNoise: 'den Adapter dieses Krankenhauses nach jeder Runde, mit Rauschen darin, das jede Person schützt.',
-    serverSums: 'die Summe dessen, was alle Krankenhäuser gelernt haben, und keinen Teil davon.',
-    serverSteps:
-      'bei jedem Schritt einen Gradienten aus {{rows}} oder mehr Ihrer Zeilen. Aus Gradienten weniger Zeilen lässt sich Text errechnen.',
-    serverStepSums:
-      'bei jedem Schritt den mittleren Gradienten aller Krankenhäuser, und keinen Teil davon. Er kann zeigen, welche Wörter vorkommen, aber nicht wo.',
-    serverNoisySums:
-      'bei jedem Schritt die Summe der Gradienten aller Krankenhäuser, mit Rauschen darin, das jede Person schützt.',
-    serverSplit: 'was die ersten Schichten aus jedem Ihrer Texte machen. Daraus lässt sich Text zurückgewinnen.',
     operatorSealed:
       'versiegelte Nachrichten: wie groß sie sind und wann sie kommen. Das gilt, soweit die Nachweise des Servers tragen.',
     operatorAll: 'alles, was der Server sieht: Er beweist nichts über sich.',

@@ -23,15 +23,6 @@ export const privacy = defineTexts({
     others: 'The other hospitals',
     office: 'The study office',
     model: 'Whoever gets the model',
-    serverRounds: 'this hospital’s adapter after each round. Traces of single people can be in it.',
-    serverNoise: 'this hospital’s adapter after each round, with noise in it that hides each person.',
-    serverSums: 'the sum of what all hospitals have learned, and no part of it.',
-    serverSteps:
-      'a gradient at each step, of {{rows}} or more of your rows. Text can be worked out from gradients of few rows.',
-    serverStepSums:
-      'at each step the mean gradient of all hospitals, and no part of it. It can show which words occur, but not where.',
-    serverNoisySums: 'at each step the sum of all hospitals’ gradients, with noise in it that hides each person.',
-    serverSplit: 'what the first layers make of each of your texts. Text can be recovered from that.',
     operatorSealed:
       'sealed messages: how large they are and when they come. That holds as far as the server’s evidence does.',
     operatorAll: 'all that the server sees: it proves nothing about itself.',

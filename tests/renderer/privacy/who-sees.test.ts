@@ -1,24 +1,31 @@
 import { expect, it } from 'vitest';
+import { describeServerView, inWords } from '../../../src-main/contract/index.ts';
 import { guessedOf } from '../../../src-renderer/features/privacy/hiding-choice.tsx';
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/study-views.ts';
 
-it('says of each way to train together what the server, whoever runs it and the others see', () => {
-  const of = (study: ReturnType<typeof hardwareStudy>) =>
-    Object.values(seenBy(study.terms, study.hidingEpsilon !== null));
-  expect(of(hardwareStudy())).toEqual(['serverRounds', 'operatorSealed', 'othersRounds', 'officeCounts']);
-  expect(of(invitedStudy())).toEqual(['serverRounds', 'operatorAll', 'othersRounds', 'officeCounts']);
-  expect(of(noisyStudy())).toEqual(['serverSums', 'operatorAll', 'othersRounds', 'officeSums']);
-  expect(of(sendingStudy())).toEqual(['serverSplit', 'operatorSealed', 'othersSplit', 'officeCounts']);
-  expect(of(keptStudy())).toEqual(['serverSplit', 'operatorAll', 'othersKept', 'officeKept']);
+it('says of each way to train together what the server’s operator, the other hospitals and the office see', () => {
+  const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study.terms));
+  expect(of(hardwareStudy())).toEqual(['operatorSealed', 'othersRounds', 'officeCounts']);
+  expect(of(invitedStudy())).toEqual(['operatorAll', 'othersRounds', 'officeCounts']);
+  expect(of(noisyStudy())).toEqual(['operatorAll', 'othersRounds', 'officeSums']);
+  expect(of(sendingStudy())).toEqual(['operatorSealed', 'othersSplit', 'officeCounts']);
+  expect(of(keptStudy())).toEqual(['operatorAll', 'othersKept', 'officeKept']);
 });
 
-it('says that the server of masked steps sees sums', () => {
-  const terms = { ...noisyStudy().terms, steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
-  expect([false, true].map((hasNoise) => seenBy(terms, hasNoise).server)).toEqual([
-    'serverStepSums',
-    'serverNoisySums',
-  ]);
+it('takes what the server reads from the table of disclosures', () => {
+  const steps = { leastRows: 4, passes: 1, fitted: [], rates: {}, restarts: 1 };
+  const view = ({ terms }: ReturnType<typeof hardwareStudy>, hasNoise: boolean, language: 'en' | 'de' = 'en') =>
+    inWords(describeServerView({ ...terms, steps }, { hasNoise }), language);
+  expect(view(hardwareStudy(), false)).toMatch(
+    /^From your hospital alone: the number of rows, label counts,? and gradients\. Text/,
+  );
+  expect(view(noisyStudy(), true)).toBe(
+    'Only as the total of several hospitals: gradients. Differential privacy covers the gradients',
+  );
+  expect(view(noisyStudy(), false, 'de')).toMatch(
+    /^Nur als Summe mehrerer Krankenhäuser: Label-Häufigkeiten und Gradienten/,
+  );
 });
 
 it('leaves less to guess with more noise', () => {
