@@ -184,7 +184,7 @@ describe('cloister join', () => {
     const wrong = invitationFile('wrong-ash', 'ash', again.port);
     const end = errorOf(await joined(wrong, 'wrong', shielded));
     expect(end).toMatchObject({ exitCode: 2, kind: 'error', code: 'accelerator-wrong' });
-    const entries = await readEntries(dataFolders(join(folder, 'home')).ledger, { from: 1, limit: 100 });
+    const entries = await readEntries(dataFolders(join(folder, 'home')).ledger, { from: 1, limit: 1000 });
     const actions = entries.flatMap(({ event }) =>
       event.kind === 'event' && event.action.startsWith('accelerator') ? [`${event.action} ${event.study}`] : [],
     );
