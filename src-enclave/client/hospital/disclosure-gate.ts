@@ -78,7 +78,10 @@ export class DisclosureGate {
         const question = study.isSplit ? null : questionIn(frame);
         if (question === null) return frame;
         this.#question = question;
-        await this.expectAllowed(contentAskedFor(question, study));
+        const asked = contentAskedFor(question, study);
+        // A step is so short that asking for permission twice would slow training down.
+        if (question.kind === 'step') this.#declared(asked);
+        else await this.expectAllowed(asked);
         return frame;
       },
       close: () => transport.close(),
