@@ -1,6 +1,6 @@
-// Bulyan (El Mhamdi et al., arXiv 1802.07927, section 4): Krum chooses n − 2f contributions, one after the other; then each
-// coordinate is the mean of the n − 4f values nearest to their median. A few large values cannot hide in a vector that
-// is near the others as a whole. Examples do not count.
+// Bulyan (El Mhamdi et al., arXiv 1802.07927, section 4). Krum selects n − 2f contributions one at a time, and each coordinate of the
+// result is the mean of the n − 4f values nearest to their median. This stops an attacker from hiding a few large values in a vector that
+// is close to the others overall. Contributions are not weighted by their example counts.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -9,7 +9,7 @@ import { combineCoordinates } from './coordinates.ts';
 import { bestOf, krumScores, squaredDistances } from './krum.ts';
 import { medianOfSorted } from './median.ts';
 
-/** Throws RangeError for fewer than 4f + 3 contributions, else as `federatedAverage` does. */
+/** @throws RangeError for fewer than 4f + 3 contributions, where f is `hostile`. Otherwise it throws as `federatedAverage` does. */
 export function bulyan(contributions: readonly Contribution[], hostile: number): NamedTensors {
   const ordered = inOrderOfIds(contributions);
   if (ordered.length < 4 * hostile + 3)
@@ -28,12 +28,13 @@ export function bulyan(contributions: readonly Contribution[], hostile: number):
   );
 }
 
-/** Of each coordinate, the mean of the `keep` values nearest to the median. */
+/** Returns, for each coordinate, the mean of the `keep` values nearest to the median. */
 export function meanAroundMedian(ordered: readonly Contribution[], keep: number): NamedTensors {
   return combineCoordinates(ordered, (column) => {
     column.sort();
     const median = medianOfSorted(column);
-    // Sorted, so the nearest lie side by side: the window moves up while what enters is nearer than what leaves.
+    // The column is sorted, so the nearest values are adjacent. Slide the window up while the value that enters is nearer to the median
+    // than the one that leaves.
     let start = 0;
     while (
       start + keep < column.length &&

@@ -1,23 +1,23 @@
-// Norm clipping where hospitals train step by step. Gradients of single batches differ widely, and a hospital with rare cases has
-// larger ones for good reason: each is measured by what it sent over many steps, and beside the largest of the others, since
-// up to a quarter of the hospitals may be hostile.
+// Norm clipping for synchronous training. Gradients of single batches vary widely, and a hospital with rare cases legitimately has larger
+// ones. Each hospital is therefore judged by its norms over many steps, relative to the largest norm that can be trusted if up to a quarter
+// of the hospitals are hostile.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { hopeless } from '../protocol/wire/aggregation-rule.ts';
 import { changeNorm, clipChange } from './norm-clipping.ts';
 
-/** How much the newest gradient counts in the mean square of a hospital's norms. */
+/** The weight of the newest gradient in the moving average of a hospital's squared norms. */
 const newest = 0.1;
 
-/** The mean square of a hospital's norms after one more gradient; null before the first. */
+/** Returns the moving average of a hospital's squared gradient norms after one more gradient. `meanSquare` is null for the first one. */
 export function followSquare(meanSquare: number | null, gradient: NamedTensors): number {
   const square = changeNorm(null, gradient) ** 2;
   return meanSquare === null ? square : meanSquare + newest * (square - meanSquare);
 }
 
 /**
- * How many times as large a hospital's gradients are as the largest that are beyond doubt, from the mean squares of all. 0 where
- * fewer than three are known: nobody could say which of them is the usual one.
+ * Returns the ratio of a hospital's gradient norm to the largest trusted norm, given the mean squared norms of all hospitals. Returns 0 if
+ * fewer than three are known, because it is then impossible to tell which is typical.
  */
 export function timesUsual(own: number, meanSquares: readonly number[]): number {
   if (meanSquares.length < 3) return 0;
@@ -26,7 +26,10 @@ export function timesUsual(own: number, meanSquares: readonly number[]): number 
   return usual === 0 ? 0 : Math.sqrt(own / usual);
 }
 
-/** A gradient as it counts: smaller by the `times` that its hospital's are too large, or nothing where `suspicion` is hopeless. */
+/**
+ * Scales a gradient down by `clip / times` if its hospital's norms are more than `clip` times the typical norm. Returns zeros if
+ * `suspicion` exceeds `hopeless * clip`.
+ */
 export function clipGradient(gradient: NamedTensors, times: number, clip: number, suspicion = times): NamedTensors {
   if (times <= clip) return gradient;
   const norm = changeNorm(null, gradient);

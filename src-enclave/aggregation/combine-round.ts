@@ -1,6 +1,6 @@
-// A round from its contributions to the next shared adapter, as a study's terms have it: what stands out is cut back and named,
-// the rule makes one of all, and a server optimiser may take the step. The same contributions give the same bits, in
-// whatever order they came; where nothing stands out, the default is federated averaging to the bit.
+// Computes the next shared adapter from a round's contributions, as the study's terms specify: outliers are clipped and reported, the
+// aggregation rule is applied, and a server optimiser may take a step. The result is bit-identical for any order of arrival. Without
+// outliers, the default rule gives exactly the result of federated averaging.
 
 import { assertNever } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -18,12 +18,12 @@ import { changeNorm, clipChange } from './norm-clipping.ts';
 import type { ServerState } from './server-state.ts';
 import { trimmedMean } from './trimmed-mean.ts';
 
-/** A contribution that stands out, and what it did. Counts and proportions only. */
+/** Describes a contribution that is an outlier. It holds only counts and ratios. */
 export type Outlier = {
   readonly participant: string;
   /**
-   * `large`: it changed `times` as much as is usual for as many rows, and was cut back. `huge`: so much that it did not count.
-   * `unchanged`: it gave back what it had got.
+   * `large`: the update was `times` as large as is typical for its row count, and was clipped. `huge`: it was so large that the averaging
+   * rules discard it. `unchanged`: the hospital returned the adapter that it had received.
    */
   readonly kind: 'large' | 'huge' | 'unchanged';
   readonly times: number;
@@ -31,7 +31,7 @@ export type Outlier = {
 
 export type CombinedRound = {
   readonly adapter: NamedTensors;
-  /** Null without a server optimiser. */
+  /** The server optimiser's new state, or null if there is no server optimiser. */
   readonly state: ServerState | null;
   readonly standouts: readonly Outlier[];
 };
@@ -41,9 +41,10 @@ const betas = [0.9, 0.99] as const;
 const floor = 1e-3;
 
 /**
- * @param start What the hospitals began the round with.
- * @param state What the server optimiser gave with the last round; null in the first.
- * Throws AggregationError; RangeError for fewer contributions than the rule needs.
+ * Aggregates the contributions of one round.
+ * @param start The adapter that the hospitals started the round from.
+ * @param state The server optimiser's state after the previous round, or null in the first round.
+ * @throws AggregationError; RangeError for fewer contributions than the rule needs.
  */
 export function combineRound(
   start: NamedTensors,
@@ -64,7 +65,7 @@ export function combineRound(
       times,
     };
   });
-  // The other rules bear them by themselves, and need the number.
+  // Only the averaging rules discard outliers. The robust rules tolerate them, and need the full number of contributions.
   const isMean = how.rule === 'mean' || how.rule === 'lora-product';
   const counting = measured.filter(({ kind }) => !isMean || (kind !== 'unchanged' && kind !== 'huge'));
   const heard = counting.length === 0 ? measured : counting;
@@ -74,7 +75,7 @@ export function combineRound(
     how,
   );
   const standouts = measured.flatMap(({ contribution: { participant }, kind, times }) =>
-    // With adjusted losses, a hospital of one label has nothing to learn by itself.
+    // With logit-adjusted losses, a hospital with only one label has nothing to learn, so an unchanged adapter is not reported.
     kind === null || (kind === 'unchanged' && how.adjustsLosses === true) ? [] : [{ participant, kind, times }],
   );
   if (how.server === undefined) return { adapter: combined, state: null, standouts };
@@ -87,9 +88,9 @@ export function combineRound(
 }
 
 /**
- * How long a change is that rests on as many rows: each takes the same number of optimiser steps of about the same length in
- * directions that hardly agree, so that the norm grows with the root of the rows. Infinite where two or fewer changed anything:
- * nobody could say which of them is the usual one.
+ * Returns the typical update norm for each contribution's row count. Every row adds the same number of optimiser steps, of similar length
+ * and in nearly uncorrelated directions, so the norm grows with the square root of the row count. The result is infinite if fewer than
+ * three hospitals changed anything, because it is then impossible to tell which is typical.
  */
 function usualNorms(ordered: readonly Contribution[], norms: readonly number[]): readonly number[] {
   const byRow = Float64Array.from(
@@ -99,7 +100,7 @@ function usualNorms(ordered: readonly Contribution[], norms: readonly number[]):
   return ordered.map(({ examples }) => median * Math.sqrt(examples));
 }
 
-/** Null for a contribution that does not stand out. */
+/** Classifies an outlier. Returns null if the contribution is not one. */
 function kindOf(norm: number, times: number, clip: number): Outlier['kind'] | null {
   if (norm === 0) return 'unchanged';
   if (times <= clip) return null;

@@ -1,17 +1,20 @@
-// What one hospital hands in, and what every way of combining asks of all of them. The order is that of the ids, so that
-// who arrived first changes no bit of the result.
+// Defines a hospital's contribution to a round, and the checks that all aggregation rules share. Contributions are sorted by participant
+// id, so the order of arrival cannot change the result.
 
 import { elementCount, type NamedTensors } from '../base/named-tensors.ts';
 
 export type Contribution = {
   readonly participant: string;
-  /** Training examples behind these tensors; the weight. A positive integer. */
+  /** The number of training examples behind these tensors, which is the contribution's weight. It must be a positive integer. */
   readonly examples: number;
-  /** May be read anew from a disk at each access: take it once for each pass. */
+  /** This may be a getter that reads from disk on every access, so read it only once per pass. */
   readonly tensors: NamedTensors;
 };
 
-/** Contributions that cannot be combined: names or shapes differ, an id comes twice, a count is no positive integer. */
+/**
+ * Thrown if contributions cannot be aggregated: tensor names or shapes differ, an id occurs twice, or an example count is not a positive
+ * integer.
+ */
 export class AggregationError extends Error {
   override readonly name = 'AggregationError';
   readonly participant: string;
@@ -22,7 +25,10 @@ export class AggregationError extends Error {
   }
 }
 
-/** In the order of ids, by code unit: the same on every machine. Throws AggregationError; RangeError for none. */
+/**
+ * Validates the contributions and sorts them by id. Ids are compared by code unit, so the order is the same on every machine.
+ * @throws AggregationError; RangeError for an empty list.
+ */
 export function inOrderOfIds(contributions: readonly Contribution[]): readonly Contribution[] {
   const ordered = [...contributions].sort((left, right) => (left.participant < right.participant ? -1 : 1));
   if (ordered.length === 0) throw new RangeError('there is no contribution to average');
@@ -35,7 +41,7 @@ export function inOrderOfIds(contributions: readonly Contribution[]): readonly C
   return ordered;
 }
 
-/** Throws AggregationError unless values fill their shapes, and names and shapes are those of `first`. */
+/** @throws AggregationError unless each tensor has as many values as its shape requires, and the names and shapes match `first`. */
 export function expectTensorsAs(
   first: ReadonlyMap<string, { readonly shape: readonly number[] }>,
   { participant, tensors }: { readonly participant: string; readonly tensors: NamedTensors },

@@ -1,17 +1,17 @@
-// Rules that look at one coordinate of all contributions at a time, in bounded memory: a stretch of coordinates of everybody
-// is held at once, and contributions are read again for the next. Where a stretch ends changes no bit.
+// Helpers for coordinate-wise aggregation rules in bounded memory. One chunk of coordinates is loaded from all contributions at a time, and
+// the contributions are read again for the next chunk. The chunk size does not affect the result.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { layOutParameters, splitParameters } from '../engine/parameter-layout.ts';
 import { expectTensorsAs, type Contribution } from './contribution.ts';
 
-/** Float32 values of all contributions together that are held at once: 64 MiB. */
+/** The maximum number of float32 values held at once, over all contributions (64 MiB). */
 const mostValues = 2 ** 24;
 
-/** The same coordinates of every contribution, in their order; `start` counts from the first value of the first tensor. */
+/** A chunk of coordinates, with one row for each contribution. `start` is its offset from the first value of the first tensor. */
 export type Stretch = { readonly start: number; readonly rows: readonly Float32Array[] };
 
-/** Throws AggregationError when names or shapes differ. `ordered` is not empty. */
+/** Yields the coordinates chunk by chunk. `ordered` must not be empty. @throws AggregationError if names or shapes differ. */
 export function* stretchesOf(ordered: readonly Contribution[], most = mostValues): Generator<Stretch, void, void> {
   const layout = layoutOf(ordered);
   const size = Math.max(1, Math.floor(most / ordered.length));
@@ -33,7 +33,7 @@ export function* stretchesOf(ordered: readonly Contribution[], most = mostValues
   }
 }
 
-/** One value for each coordinate, from those of all contributions in their order. `column` is used again: never keep it. */
+/** Calls `combine` for each coordinate with the values of all contributions, in order. The `column` buffer is reused, so do not keep it. */
 export function combineCoordinates(
   ordered: readonly Contribution[],
   combine: (column: Float32Array) => number,

@@ -1,14 +1,14 @@
-// Federated averaging (McMahan et al., arXiv 1602.05629): the mean of the hospitals' adapters, weighted by examples.
-// Sums are taken in float64 in the order of participant ids, so the result does not depend on who arrived first.
-// It trusts the numbers: a contribution that is far off moves the mean.
+// Federated averaging (McMahan et al., arXiv 1602.05629): the mean of the hospitals' adapters, weighted by example count. Sums are taken in
+// float64 in the order of participant ids, so the result does not depend on the order of arrival. It is not robust: a single outlier shifts
+// the mean.
 
 import { elementCount, type NamedTensors } from '../base/named-tensors.ts';
 import { expectTensorsAs, inOrderOfIds, type Contribution } from './contribution.ts';
 
 /**
- * New tensors with the names, in order, and shapes of the contribution with the smallest id. Values are float32,
- * rounded once. One contribution gives back its own values bit for bit. Each `tensors` is read once, one after the other.
- * Throws AggregationError; RangeError for none.
+ * Returns the weighted mean as new tensors, with the names, order and shapes of the contribution with the smallest id. Values are rounded
+ * to float32 once, and a single contribution is returned bit for bit. Each contribution's `tensors` is read once, in turn.
+ * @throws AggregationError; RangeError for an empty list.
  */
 export function federatedAverage(contributions: readonly Contribution[]): NamedTensors {
   const ordered = inOrderOfIds(contributions);
@@ -30,7 +30,7 @@ export function federatedAverage(contributions: readonly Contribution[]): NamedT
 type Sum = { readonly shape: readonly number[]; readonly values: Float64Array };
 
 function startingFrom(tensors: NamedTensors): ReadonlyMap<string, Sum> {
-  // Minus zero is what leaves every number as it is when added to, minus zero included.
+  // Start from -0, because adding it leaves every number unchanged, including -0 itself.
   return new Map(
     [...tensors].map(([name, { shape }]) => [
       name,

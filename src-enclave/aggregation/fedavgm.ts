@@ -1,5 +1,5 @@
-// FedAvgM (Hsu et al., arXiv 1909.06335, section 4.3): v ← β·v + Δ and w ← w + η·v, where Δ is how far the average of a round
-// moved. Rounds that pull to one side and then to the other cancel out; what they agree on adds up.
+// FedAvgM (Hsu et al., arXiv 1909.06335, section 4.3): v ← β·v + Δ and w ← w + η·v, where Δ is the round's average minus the current
+// adapter. Updates in opposite directions cancel out, and consistent ones accumulate.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
@@ -7,7 +7,7 @@ import type { ServerState, ServerStep } from './server-state.ts';
 
 type MomentumOptions = { readonly rate: number; readonly momentum: number };
 
-/** `state` is null in the first round. Neither argument is changed. */
+/** Takes one server step with momentum. `state` is null in the first round. The arguments are not modified. */
 export function momentumStep(
   state: ServerState | null,
   current: NamedTensors,

@@ -9,15 +9,15 @@ import type { ServerState, ServerStep } from './server-state.ts';
 
 type AdaptiveOptions = {
   readonly kind: 'fedadagrad' | 'fedyogi' | 'fedadam';
-  /** η: about how far a value moves in a round. */
+  /** η, the server learning rate: roughly how far a value moves in one round. */
   readonly rate: number;
-  /** β₁ and β₂; FedAdagrad needs none and takes 0 for β₁ unless told. */
+  /** β₁ and β₂. FedAdagrad ignores β₂. */
   readonly betas: readonly [number, number];
-  /** τ: the larger, the less small changes are magnified. */
+  /** τ, the adaptivity constant. The larger it is, the less small updates are amplified. */
   readonly floor: number;
 };
 
-/** `state` is null in the first round. Neither argument is changed. */
+/** Takes one adaptive server step. `state` is null in the first round. The arguments are not modified. */
 export function adaptiveStep(
   state: ServerState | null,
   current: NamedTensors,
@@ -65,7 +65,7 @@ export function adaptiveStep(
 
 const newTensors = (): Map<string, NamedTensor> => new Map();
 
-// By multiplication only: the bits of Math.pow may differ between engines.
+// Uses only multiplication, because the result of Math.pow may differ between JavaScript engines.
 function integerPower(base: number, exponent: number): number {
   let power = 1;
   for (let count = 0; count < exponent; count++) power *= base;

@@ -1,5 +1,5 @@
-// FedProx (Li et al., arXiv 1812.06127, equation 2): μ/2 · ‖w − w₀‖² beside the loss holds a hospital's training near the
-// shared adapter w₀ that its round began with.
+// FedProx (Li et al., arXiv 1812.06127, equation 2). Adding the proximal term μ/2 · ‖w − w₀‖² to the loss keeps a hospital's weights close
+// to the shared adapter w₀ that the round started from.
 
 /** Adds the term's gradient, μ · (w − w₀), to `gradients` in place. */
 export function addProximalGradient(

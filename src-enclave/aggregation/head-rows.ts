@@ -1,11 +1,11 @@
-// The rows of a classification head whose label some hospitals lack: they leave them as they were (label-mix.ts), and the mean
-// is taken over those who trained them, so that a label that few hospitals see is learned as fast as the others.
+// Averages a classification head row by row. A hospital that lacks a label leaves that label's row unchanged (label-mix.ts), so each row is
+// averaged only over the hospitals that trained it. A label that few hospitals have is then learned as fast as the others.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
 import { inOrderOfIds, type Contribution } from './contribution.ts';
 
-/** The tensors of the heads alone, row by row; a row that nobody changed stays as it is in `start`. */
+/** Returns only the head tensors, averaged row by row. A row that no hospital changed keeps its value from `start`. */
 export function averageTrainedRows(start: NamedTensors, contributions: readonly Contribution[]): NamedTensors {
   const heads = [...start].filter(([name]) => isHead(name));
   const sums = heads.map(([, { shape, values }]) => ({
@@ -38,7 +38,7 @@ export function averageTrainedRows(start: NamedTensors, contributions: readonly 
   );
 }
 
-/** As PEFT names them. */
+/** Recognises head tensors by the names that PEFT gives them. */
 function isHead(name: string): boolean {
   return /^base_model\.(?:model\.)?(?:classifier|score)\.(?:weight|bias)$/.test(name);
 }

@@ -1,6 +1,6 @@
-// Krum and Multi-Krum (Blanchard et al., NeurIPS 2017, section 4): a contribution's score is the sum of its squared distances
-// to the n − f − 2 nearest others, where f of n may be hostile. The one with the smallest score is taken as it is, or the mean
-// of several. Ties go to the smaller id.
+// Krum and Multi-Krum (Blanchard et al., NeurIPS 2017, section 4). A contribution's score is the sum of its squared distances to its n − f
+// − 2 nearest neighbours, where f of the n hospitals may be hostile. Krum takes the contribution with the lowest score, Multi-Krum averages
+// several, and ties go to the smaller id.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -8,7 +8,7 @@ import { inOrderOfIds, type Contribution } from './contribution.ts';
 import { stretchesOf } from './coordinates.ts';
 import { federatedAverage } from './fedavg.ts';
 
-/** Squared Euclidean distances between all contributions, n · n, in their order. */
+/** Returns the n × n matrix of squared Euclidean distances between the contributions, in the given order. */
 export function squaredDistances(ordered: readonly Contribution[]): readonly Float64Array[] {
   const distances = ordered.map(() => new Float64Array(ordered.length));
   for (const { rows } of stretchesOf(ordered))
@@ -23,7 +23,7 @@ export function squaredDistances(ordered: readonly Contribution[]): readonly Flo
   return distances;
 }
 
-/** By place in `among`, which are places in `distances`: the smaller, the more a contribution is like the others. */
+/** Returns a score for each entry of `among`, which holds indices into `distances`. A lower score means closer to the others. */
 export function krumScores(
   distances: readonly Float64Array[],
   among: readonly number[],
@@ -45,8 +45,8 @@ export function bestOf(scores: readonly number[], keep: number): readonly number
 }
 
 /**
- * The mean, weighted by examples, of the `keep` contributions that are most like the others; Krum itself for 1.
- * Throws as `federatedAverage` does.
+ * Returns the mean, weighted by example count, of the `keep` contributions with the lowest scores. With `keep` = 1 this is plain Krum. It
+ * throws as `federatedAverage` does.
  */
 export function multiKrum(contributions: readonly Contribution[], hostile: number, keep: number): NamedTensors {
   const ordered = inOrderOfIds(contributions);

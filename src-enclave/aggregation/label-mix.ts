@@ -1,13 +1,12 @@
-// Hospitals that saw different cases disagree about what is common, and their averages forget what is rare. Training on
-// adjusted logits z + log(p_k / p) (the logit-adjusted loss of Menon et al., arXiv 2007.07314; for hospitals: Zhang et al.,
-// arXiv 2209.00189) leaves that to the offsets, so that what is learned is the same everywhere: p_k is the mix of labels at the
-// hospital, p that of all. Labels that it lacks take no part in its loss (Li and Zhan, KDD 2021, FedRS with α = 0), and
-// their rows of the head stay as they are.
+// Corrects for label skew between hospitals, which makes an averaged model forget rare labels. Each hospital trains on adjusted logits z +
+// log(p_k / p), where p_k is its own label distribution and p the global one (the logit-adjusted loss of Menon et al., arXiv 2007.07314;
+// federated: Zhang et al., arXiv 2209.00189). The offsets absorb the skew, so all hospitals learn the same function. Labels that a hospital
+// lacks are excluded from its loss, and their rows of the head do not change (Li and Zhan, KDD 2021, FedRS with α = 0).
 
-/** Added to a logit, it makes the label's probability exactly 0 in float32, and with it all of its gradient. */
+/** Adding this to a logit makes the label's probability, and so its gradient, exactly 0 in float32. */
 const never = -1e4;
 
-/** What a hospital adds to its logits while it trains, by label. Where `all` is not known, p is taken to be even. */
+/** Returns the offset that a hospital adds to each label's logit during training. If `all` is null, p is assumed to be uniform. */
 export function labelOffsets(own: readonly number[], all: readonly number[] | null): Float32Array {
   const total = own.reduce((sum, count) => sum + count, 0);
   const ofAll = all?.reduce((sum, count) => sum + count, 0) ?? 0;

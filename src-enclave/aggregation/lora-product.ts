@@ -1,7 +1,6 @@
-// What hospitals learned with LoRA is the product B·A, and the mean of products is not the product of means. Exact: the
-// hospitals' factors stacked (FLoRA, Wang et al., arXiv 2409.05976, section 3.2) have the weighted mean of the products as
-// theirs. That stack has the ranks of all hospitals together; the best approximation of the study's own rank (Eckart and
-// Young 1936) is what a next round can begin with.
+// Averages LoRA adapters by their products B·A, because the mean of the products is not the product of the means. Stacking the hospitals'
+// factors gives the weighted mean of the products exactly (FLoRA, Wang et al., arXiv 2409.05976, section 3.2). The stack's rank is the sum
+// of all ranks, so the next round starts from its best approximation at the study's rank (Eckart and Young 1936).
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
@@ -9,10 +8,10 @@ import { inOrderOfIds, type Contribution } from './contribution.ts';
 import { federatedAverage } from './fedavg.ts';
 import { singularTriplets, type Columns } from './singular-values.ts';
 
-/** Factors of a product: columns of B and rows of A, as many. */
+/** The factors of a product B·A: the columns of B, and the same number of rows of A. */
 export type Factors = { readonly b: Columns; readonly a: Columns };
 
-/** B side by side, A downwards, each row of A times the weight and the scale of its hospital. */
+/** Concatenates the columns of all B and the rows of all A. Each row of A is multiplied by `factor`, its hospital's weight and scale. */
 export function stackFactors(parts: readonly (Factors & { readonly factor: number })[]): Factors {
   return {
     b: parts.flatMap(({ b }) => b),
@@ -21,8 +20,8 @@ export function stackFactors(parts: readonly (Factors & { readonly factor: numbe
 }
 
 /**
- * The factors of rank `rank` whose product is nearest to that of `factors`. Rows of A have the length `length`, so that
- * training can go on from them: only B says how much a direction counts. Directions that are not there are left out.
+ * Returns the factors of rank at most `rank` whose product is closest to that of `factors`. The rows of A have norm `length`, so that
+ * training can continue from them, and B carries the singular values. Directions with a negligible singular value are dropped.
  */
 export function nearestOfRank(factors: Factors, rank: number, length = 1): Factors {
   const triplets = singularTriplets(factors.b, factors.a);
@@ -35,8 +34,8 @@ export function nearestOfRank(factors: Factors, rank: number, length = 1): Facto
 }
 
 /**
- * As `federatedAverage`, but for the factors of LoRA: theirs is the nearest of their rank to the mean of the products.
- * Contributions are read once for each adapted module. Memory grows with their number until a module's own size is reached.
+ * Works like `federatedAverage`, except that each pair of LoRA factors becomes the best approximation, at its rank, of the mean product.
+ * Contributions are read once for each adapted module. Memory grows with their number, but is bounded by the module's size.
  */
 export function averageProducts(contributions: readonly Contribution[]): NamedTensors {
   const ordered = inOrderOfIds(contributions);
@@ -60,7 +59,8 @@ export function averageProducts(contributions: readonly Contribution[]): NamedTe
     }
     const length = Math.sqrt(squares / (rank * ordered.length));
     const { a, b } = nearestOfRank(all, rank, length || 1);
-    // Where the product has fewer directions, a row of A stays the mean, and B begins at zero there: it can still be learned.
+    // If the product has a lower rank, the remaining rows of A keep their mean and those columns of B start at zero, so they can still be
+    // trained.
     const [valuesA, valuesB] = [meanA.slice(), new Float32Array(outputs * rank)];
     for (const [index, row] of a.entries()) valuesA.set(row, index * inputs);
     for (const [index, column] of b.entries())
@@ -70,7 +70,7 @@ export function averageProducts(contributions: readonly Contribution[]): NamedTe
   return result;
 }
 
-/** The name of the B that belongs to an A of LoRA, as PEFT writes them; null for any other tensor. */
+/** Returns the name of the LoRA B tensor that belongs to an A tensor, in PEFT's naming. Returns null if `name` is not an A tensor. */
 function factorB(name: string): string | null {
   const found = /^(.*\.lora_(?:embedding_)?)A(\.weight)?$/.exec(name);
   return found && `${found[1]}B${found[2] ?? ''}`;
@@ -88,7 +88,7 @@ function columnsOf({ shape: [rows = 0, columns = 0], values }: NamedTensor): Col
   );
 }
 
-/** The same product; multiplied out when the factors have become twice as many as it can have directions. */
+/** Returns factors with the same product. They are multiplied out once their number exceeds twice the product's maximum rank. */
 function notLargerThanProduct(factors: Factors): Factors {
   const [outputs, inputs] = [factors.b[0]?.length ?? 0, factors.a[0]?.length ?? 0];
   if (factors.b.length <= 2 * Math.min(outputs, inputs)) return factors;
@@ -96,7 +96,7 @@ function notLargerThanProduct(factors: Factors): Factors {
   return { b: unitVectors(outputs), a: multiplied(factors.a, factors.b) };
 }
 
-/** Column c is the sum of all `long` columns, each times entry c of its `short` one. */
+/** Multiplies two factors: column c of the result is the sum over i of `long[i]` times `short[i][c]`. */
 function multiplied(long: Columns, short: Columns): Columns {
   return Array.from({ length: short[0]?.length ?? 0 }, (_, column) => {
     const sum = new Float64Array(long[0]?.length ?? 0);

@@ -1,5 +1,5 @@
-// The coordinate-wise median (Yin et al., arXiv 1803.01498, definition 1): each value is the middle one of the hospitals', so
-// that fewer than half of them cannot move it past the others. Examples do not count.
+// The coordinate-wise median (Yin et al., arXiv 1803.01498, definition 1). Fewer than half of the hospitals cannot move a value outside the
+// range of the others. Contributions are not weighted by their example counts.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { inOrderOfIds, type Contribution } from './contribution.ts';
@@ -10,7 +10,7 @@ export function coordinateMedian(contributions: readonly Contribution[]): NamedT
   return combineCoordinates(inOrderOfIds(contributions), (column) => medianOfSorted(column.sort()));
 }
 
-/** The mean of the two in the middle where their number is even. */
+/** Returns the median of sorted values. For an even count, this is the mean of the two middle values. */
 export function medianOfSorted(sorted: Float32Array | Float64Array): number {
   const middle = sorted.length >> 1;
   const upper = sorted[middle] ?? Number.NaN;

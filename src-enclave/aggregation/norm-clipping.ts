@@ -1,10 +1,10 @@
-// Norm clipping (Sun et al., arXiv 1911.07963, section 4): Δ ← Δ · min(1, limit / ‖Δ‖), so that no hospital moves the
-// shared adapter further than the limit allows, whatever it sends. Δ is what a hospital changed since the round began.
+// Norm clipping (Sun et al., arXiv 1911.07963, section 4): Δ ← Δ · min(1, limit / ‖Δ‖), where Δ is a hospital's update since the start of
+// the round. It bounds how far one hospital can move the shared adapter, whatever it sends.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
 
-/** ‖tensors − start‖ over all values, in float64. Null is a start at zero, as for gradients. */
+/** Returns ‖tensors − start‖ over all values, computed in float64. A null `start` means zeros, as for gradients. */
 export function changeNorm(start: NamedTensors | null, tensors: NamedTensors): number {
   let sum = 0;
   for (const [name, { values }] of tensors) {
@@ -14,7 +14,7 @@ export function changeNorm(start: NamedTensors | null, tensors: NamedTensors): n
   return Math.sqrt(sum);
 }
 
-/** What is left of a change whose norm may be at most `limit`; the same tensors where it is no longer than that. */
+/** Scales the update from `start` down to a norm of `limit`. Returns `tensors` itself if the update is already within the limit. */
 export function clipChange(
   start: NamedTensors | null,
   tensors: NamedTensors,

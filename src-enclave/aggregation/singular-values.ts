@@ -1,6 +1,6 @@
-// The largest singular values and vectors of a product B·A that is never multiplied out: both factors are made orthogonal
-// (Gram–Schmidt, twice), and what is left between them, as small as the rank, is taken apart by one-sided Jacobi rotations
-// (Hestenes 1958). Sums, products and square roots only, in a fixed order: the same bits on every machine.
+// Computes the singular value decomposition of a product B·A without forming the product. Both factors are orthogonalised (Gram–Schmidt,
+// applied twice), and the remaining rank × rank core is decomposed by one-sided Jacobi rotations (Hestenes 1958). It uses only basic
+// arithmetic and square roots in a fixed order, so the result is bit-identical on every machine.
 
 import { expectDefined } from '../base/expect.ts';
 import { dot } from '../base/sums.ts';
@@ -10,8 +10,10 @@ export type Columns = readonly Float64Array[];
 type SingularTriplet = { readonly value: number; readonly left: Float64Array; readonly right: Float64Array };
 
 /**
- * Of B·A, the largest value first: `left` [out] and `right` [in] have length 1, or are zero where the product has no such direction.
- * @param b Columns of B, [out] each; @param a Rows of A, [in] each, as many.
+ * Returns the singular triplets of B·A, largest value first. `left` [out] and `right` [in] are unit vectors, or zero if the product has no
+ * such direction.
+ * @param b The columns of B, each of shape [out].
+ * @param a The same number of rows of A, each of shape [in].
  */
 export function singularTriplets(b: Columns, a: Columns): readonly SingularTriplet[] {
   const [left, right] = [orthogonal(b), orthogonal(a)];
@@ -35,7 +37,7 @@ export function singularTriplets(b: Columns, a: Columns): readonly SingularTripl
     .sort((one, other) => other.value - one.value);
 }
 
-/** columns = basis · coefficients; a column that adds no direction has a basis vector of zeros. */
+/** Computes a QR decomposition: columns = basis · coefficients. A linearly dependent column gets a basis vector of zeros. */
 function orthogonal(columns: Columns): { readonly basis: Columns; readonly coefficients: Columns } {
   const basis: Float64Array[] = [];
   const coefficients: Float64Array[] = [];
@@ -57,7 +59,7 @@ function orthogonal(columns: Columns): { readonly basis: Columns; readonly coeff
   return { basis, coefficients };
 }
 
-/** Turns pairs of columns, in place, until each is at a right angle to all others. Returns the columns of the rotation. */
+/** Rotates pairs of columns in place until all are mutually orthogonal. Returns the columns of the accumulated rotation. */
 function rotateUntilOrthogonal(columns: Columns): Columns {
   const turned = columns.map((_, index) => {
     const unit = new Float64Array(columns.length);

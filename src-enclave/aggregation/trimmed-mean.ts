@@ -1,11 +1,11 @@
-// The coordinate-wise trimmed mean (Yin et al., arXiv 1803.01498, definition 2): the largest and the smallest values of each
-// coordinate are left out, the rest is averaged. Examples do not count.
+// The coordinate-wise trimmed mean (Yin et al., arXiv 1803.01498, definition 2). The largest and smallest values of each coordinate are
+// dropped, and the rest are averaged. Contributions are not weighted by their example counts.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { inOrderOfIds, type Contribution } from './contribution.ts';
 import { combineCoordinates } from './coordinates.ts';
 
-/** `cut` values are left out at each end. Throws RangeError where none are left, else as `federatedAverage` does. */
+/** Drops `cut` values at each end. @throws RangeError if no values would remain. Otherwise it throws as `federatedAverage` does. */
 export function trimmedMean(contributions: readonly Contribution[], cut: number): NamedTensors {
   const ordered = inOrderOfIds(contributions);
   if (ordered.length <= 2 * cut) throw new RangeError(`nothing is left of ${ordered.length} when ${cut} are cut twice`);

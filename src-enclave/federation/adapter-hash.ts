@@ -1,12 +1,13 @@
-// The name of an adapter: SHA-256 over its tensors in the order of their names, so that insertion order does not count.
+// Computes the hash that identifies an adapter: SHA-256 over its tensors, sorted by name so that insertion order does not matter.
 
 import { createHash } from 'node:crypto';
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 
 /**
- * 64 lower-case hexadecimal digits. Hashed per tensor, names by code unit: the JSON text of [name, shape], its length
- * before it as u32 little-endian, then the float32 values, little-endian. Bits count: -0 and 0 differ.
+ * Returns 64 lower-case hexadecimal digits. Tensors are sorted by the code units of their names. For each one, the hash covers the length
+ * of the JSON text of [name, shape] as a little-endian u32, that text, and the little-endian float32 values. Values are hashed as bits, so
+ * -0 and 0 differ.
  */
 export function adapterHash(tensors: NamedTensors): string {
   const hash = createHash('sha256');

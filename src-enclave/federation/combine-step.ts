@@ -1,5 +1,5 @@
-// One step of hospitals that train together, from their gradients to one: the mean by the rows that they stand for, in which
-// hospitals whose gradients are too large on the whole count less. The order of ids decides sums, never that of arrival.
+// Aggregates the gradients of one step of synchronous training. It takes their mean, weighted by the rows that each represents, after
+// clipping those of hospitals whose gradients are consistently too large. Sums follow the order of ids, never the order of arrival.
 
 import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
@@ -12,10 +12,10 @@ export type Gradient = { readonly examples: number; readonly loss: number; reado
 
 export type CombinedStep = { readonly mean: NamedTensors; readonly loss: number; readonly shares: Share[] };
 
-/** Weights are fractions of a row; combining takes whole numbers. */
+/** Weights can be fractions of a row, but `federatedAverage` needs integers, so they are multiplied by this factor. */
 const weightUnits = 2 ** 20;
 
-/** @param clip How many times the usual size is borne; undefined: any. */
+/** @param clip The largest multiple of the typical gradient norm that is not clipped. Undefined disables clipping. */
 export function combineStep(
   before: readonly Share[],
   gradients: ReadonlyMap<string, Gradient>,
@@ -55,7 +55,7 @@ export function combineStep(
   };
 }
 
-/** Whose gradients are too large, or nothing but zeros, at the end of a round. */
+/** Returns the hospitals whose gradients are too large, or all zeros, at the end of a round. */
 export function outliersOf(shares: readonly Share[], round: number, clip: number | undefined): Outlier[] {
   if (clip === undefined) return [];
   return shares.flatMap((share): Outlier[] => {
@@ -70,8 +70,8 @@ export function outliersOf(shares: readonly Share[], round: number, clip: number
 const peakOf = ({ peakSquare, meanSquare }: Share): number => peakSquare ?? meanSquare ?? 0;
 
 /**
- * Once most rows are fitted, gradients are near zero, and an honest hospital with one row left to learn has many times the usual.
- * It is clipped like any other, but reported or left out only if it is also above what the others have sent at their largest.
+ * Once most rows are fitted, gradients are near zero, and an honest hospital with one row left to learn has many times the typical norm. It
+ * is clipped like any other, but is reported or discarded only if its peak norm is also an outlier among the hospitals' peaks.
  */
 const suspicionOf = (share: Share, shares: readonly Share[]): number =>
   Math.min(

@@ -1,5 +1,6 @@
-// What coordinators of a federated run have in common, however its hospitals train together. Each is a state machine: frames and time go
-// in, frames and events come out. It knows neither sockets nor training. A message that is refused changes nothing but the counts of bytes.
+// The base class of all coordinators. A coordinator is a state machine that takes frames and the time, and returns frames and events; it
+// has no access to sockets or to training. A message that is refused changes only the byte counts and, if it held non-finite values, the
+// record of its sender.
 
 import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -19,7 +20,7 @@ export type MessageOf<Kind extends FederationMessage['kind']> = Extract<Federati
 export abstract class CommonCoordinator<State extends CoordinatorState = CoordinatorState> {
   protected readonly clock: Clock;
   protected readonly aggregation: AggregationRule | undefined;
-  /** Who joined since this process started: connections do not survive it. */
+  /** The participants that have joined since this process started. Connections do not survive a restart. */
   protected readonly joined = new Set<string>();
   protected outbox: Outbox;
   #state: State;
@@ -36,35 +37,35 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     this.#adapter = copyOf(initialAdapter);
   }
 
-  /** From a snapshot: participants join again. */
+  /** Resumes from the state in a snapshot. Participants must join again. */
   protected goOnFrom(state: State): void {
     this.#state = state;
     this.outbox = new Outbox(state.participants, state.exchange);
   }
 
   /**
-   * `participant` is who the connection belongs to, as the transport has proved; the message does not decide it.
-   * What it completes is only accepted here: the round ends with the next `tick`, so that it can be journalled before.
+   * Handles one frame. `participant` is the identity that the transport has authenticated, not the one that the message claims. A frame
+   * that completes a round is only accepted here. The round ends at the next `tick`, so that the frame can be journalled first.
    */
   receive(participant: string, frame: Uint8Array): CoordinatorStep {
     this.handle(participant, frame);
     return this.outbox.take();
   }
 
-  /** What the study office changes. @throws Failure option-invalid, and nothing has changed. */
+  /** Applies an order from the study office. @throws Failure option-invalid, in which case nothing has changed. */
   steer(order: SteeringOrder): CoordinatorStep {
     this.state = steered(this.state, order, this.clock.now());
     this.outbox.tellOrder(order, this.state, this.everyone());
     return this.outbox.take();
   }
 
-  /** Goes on where nothing is waited for. To be called after each `receive`, after `restore` and at each deadline. */
+  /** Advances the state machine if it is not waiting for anything. Call it after each `receive`, after `restore` and at each deadline. */
   tick(): CoordinatorStep {
     this.goOn();
     return this.outbox.take();
   }
 
-  /** One truthful sentence: whom we wait for, since when, and what happens at the deadline. */
+  /** Returns a sentence that says whom the coordinator is waiting for, since when, and what happens at the deadline. */
   abstract status(): string;
 
   awaited(): readonly string[] {
@@ -73,13 +74,13 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     return shortageOf(this.state)?.away ?? this.missing().filter((participant) => !left.includes(participant));
   }
 
-  /** Consistent between any two calls, and everything `restore` needs. */
+  /** Returns everything that `restore` needs. The snapshot is consistent between any two calls to the coordinator. */
   snapshot(): CoordinatorSnapshot {
     const state = { ...this.state, exchange: this.outbox.exchange };
     return { state, adapter: this.adapter, memory: this.memory, contributions: new Map() };
   }
 
-  /** Without the contributions: for who keeps them elsewhere. */
+  /** The state without the contributions, for callers that store those separately. */
   get state(): State {
     return this.#state;
   }
@@ -88,7 +89,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     this.#state = state;
   }
 
-  /** What the open round starts from; shared with the coordinator. */
+  /** The adapter that the current round starts from. It shares memory with the coordinator. */
   get adapter(): NamedTensors {
     return this.#adapter;
   }
@@ -98,12 +99,12 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     this.state = { ...this.state, adapterHash: adapterHash(adapter) };
   }
 
-  /** As in a snapshot, but shared. */
+  /** The same tensors as a snapshot's `memory`, but always shared with the coordinator instead of copied. */
   abstract get memory(): NamedTensors | undefined;
 
   protected abstract handle(participant: string, frame: Uint8Array): void;
   protected abstract goOn(): void;
-  /** Whom the open round waits for. */
+  /** Returns the participants that the current round is waiting for. */
   protected abstract missing(): readonly string[];
 
   protected everyone(): readonly string[] {
@@ -123,7 +124,10 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     this.outbox.tell({ kind: 'contribution-stands-out', ...found });
   }
 
-  /** Tells who has joined how far all are, and opens the first round. False: it cannot take part just now. */
+  /**
+   * Sends the latest result to a participant that has just joined, and starts the first round if necessary. Returns false if the
+   * participant cannot take part, because the study has finished or too few hospitals remain.
+   */
   protected welcome(participant: string): boolean {
     const { round, rounds, previous, isStarted } = this.state;
     if (previous !== null) this.outbox.send([participant], publicationOf(previous), this.adapter);
@@ -142,7 +146,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     this.outbox.tell({ kind: 'round-started', round, rounds, deadline });
   }
 
-  /** What the open round came to goes to everyone. False: it was the last. */
+  /** Publishes the round's result to all connected participants and moves to the next round. Returns false if this was the last round. */
   protected endRound(
     adapter: NamedTensors,
     outcome: Omit<CompletedRound, 'round' | 'adapterHash'>,
@@ -156,7 +160,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
     return round < rounds;
   }
 
-  /** The next round begins with the adapter that everyone who is connected has just been sent. */
+  /** Opens and announces the next round. No adapter is attached, because every connected participant has just been sent it. */
   protected announceNext(): void {
     this.openRound();
     this.outbox.send(this.everyone(), announcementOf(this.state), null);

@@ -1,10 +1,10 @@
-// Where a coordinator keeps what hospitals sent: in memory, or on disk where there are many.
+// The interface through which a coordinator stores the hospitals' contributions: in memory, or on disk if there are many.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 
 /**
- * Where the contributions of the open round are kept. `set` returns once it is as durable as the caller needs it; `clear`
- * is called when the round is complete, before the caller has made that durable.
+ * Stores the contributions of the current round. `set` returns once the contribution is as durable as the caller needs. `clear` is called
+ * when the round completes, before the caller has persisted that completion.
  */
 export type ContributionStore = Pick<Map<string, NamedTensors>, 'get' | 'has' | 'clear' | 'size' | 'delete'> & {
   set(participant: string, tensors: NamedTensors): void;

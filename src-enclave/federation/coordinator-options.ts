@@ -1,4 +1,5 @@
-// What a coordinator is told at its start: who takes part, how many rounds, what a round waits for.
+// The options that a coordinator is created with: the participants, the number of rounds, the quorum and deadline, and the plan for
+// synchronous training.
 
 import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -11,53 +12,56 @@ import type { ContributionStore } from './contribution-store.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 
 export type CoordinatorOptions = {
-  /** Ids of those who may take part, each once, 1 to 128 characters. */
+  /** The ids of the permitted participants. Each is unique and has 1 to 128 characters. */
   readonly participants: readonly string[];
   readonly rounds: number;
-  /** Those of them that were combined elsewhere, and led to the initial adapter; none unless given. */
+  /** The number of rounds that were already aggregated elsewhere to produce the initial adapter. The default is 0. */
   readonly completed?: number | undefined;
-  /** How many contributions are enough once the deadline has passed; 1 to the number of participants. */
+  /** The number of contributions that suffice once the deadline has passed, from 1 to the number of participants. */
   readonly quorum: number;
-  /** SHA-256 in hexadecimal of the terms that every hospital approved, by its name in the stored state. */
+  /** The hexadecimal SHA-256 of the terms that every hospital approved. The property is named after its key in the stored state. */
   readonly planHash: string;
   readonly initialAdapter: NamedTensors;
-  /** Time for a round from its announcement; null: a round ends only when all have contributed. */
+  /** The time allowed for a round, from its announcement. If null, a round ends only when all have contributed. */
   readonly deadlineMs: number | null;
-  /** Its wall clock is used, since deadlines outlive the process. */
+  /** The coordinator uses the wall-clock time, because deadlines outlive the process. */
   readonly clock: Clock;
-  /** How contributions become one. FedAvg weighted by examples unless given. */
+  /** The aggregation rule. The default is FedAvg, weighted by example count. */
   readonly aggregation?: AggregationRule | undefined;
-  /** In memory unless given. */
+  /** Where contributions are stored. The default is in memory. */
   readonly contributions?: ContributionStore | undefined;
 };
 
 export type LinearPlan = LinearTerms & { readonly task: LinearTask };
 
 export type SteppingPlan = {
-  /** Rows of a step, steps of a round and share of the learning rates, for so many rows of all hospitals. */
+  /** Returns the batch size, the steps per round and the learning-rate factor for the total row count of all hospitals. */
   readonly lengthFor: (rows: number, afterLinear?: AfterLinearStage) => Pick<Stepping, 'batch' | 'steps' | 'rateShare'>;
-  /** Nobody chose how long to train: it follows what is learned. */
+  /** True if the user did not fix the length of training, so that it adapts to the loss. */
   readonly isLengthOpen?: boolean | undefined;
-  /** The fewest behind a gradient of one hospital, where it has as many. */
+  /** The minimum number of rows behind one hospital's gradient, unless the hospital has fewer rows in total. */
   readonly leastRows: number;
   readonly rateOf: (tensor: string) => number;
   readonly warmupFraction: number;
-  /** None unless given. Steps of the head alone have their own penalty. */
+  /** The default is 0. It does not apply to head-only steps, which have their own L2 penalty. */
   readonly weightDecay?: number | undefined;
-  /** Times that all may begin again more gently when nothing is learned; none unless given. */
+  /** The maximum number of restarts with lower learning rates if the model learns nothing. The default is 0. */
   readonly restarts?: number | undefined;
-  /** None unless given. */
+  /** The head-only steps that training begins with. There are none by default. */
   readonly head?: HeadSteps | undefined;
-  /** The linear stage takes the place of the steps of the head, which remain for the case that it is abandoned. */
+  /** The linear stage replaces the head-only steps, which remain as the fallback if it is abandoned. */
   readonly linear?: LinearPlan | undefined;
-  /** Under masks: sums are of clipped gradients and noise, and their number is the same whatever the rows. */
+  /**
+   * True for DP-SGD under secure aggregation: each sum holds clipped gradients plus noise, and the number of steps does not depend on the
+   * rows.
+   */
   readonly hasNoise?: boolean | undefined;
-  /** How long the first step waits for hospitals that have not joined; left out: as any other. */
+  /** How long the first step waits for hospitals that have not joined. By default it waits as long as any other step. */
   readonly startMs?: number | undefined;
 };
 
 /**
- * `quorum`: how many hospitals must be there for steps to go on without the others. `deadlineMs`: how long a step waits for who is
- * missing. `aggregation`: only `clip` and `mostRows` matter here.
+ * In synchronous training, `quorum` is the number of hospitals needed to continue without the others, and `deadlineMs` is how long one step
+ * waits for missing hospitals. Only `clip` and `mostRows` of `aggregation` are used.
  */
 export type StepCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'> & { readonly stepping: SteppingPlan };

@@ -1,5 +1,5 @@
-// Everything a coordinator must remember to go on after a restart and end with the same bits: a JSON part, to be parsed
-// when it is read back, and tensors. Who is connected is not in it: connections do not survive, participants join again.
+// The state that a coordinator persists so that it can resume after a restart with bit-identical results: a JSON part, which is validated
+// when read, and tensors. Connections are not included, because participants join again after a restart.
 
 import { z } from 'zod';
 
@@ -10,9 +10,9 @@ import { shareSchema } from './shares.ts';
 
 const steeringSchema = z.object({
   isPaused: z.boolean(),
-  /** Nobody waits for them until they are heard of again. */
+  /** The hospitals that the coordinator does not wait for until it hears from them again. */
   excused: z.array(z.string()),
-  /** When the open round, or step, stops waiting; null: as the terms have it. */
+  /** The time at which the current round or step stops waiting. If null, the deadline in the terms applies. */
   waitUntilMs: z.number().nullable(),
 });
 
@@ -24,7 +24,7 @@ const hashSchema = z.string().regex(/^[0-9a-f]{64}$/);
 
 const exchangeSchema = z.object({
   participant: z.string(),
-  /** Bytes of frames from and to this participant in one round. */
+  /** The bytes of frames received from and sent to this participant in one round. */
   bytesUp: z.int().nonnegative(),
   bytesDown: z.int().nonnegative(),
 });
@@ -34,18 +34,19 @@ const receiptSchema = z.object({
   participant: z.string(),
   examples: z.int().positive(),
   loss: z.number(),
-  /** SHA-256 over examples, loss and adapter: tells a repetition from a second, different contribution. */
+  /** The SHA-256 of the example count, loss and adapter. It distinguishes a retransmission from a second, different contribution. */
   digest: hashSchema,
 });
 export type Receipt = z.infer<typeof receiptSchema>;
 
-/** A hospital whose contribution stood out, and what it did: counts and proportions, never content. */
+/** Describes a contribution that was an outlier. It holds only counts and ratios, never content. */
 const outlierSchema = z.object({
   participant: z.string(),
   round: z.int().positive(),
   /**
-   * `large`: it moved the adapter `times` as far as is usual, and was cut back; `huge`: so far that it did not count. `unchanged`: it gave back what it had got, or gradients of zeros.
-   * `not-finite`: it sent values that are not numbers, which were refused.
+   * `large`: the update was `times` the typical size, and was clipped. `huge`: it was so large that the averaging rules discard it.
+   * `unchanged`: the hospital returned the adapter unchanged, or sent zero gradients. `not-finite`: it sent NaN or infinite values, which
+   * were refused.
    */
   what: z.enum(['large', 'huge', 'unchanged', 'not-finite']),
   times: z.number().nonnegative(),
@@ -56,32 +57,35 @@ const completedRoundSchema = z.object({
   round: z.int().positive(),
   adapterHash: hashSchema,
   hospitals: z.int().positive(),
-  /** 0: nobody told. */
+  /** The number of examples behind the round, or 0 if it is unknown. */
   examples: z.int().nonnegative(),
   loss: z.number(),
   receipts: z.array(receiptSchema),
 });
 export type CompletedRound = z.infer<typeof completedRoundSchema>;
 
-/** Rows by label, where hospitals adjust their losses by them. */
+/** Row counts by label, for studies in which hospitals use logit-adjusted losses. */
 const labelsSchema = z.object({
-  /** Of those who have contributed to the open round. */
+  /** The counts of each hospital that has contributed to the current round. */
   of: z.record(z.string(), z.array(z.int().nonnegative())),
-  /** Of all who contributed to the round before; null in the first. */
+  /** The total counts of the hospitals that contributed to the previous round. Null in the first round. */
   all: z.array(z.int().nonnegative()).nullable(),
 });
 export type KnownLabels = z.infer<typeof labelsSchema>;
 
-/** What a server knows of hospitals whose gradients it sees only in their sum. */
+/** What the server knows about the hospitals in synchronous training with secure aggregation. */
 const poolSchema = z.object({
-  /** Those who have joined, in the order of ids. */
+  /** The hospitals that have joined, sorted by id. */
   members: z.array(shareSchema.pick({ participant: true, isAway: true })),
-  /** Of all, and by label; none before they are counted, and under noise. */
+  /**
+   * The row counts of all hospitals, in total and by label. They are 0 and empty until the rows are counted, and under differential
+   * privacy.
+   */
   rows: z.int().nonnegative(),
   labels: z.array(z.int().nonnegative()),
   /** The hospitals whose rows were counted. An earlier release did not store them. */
   rowsOf: z.array(z.string()).optional(),
-  /** Of the open round: who was in a sum, how many there were, and their losses. */
+  /** For the current round: the hospitals that were in at least one sum, the number of sums, and the total of their losses. */
   counted: z.array(z.string()),
   sums: z.int().nonnegative(),
   lossSum: z.number(),
@@ -91,11 +95,14 @@ export type Pool = z.infer<typeof poolSchema>;
 const count = z.int().nonnegative();
 
 export const linearStateSchema = z.object({
-  /** `choosing`: the steps of the open round are over. `abandoned`: a hospital was lost while fitting, so the head is trained in steps. */
+  /**
+   * `choosing`: the round's steps are finished and its model is being selected. `abandoned`: the fit failed, for example because a hospital
+   * dropped out, so the head is trained in steps.
+   */
   stage: z.enum(['fitting', 'fitted', 'choosing', 'abandoned']),
-  /** The hospitals of the latest sums, in the order of their names. */
+  /** The hospitals in the latest sums, sorted by name. */
   members: z.array(z.string()),
-  /** They describe the model that the coordinator's adapter holds. Null before it is fitted. */
+  /** Facts about the model that the coordinator's adapter holds. Null until the model is fitted. */
   facts: z
     .object({
       positive: count.nullable(),
@@ -111,48 +118,48 @@ export const linearStateSchema = z.object({
 export type LinearState = z.infer<typeof linearStateSchema>;
 
 const steppingSchema = z.object({
-  /** Of a round, as the plan has it; 0 until all hospitals have said how many rows they have. */
+  /** The planned number of steps per round. It is 0 until the hospitals' row counts are known. */
   planned: z.int().nonnegative(),
-  /** Of the open round. */
+  /** The number of steps in the current round. */
   steps: z.int().nonnegative(),
-  /** In the rounds before it. */
+  /** The number of steps in all earlier rounds. */
   before: z.int().nonnegative(),
-  /** How often all began again more gently, and after how many steps of the first round. */
+  /** The number of restarts with lower learning rates, and the step of the first round after which fine-tuning last started. */
   restarts: z.int().nonnegative(),
   begunAfter: z.int().nonnegative(),
-  /** Of the head alone, with which the first round begins. */
+  /** The number of head-only steps at the start of the first round. */
   headSteps: z.int().nonnegative().default(0),
   taken: z.int().nonnegative(),
-  /** Mean losses between the last looks at what is learned, and the sum since. */
+  /** The mean loss of each of the latest monitoring intervals, and the sum of the losses in the current interval. */
   looks: z.array(z.number()),
   lossSum: z.number(),
-  /** Lengths of the mean gradients: of the first steps, and since the last look. */
+  /** Norms of the mean gradients: a reference value from the first steps, and the sum over the current monitoring interval. */
   firstNorm: z.number().default(0),
   normSum: z.number().default(0),
   batch: z.int().positive(),
-  /** Of the learning rates of the plan. */
+  /** The factor by which the plan's learning rates are multiplied. */
   rateShare: z.number().positive(),
-  /** The step that is open, from 1. */
+  /** The current step, counted from 1. */
   step: z.int().positive(),
   asked: z.array(z.string()),
-  /** In the order of `participants`; those who have joined. */
+  /** The state of each hospital that has joined, in the order of `participants`. */
   shares: z.array(shareSchema),
-  /** Under masks, in place of `shares`. */
+  /** Used instead of `shares` under secure aggregation. */
   pool: poolSchema.optional(),
   /** Absent if the study has no linear stage, and before it begins. */
   linear: linearStateSchema.optional(),
 });
 export type Stepping = z.infer<typeof steppingSchema>;
 
-/** Where a server that learns sums only is in the open round. */
+/** The progress of secure aggregation in the current round, for training in rounds. */
 const summingSchema = z.object({
-  /** Of adding up, over all rounds. */
+  /** The number of the latest attempt at secure aggregation, counted over all rounds. */
   attempt: z.int().nonnegative(),
-  /** Hospitals are asked for the sum now. */
+  /** True while the secure aggregation protocol is running. */
   isAdding: z.boolean(),
-  /** How far hospitals moved the adapter in the round before, for the root of one row; null where that is not known. */
+  /** The typical update norm in the previous round, divided by the square root of the row count. Null if it is unknown. */
   usual: z.number().positive().nullable(),
-  /** The masked sum is whole: it is kept beside the adapter until the masks are off. */
+  /** Set once the masked sum is complete. The sum is stored with the adapter until it has been unmasked. */
   closed: closedSumSchema.nullable(),
 });
 export type Summing = z.infer<typeof summingSchema>;
@@ -160,35 +167,38 @@ export type Summing = z.infer<typeof summingSchema>;
 export const coordinatorStateSchema = z.object({
   schema: z.literal(1),
   planHash: hashSchema,
-  /** In the order of code units. */
+  /** The participants' ids, sorted by code unit. */
   participants: z.array(z.string()).min(1),
-  /** Those of them who have left for good. */
+  /** The participants that have left permanently. */
   left: z.array(z.string()).default([]),
   rounds: z.int().positive(),
   quorum: z.int().positive(),
   deadlineMs: z.number().positive().nullable(),
-  /** The round that is open, from 1; one more than `rounds` at the end. */
+  /** The current round, counted from 1. It is `rounds` + 1 once the study has finished. */
   round: z.int().positive(),
-  /** Milliseconds since 1970 when the open round began to wait: its announcement; before the first join, the start. */
+  /**
+   * The time at which the current round or step began to wait, in milliseconds since 1970. Before the first join, it is the coordinator's
+   * start time.
+   */
   waitingSinceMs: z.number(),
-  /** The first participant has joined, so the clock of the first round runs. */
+  /** True once the first participant has joined, which starts the clock of the first round. */
   isStarted: z.boolean(),
   adapterHash: hashSchema,
   receipts: z.array(receiptSchema),
   exchange: z.array(exchangeSchema),
   previous: completedRoundSchema.nullable(),
-  /** The last of each participant. */
+  /** The most recent outlier record of each participant. */
   standouts: z.array(outlierSchema).default([]),
   labels: labelsSchema.default({ of: {}, all: null }),
   steering: steeringSchema.default(unsteered),
-  /** Absent where hospitals train by themselves and meet at the end of a round. */
+  /** The state of synchronous training. Absent for training in rounds. */
   stepping: steppingSchema.optional(),
-  /** Absent where the server sees what each hospital sends. */
+  /** Present only for training in rounds with secure aggregation. */
   summing: summingSchema.optional(),
 });
 export type CoordinatorState = z.infer<typeof coordinatorStateSchema>;
 
-/** Whose contributions the open round can still have. */
+/** Returns the participants that have not left the study. */
 export function remainingOf({
   participants,
   left,
@@ -196,7 +206,7 @@ export function remainingOf({
   return participants.filter((participant) => !left.includes(participant));
 }
 
-/** How many rows each hospital says that it has, as far as it has. */
+/** Returns the row count that each hospital has reported. Hospitals that have not reported one are omitted. */
 export function toldRows({
   stepping,
   receipts,
@@ -209,19 +219,19 @@ export function toldRows({
   ]);
 }
 
-/** Shares memory with the coordinator: read it, never write to it. */
+/** A snapshot shares memory with the coordinator, so treat it as read-only. */
 export type CoordinatorSnapshot = {
-  /** JSON-safe; parse with `coordinatorStateSchema` after reading. */
+  /** The JSON-serialisable part. Parse it with `coordinatorStateSchema` after reading it back. */
   readonly state: CoordinatorState;
-  /** The adapter that the open round starts from; the final one at the end. */
+  /** The adapter that the current round starts from, or the final adapter once the study has finished. */
   readonly adapter: NamedTensors;
-  /** By participant: the contributions of the open round, as many as `state.receipts`. */
+  /** The contributions of the current round by participant, one for each entry of `state.receipts`. */
   readonly contributions: ReadonlyMap<string, NamedTensors>;
-  /** What combining remembers besides the adapter; empty where it remembers nothing. */
+  /** Other tensors that aggregation must keep, such as optimiser state. Absent or empty if there are none. */
   readonly memory?: NamedTensors | undefined;
 };
 
-/** The contributions are left out where the store that holds them is given. */
+/** A snapshot as passed to `restore`. The contributions are omitted if the caller supplies the store that holds them. */
 export type SavedCoordinator = Omit<CoordinatorSnapshot, 'contributions'> &
   Partial<Pick<CoordinatorSnapshot, 'contributions'>>;
 

@@ -1,4 +1,4 @@
-// Where a coordinator stands, in one truthful sentence: whom it waits for, since when, and what happens at the deadline.
+// Builds the coordinator's status message: whom it is waiting for, since when, and what happens at the deadline.
 
 import { leftSentence, shortageSentences, type Shortage } from '../protocol/study/shortage.ts';
 import type { WaitNote } from '../protocol/study/study.ts';
@@ -10,7 +10,7 @@ import { membersOf, tuningRounds } from './step-course.ts';
 
 const namedAtMost = 5;
 
-/** The beginning of a sentence. */
+/** Returns the first clause of a sentence, without final punctuation. */
 export const allRoundsAreComplete = (rounds: number): string =>
   rounds === 1 ? 'The only round is complete' : `All ${rounds} rounds are complete`;
 
@@ -18,14 +18,17 @@ export const describeShortage = (shortage: Shortage): string =>
   `${inWords(sentences(...shortageSentences(shortage)))}.`;
 
 type Words = {
-  /** “Round 1 of 2”. */
+  /** The position in the study, such as “Round 1 of 2”. */
   readonly place: string;
   readonly since: string;
   readonly patience: string;
   readonly remaining: number;
 };
 
-/** `nowMs` decides only whether the deadline has passed. */
+/**
+ * Handles the states that all coordinators share, and calls `open` for a round in progress. `nowMs` only decides whether the deadline has
+ * passed.
+ */
 function describe(state: CoordinatorState, nowMs: number, open: (words: Words) => string): string {
   const { round, rounds, quorum, waitingSinceMs } = state;
   if (round > rounds) return `${allRoundsAreComplete(rounds)}; the coordinator waits for nobody.`;
@@ -57,7 +60,7 @@ type Deadline = {
 };
 const inRounds = { next: 'the round ends', it: 'the round', come: 'arrive' };
 
-/** What happens at the deadline, in the words for what is waited for. */
+/** Describes what happens at the deadline. The second argument supplies the wording for whatever is being waited for. */
 export function describeDeadline(
   { deadlineMs, nowMs, counted, lacking }: Deadline,
   { next, it, come }: typeof inRounds,
@@ -70,7 +73,7 @@ export function describeDeadline(
     : `${counted}, so at ${deadline} ${next} without those who are missing.`;
 }
 
-/** Of rounds that hospitals train by themselves. */
+/** Returns the status of training in rounds without secure aggregation. */
 export function describeRounds(state: CoordinatorState, nowMs: number): string {
   return describe(state, nowMs, ({ place, since, remaining }) => {
     const { rounds, receipts, quorum, steering } = state;
@@ -89,7 +92,10 @@ export function describeRounds(state: CoordinatorState, nowMs: number): string {
   });
 }
 
-/** Of rounds whose server learns sums only. `ready`: who has trained. `adding`: what is asked of whom to add it up; null before. */
+/**
+ * Returns the status of training in rounds with secure aggregation. `ready` holds the hospitals that have finished training. `adding` gives
+ * the protocol's stage and the hospitals that it waits for, and is null before the protocol starts.
+ */
 export function describeSums(
   state: CoordinatorState,
   ready: ReadonlySet<string>,
@@ -108,7 +114,7 @@ export function describeSums(
   });
 }
 
-/** Of steps that all take together. `hasAnswered`: the open step. */
+/** Returns the status of synchronous training. `hasAnswered` says whether a hospital has responded to the current step. */
 export function describeSteps(state: CoordinatorState, hasAnswered: (id: string) => boolean, nowMs: number): string {
   return describe(state, nowMs, ({ place, since, patience }) => {
     const { stepping, steering, isStarted } = state;
@@ -157,7 +163,7 @@ export function describeLinearSums(
   });
 }
 
-/** For a hospital that waits: the end of a sentence. */
+/** Returns the end of a sentence that tells a waiting hospital whom the study is waiting for, and until when. */
 export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNote): string {
   const names = others === 0 ? listOf(hospitals) : `${hospitals.join(', ')} and ${others} more`;
   const then =
@@ -182,7 +188,7 @@ export function isoTime(milliseconds: number): string {
   return new Date(milliseconds).toISOString();
 }
 
-/** “a, b and c”; many are cut short. */
+/** Formats names as “a, b and c”. A long list is truncated. */
 export function listOf(names: readonly string[]): string {
   const shown = names.length > namedAtMost ? names.slice(0, namedAtMost - 1) : names;
   const parts = shown.length < names.length ? [...shown, `${names.length - shown.length} others`] : shown;

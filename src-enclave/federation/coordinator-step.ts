@@ -1,4 +1,4 @@
-// What one transition of the coordinator asks for and tells. Events carry counts and metrics, and the published adapter.
+// The output of one transition of the coordinator: frames to send, and events. Events carry only counts, metrics and the published adapter.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { RefusalCode } from '../protocol/wire/federation-messages.ts';
@@ -17,11 +17,11 @@ export type CoordinatorEvent =
       readonly participant: string;
       readonly examples: number;
       readonly loss: number;
-      /** Bytes of frames from and to this participant in this round so far. */
+      /** The bytes of frames received from and sent to this participant so far in this round. */
       readonly bytesUp: number;
       readonly bytesDown: number;
     }
-  /** As `contribution-accepted`, at the end of a round whose server learns sums only. */
+  /** Replaces `contribution-accepted` under secure aggregation. It is emitted at the end of the round. */
   | {
       readonly kind: 'part-counted';
       readonly round: number;
@@ -29,7 +29,7 @@ export type CoordinatorEvent =
       readonly bytesUp: number;
       readonly bytesDown: number;
     }
-  /** Too few were left to add up the round. Nothing was revealed, and it is tried again. */
+  /** Too few hospitals remained to complete secure aggregation. Nothing was revealed, and the sum is attempted again. */
   | { readonly kind: 'sum-given-up'; readonly round: number; readonly missing: readonly string[] }
   | {
       readonly kind: 'message-refused';
@@ -38,9 +38,9 @@ export type CoordinatorEvent =
       readonly code: RefusalCode;
       readonly reason: string;
     }
-  /** A contribution that was cut back or did not count. */
+  /** A contribution was an outlier, and was clipped or discarded. */
   | ({ readonly kind: 'contribution-stands-out' } & Outlier)
-  /** For good. `remaining`: how many are still part of it. */
+  /** A participant has left permanently. `remaining` is the number of participants still in the study. */
   | {
       readonly kind: 'participant-left';
       readonly round: number;
@@ -56,32 +56,32 @@ export type CoordinatorEvent =
       readonly loss: number;
       readonly gradientNorm: number;
     }
-  /** Where hospitals train step by step: nothing was learned in so many steps, and all begin again more gently. */
+  /** Synchronous training learned nothing in `steps` steps, and restarts with lower learning rates. */
   | { readonly kind: 'begun-again'; readonly round: number; readonly steps: number }
-  /** Hospitals were lost during the linear stage. The study goes on without word models. */
+  /** The linear stage failed, for example because hospitals dropped out. The study continues without word-count models. */
   | { readonly kind: 'linear-stage-abandoned'; readonly round: number; readonly missing: readonly string[] }
   | {
       readonly kind: 'round-completed';
       readonly round: number;
       readonly rounds: number;
-      /** Shared with the coordinator: never write to it. */
+      /** The adapter shares memory with the coordinator, so treat it as read-only. */
       readonly adapter: NamedTensors;
       readonly adapterHash: string;
       readonly loss: number;
       readonly examples: number;
       readonly hospitals: number;
-      /** Of the whole round, its publication included, in the order of ids. */
+      /** The traffic of each participant for the whole round, including the publication of its result, sorted by id. */
       readonly exchange: readonly Exchange[];
     };
 
 export type OutgoingFrame = {
   readonly to: string;
   readonly frame: Uint8Array;
-  /** Peers that speak suite 1 of the channel do not know this message. */
+  /** Set if peers that use suite 1 of the channel do not know this message, so it must not be sent to them. */
   readonly isLater?: true;
 };
 
-/** What a transition asks for: frames to send, in order, and what happened, in order. */
+/** The result of one transition: the frames to send and the events that occurred, each in order. */
 export type CoordinatorStep = {
   readonly frames: readonly OutgoingFrame[];
   readonly events: readonly CoordinatorEvent[];

@@ -1,5 +1,5 @@
-// The coordinator of rounds: each hospital trains by itself, and what they contribute is combined. Whatever the order of arrival, the same
-// contributions give the same bits.
+// Coordinates training in rounds (FedAvg) without secure aggregation: each hospital trains locally, and the server aggregates their
+// adapters. The same contributions give a bit-identical result in any order of arrival.
 
 import { combineRound, type CombinedRound } from '../aggregation/combine-round.ts';
 import type { Contribution } from '../aggregation/contribution.ts';
@@ -30,7 +30,7 @@ import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShape
 
 export class Coordinator extends CommonCoordinator {
   readonly #shapes: ExpectedShapes;
-  /** Of a server optimiser, between rounds. */
+  /** The server optimiser's state between rounds. */
   #memory: NamedTensors = new Map();
   readonly #contributions: ContributionStore;
 
@@ -41,8 +41,9 @@ export class Coordinator extends CommonCoordinator {
   }
 
   /**
-   * Goes on from a snapshot: participants join again, and who has contributed to the open round is not asked again.
-   * The caller compares `snapshot.state.planHash` with its plan. Throws Failure `run-invalid` for damaged tensors.
+   * Resumes from a snapshot. Participants must join again, but those that have contributed to the current round are not asked again. The
+   * caller must compare `snapshot.state.planHash` with its own plan.
+   * @throws Failure run-invalid if the tensors are damaged.
    */
   static restore(
     { state, adapter, memory, contributions: kept = new Map<string, NamedTensors>() }: SavedCoordinator,
@@ -88,7 +89,7 @@ export class Coordinator extends CommonCoordinator {
     return { ...super.snapshot(), contributions: new Map(contributions) };
   }
 
-  /** Undefined without a server optimiser. */
+  /** The server optimiser's state, or undefined if there is none. */
   get memory(): NamedTensors | undefined {
     return this.#memory.size === 0 ? undefined : this.#memory;
   }
@@ -121,12 +122,12 @@ export class Coordinator extends CommonCoordinator {
     if (!this.state.isStarted) this.openRound();
     if (this.outbox.tellIfTooFew([participant], this.state)) return;
     if (this.#contributions.has(participant)) return;
-    // Who was away when a round ended is told of it first; its adapter is what the open round starts from.
+    // First send the previous round's result, which the participant may have missed. The current round starts from that adapter.
     if (previous !== null) this.outbox.send([participant], publicationOf(previous), this.adapter);
     this.outbox.send([participant], announcementOf(this.state), previous === null ? this.adapter : null);
   }
 
-  /** Its contribution to the open round goes with it; what earlier rounds have combined stays combined. */
+  /** Removes a participant and its contribution to the current round. Its contributions to earlier rounds remain in the adapter. */
   #leave(participant: string): void {
     const { left, receipts, labels } = this.state;
     if (!left.includes(participant)) {
@@ -184,7 +185,7 @@ export class Coordinator extends CommonCoordinator {
     const contributions = receipts.map(({ participant, examples }) => ({
       participant,
       examples: Math.min(examples, this.aggregation?.mostRows ?? examples),
-      // Read when it is its turn: memory does not grow with the number of hospitals.
+      // The tensors are loaded only when needed, so memory does not grow with the number of hospitals.
       get tensors() {
         return expectDefined(store.get(participant), 'contribution');
       },
@@ -207,7 +208,10 @@ export class Coordinator extends CommonCoordinator {
     return combineRound(this.adapter, contributions, this.aggregation, stateOf(this.#memory, this.state.round - 1));
   }
 
-  /** How many the open round waits for: not for who has sent what is no number, unless it sends anew. */
+  /**
+   * Returns the number of contributions that the current round expects. A hospital that sent non-finite values is excluded unless it has
+   * since sent valid ones.
+   */
   #awaited(): number {
     const { round, standouts } = this.state;
     const isBroken = (participant: string): boolean =>

@@ -1,4 +1,4 @@
-// Bytes of frames from and to each participant in one round.
+// Counts the bytes of frames received from and sent to each participant in one round.
 
 import type { Exchange } from './coordinator-snapshot.ts';
 
@@ -22,7 +22,7 @@ export class ExchangeCount {
     return this.#byParticipant.get(participant) ?? { participant, bytesUp: 0, bytesDown: 0 };
   }
 
-  /** Of those who have sent or received anything. */
+  /** Returns the counts in the order of `participants`, omitting those with no traffic. */
   inOrderOf(participants: readonly string[]): Exchange[] {
     return participants.flatMap((participant) => this.#byParticipant.get(participant) ?? []);
   }

@@ -1,6 +1,6 @@
-// The steps that a first round begins with where the head is fitted first: every hospital answers each of them with the gradient of the
-// head over many of its rows, which it has read once. That is gradient descent on all rows as if they lay in one place, however the
-// labels are spread.
+// The head-only steps at the start of the first round, if the head is fitted before the adapter. In each step, every hospital sends the
+// head's gradient over many of its rows, which it has encoded once. This matches centralised gradient descent, however the labels are
+// distributed over the hospitals.
 
 import { clipGradient, followSquare, timesUsual } from '../aggregation/clip-gradients.ts';
 import { federatedAverage } from '../aggregation/fedavg.ts';
@@ -19,7 +19,7 @@ export const isHeadStep = ({ step, headSteps }: Stepping, round: number): boolea
 export const rateOfHeadStep = ({ step, headSteps }: Stepping): number =>
   scheduleFactor(linearSchedule(headSteps, warmupFraction), step - 1);
 
-/** A gradient of the mean loss over so many rows, with that of an L2 penalty on the head's weights, and none on its bias. */
+/** Adds the gradient of an L2 penalty on the head's weights, but not its bias, to the gradient of the mean loss over `rows` rows. */
 export function withPenalty(
   gradient: NamedTensors,
   values: NamedTensors,
@@ -37,7 +37,9 @@ export function withPenalty(
   );
 }
 
-/** Balanced, and rounded to powers of √2: hospitals learn from them how rare a label is, and not each other's counts. */
+/**
+ * Returns balanced class weights, rounded to powers of √2 so that hospitals learn roughly how rare a label is, but not each other's counts.
+ */
 export function labelWeightsOf(counts: readonly number[]): number[] {
   const [least, most] = labelWeightRange;
   return balancedWeights(counts).map((weight) =>
@@ -46,8 +48,9 @@ export function labelWeightsOf(counts: readonly number[]): number[] {
 }
 
 /**
- * The mean by rows. Near the optimum the gradients of a small hospital are long for good reason, and at first a large one's part of the
- * sum is: only what stands out in both ways is cut back. A hospital's rows are counted for the round once.
+ * Returns the mean of the head gradients, weighted by rows. Near the optimum a small hospital legitimately has a large mean gradient, and
+ * early on a large hospital has a large summed gradient, so a gradient is clipped only if it is an outlier by both measures. A hospital's
+ * rows count only once towards the round's total.
  */
 export function combineHeadStep(
   shares: readonly Share[],

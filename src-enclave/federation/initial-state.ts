@@ -1,4 +1,4 @@
-// What a coordinator's state is before anybody has joined.
+// Builds a coordinator's state before any participant has joined.
 
 import { expectPositiveInteger } from '../base/expect.ts';
 import { adapterHash } from './adapter-hash.ts';
@@ -7,7 +7,7 @@ import type { CoordinatorState } from './coordinator-snapshot.ts';
 import { hasOnlyFiniteValues } from './tensor-checks.ts';
 import { unsteered } from './coordinator-snapshot.ts';
 
-/** @throws RangeError for options that no coordinator can work with. */
+/** @throws RangeError if the options are invalid. */
 export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | 'contributions'>): CoordinatorState {
   const { planHash, initialAdapter, deadlineMs, clock, quorum } = options;
   const participants = [...new Set(options.participants)].sort();

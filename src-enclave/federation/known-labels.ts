@@ -1,8 +1,9 @@
-// How common each label is at all hospitals: they tell it with their contributions, and train on it in the next round.
+// Tracks the label distribution over all hospitals. Hospitals report their label counts with their contributions, and use the totals to
+// adjust their losses in the next round.
 
 import type { KnownLabels } from './coordinator-snapshot.ts';
 
-/** With those of a contribution; one that tells none changes nothing. */
+/** Records the label counts of a contribution. Nothing changes if it has none. */
 export function withLabels(
   known: KnownLabels,
   participant: string,
@@ -11,12 +12,12 @@ export function withLabels(
   return labels === undefined ? known : { ...known, of: { ...known.of, [participant]: [...labels] } };
 }
 
-/** Who leaves takes them along. */
+/** Removes the label counts of a participant that has left. */
 export function withoutLabels({ of, all }: KnownLabels, participant: string): KnownLabels {
   return { all, of: Object.fromEntries(Object.entries(of).filter(([id]) => id !== participant)) };
 }
 
-/** The open round is complete. */
+/** Sums the label counts of the completed round for use in the next one. */
 export function nextLabels({ of }: KnownLabels): KnownLabels {
   const told = Object.values(of);
   const classes = Math.max(0, ...told.map(({ length }) => length));

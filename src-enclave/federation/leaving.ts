@@ -1,10 +1,14 @@
-// A hospital leaves a study: one message and its answer. From then on the coordinator takes nothing from it.
+// The exchange by which a hospital leaves a study: one message and its confirmation. The coordinator accepts nothing from the hospital
+// afterwards.
 
 import { Failure } from '../base/failure.ts';
 import { decodeFrame, encodeFrame, senderOf } from '../protocol/wire/federation-messages.ts';
 import type { Conversation, ParticipantOptions } from './participant.ts';
 
-/** Ends once the coordinator has it on disk. @throws Failure contribution-refused, and those of the transport. */
+/**
+ * The conversation ends once the coordinator has recorded the departure on disk.
+ * @throws Failure contribution-refused, and the transport's failures.
+ */
 export function leaving(hospital: Pick<ParticipantOptions<never>, 'id' | 'termsHash'>): Conversation<never, void> {
   return async function* leave(transport, signal) {
     await transport.send(encodeFrame({ kind: 'leave', ...senderOf(hospital) }, null));

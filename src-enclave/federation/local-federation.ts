@@ -1,6 +1,6 @@
-// One coordinator and all its hospitals in this process, over memory transports: for simulations and tests.
-// The first that can go on is next, one training at a time, so neither timing nor load decides anything.
-// It can be stopped at any event; a restored coordinator goes on with the hospitals that have not contributed.
+// Runs a coordinator and all its hospitals in this process over in-memory transports, for simulations and tests. Hospitals run one at a
+// time, always the first that can make progress, so the result does not depend on timing or load. The run can be stopped at any event, and
+// a restored coordinator continues with the hospitals that have not contributed.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -16,7 +16,9 @@ export type FederationEvent<TrainingEvent> =
 
 type FederationOptions<TrainingEvent> = {
   readonly coordinator: AnyCoordinator;
-  /** In the order of their turns; all that the coordinator expects, unless its deadline and quorum do without. */
+  /**
+   * The hospitals, in the order in which they run. All that the coordinator expects are needed, unless its deadline and quorum allow fewer.
+   */
   readonly participants: readonly Omit<ParticipantOptions<TrainingEvent>, 'transport'>[];
   readonly signal?: AbortSignal;
 };
@@ -32,17 +34,17 @@ type Connection<TrainingEvent> = {
 };
 
 /**
- * Runs until the coordinator is finished; returns the final adapter. At each event `coordinator.snapshot()` is
- * consistent, and together with the trainers' own state it is all that a later call needs: what has not happened in the
- * snapshot (`round-completed` after the last contribution, say) will happen again. Throws what participants
- * throw, and the signal's reason when aborted.
+ * Runs until the coordinator has finished, and returns the final adapter. At each event `coordinator.snapshot()` is consistent, and
+ * together with the trainers' own state it is enough to resume. Anything that the snapshot does not yet reflect, such as `round-completed`
+ * after the last contribution, happens again on resuming.
+ * @throws Whatever the participants throw, and the signal's reason if aborted.
  */
 export async function* runFederation<TrainingEvent>({
   coordinator,
   participants,
   signal,
 }: FederationOptions<TrainingEvent>): AsyncGenerator<FederationEvent<TrainingEvent>, NamedTensors, void> {
-  // Between two turns of a hospital each other one contributes at most once and ends at most one round with it.
+  // This bounds the queue: between two turns of a hospital, each other hospital contributes at most once and so ends at most one round.
   const queueFrames = 2 * participants.length + 8;
   const connections = participants.map((options): Connection<TrainingEvent> => {
     const { client, server } = memoryTransport(queueFrames);
@@ -64,7 +66,7 @@ export async function* runFederation<TrainingEvent>({
   }
 }
 
-/** A turn ends when the hospital has sent something, or can do nothing before the coordinator's next message. */
+/** Runs one hospital until it has sent a frame and is waiting, or until it cannot continue without the coordinator's next message. */
 async function* takeTurn<TrainingEvent>(
   connection: Connection<TrainingEvent>,
   connections: readonly Connection<TrainingEvent>[],
@@ -82,12 +84,12 @@ async function* takeTurn<TrainingEvent>(
     for await (const event of serve(connections, coordinator)) yield known(event, connections);
     if (next.done === true) continue;
     const { value } = next;
-    // The coordinator says the rest itself.
+    // The coordinator's own events cover the other kinds.
     if (value.kind === 'training' || value.kind === 'warning') yield { ...value, hospital };
   }
 }
 
-/** Hands every frame that has been sent to the coordinator, in the order of hospitals, and its answers back. */
+/** Delivers all pending frames to the coordinator, in the order of the hospitals, and sends its responses back. */
 async function* serve<TrainingEvent>(
   connections: readonly Connection<TrainingEvent>[],
   coordinator: AnyCoordinator,
@@ -108,7 +110,10 @@ async function* serve<TrainingEvent>(
     }
 }
 
-/** Where the coordinator learns sums only, hospitals say what it cannot. */
+/**
+ * Turns `part-counted` into `contribution-accepted`. Under secure aggregation the coordinator does not know a hospital's example count and
+ * loss, so they are taken from the hospital's own event.
+ */
 function known<TrainingEvent>(
   event: CoordinatorEvent,
   connections: readonly Connection<TrainingEvent>[],
@@ -122,7 +127,7 @@ function canMove<TrainingEvent>({ isOver, isWaiting, client }: Connection<Traini
   return !isOver && (!isWaiting || client.pendingFrames() > 0);
 }
 
-// Its `return()` needs no value.
+// Drops the generator's result, so that `return()` can be called without a value.
 async function* withoutResult<TrainingEvent>(
   run: AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void>,
 ): AsyncGenerator<ParticipantEvent<TrainingEvent>, void, void> {

@@ -1,6 +1,6 @@
-// The coordinator of steps that learns sums only. Every hospital that is there answers every step with one masked message. Nobody's masks
-// are ever recovered: when somebody is missing at the deadline, what the others sent is dropped and they are asked again, on a new draw.
-// Nothing here is trusted with privacy: what keeps a part hidden is checked by its hospital (masked-part.ts).
+// Coordinates synchronous training with secure aggregation. Every connected hospital responds to each step with one masked message. Masks
+// are never recovered: if a hospital misses the deadline, the others' messages are discarded and they are asked again, on newly sampled
+// rows. Privacy does not depend on this file, because each hospital makes its own checks (masked-part.ts).
 
 import { assertNever } from '../base/expect.ts';
 import { splitParameters } from '../engine/parameter-layout.ts';
@@ -23,12 +23,12 @@ type OpenSum = { readonly id: string; readonly answered: Set<string>; words: Uin
 
 export class MaskedCoordinator extends SteppingCoordinator {
   readonly #layout = layoutOfSum(shapesOf(this.values));
-  /** Of the connections that this process has seen. */
+  /** The key of each hospital that has connected since this process started. */
   readonly #keys = new Map<string, Member>();
-  /** Null until all of the open step have joined. */
+  /** The sum being collected. Null until every hospital in the current step has joined. */
   #sum: OpenSum | null = null;
 
-  /** Who has joined is not waited for while the question cannot be asked. */
+  /** Until the request can be sent, every hospital that has joined counts as having responded. */
   protected hasAnswered(participant: string): boolean {
     return (this.#sum?.answered ?? this.#keys).has(participant);
   }
@@ -69,13 +69,13 @@ export class MaskedCoordinator extends SteppingCoordinator {
     const members = [...others, { participant, isAway: false }];
     this.#changePool({ members: members.toSorted((left, right) => (left.participant < right.participant ? -1 : 1)) });
     this.state = heardFrom(this.state, participant);
-    // With a new key of one, all masks are others.
+    // A new key changes the pairwise masks, so the step is requested again from all its hospitals.
     if (this.welcome(participant) && this.state.stepping.asked.includes(participant)) this.#ask();
   }
 
   #take({ participant, sum: id }: MessageOf<'masked-gradient'>, words: Uint32Array | null): void {
     const sum = this.#sum;
-    // It took longer than the others waited, but it is there.
+    // Even a late response shows that the hospital is connected again.
     this.state = heardFrom(this.state, participant);
     this.#changePool({ members: withAway(this.#pool.members, [participant], false) });
     const { steps, asked } = this.state.stepping;
@@ -88,7 +88,10 @@ export class MaskedCoordinator extends SteppingCoordinator {
     sum.answered.add(participant);
   }
 
-  /** The rows are counted first, unless the linear stage has counted them or, under DP-SGD, the terms fix the number of steps. */
+  /**
+   * Starts the first step. The rows are counted first, unless the linear stage has counted them or, under DP-SGD, the terms fix the number
+   * of steps.
+   */
   protected begin(): void {
     const { counts } = this.linear?.facts ?? {};
     const labels = this.plan.restarts === undefined ? [] : [...(counts?.labels ?? [])];
@@ -144,7 +147,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
     this.countSums(counted);
     this.#changePool({ counted: [], sums: 0, lossSum: 0 });
     const hospitals = counted.length > 0 ? counted : stepping.asked;
-    // The rows of another set of hospitals are unknown. Counting them again would show the rows of the hospitals that differ.
+    // The row count is unknown if the set of hospitals has changed. Counting again would reveal the row count of the hospitals that differ.
     const isSameSet = hospitals.length === rowsOf.length && rowsOf.every((id) => hospitals.includes(id));
     return { hospitals: hospitals.length, examples: isSameSet ? rows : 0, loss: lossSum / Math.max(1, sums) };
   }

@@ -1,6 +1,6 @@
-// A hospital's part in steps whose server learns sums only, for one connection. It trusts nothing that the server tells: its weight and
-// its noise follow from the terms and from what other hospitals sealed, and all the rest is bound into its masks. Two sums that differ by a
-// hospital are over different rows of everybody, so that their difference is nobody's part.
+// A hospital's side of synchronous training with secure aggregation, for one connection. It does not trust the server: its weight and its
+// DP-SGD noise follow from the terms and from values that the other hospitals sealed, and the rest of each request is bound into its masks.
+// If two sums differ by a hospital, every hospital samples different rows for them, so their difference does not isolate any contribution.
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
@@ -30,17 +30,20 @@ import type { ExpectedShapes } from './tensor-checks.ts';
 
 type Question = MessageOf<'step'> & { readonly sum: StepSum };
 
-/** DP-SGD as the terms have it. */
+/** The DP-SGD settings from the terms. */
 export type SharedNoise = Sampling & {
-  /** Of the sum. */
+  /** The noise multiplier of the sum over all hospitals, not of one hospital's share. */
   readonly noiseMultiplier: number;
-  /** No more are answered, whatever is asked again. */
+  /** The planned number of steps. The hospital responds to no more than this, however often the server repeats a request. */
   readonly steps: number;
-  /** Has the last step that was answered. Null where a hospital ends with its server. */
+  /** Records the last step that was answered. Null if the hospital cannot outlive its server. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
 };
 
-/** What must be in a dataset's account before step number `part` is answered: it is charged ahead, a tenth at a time. */
+/**
+ * Returns the number of steps that must be charged to the dataset's privacy account before step `part` is answered. Steps are charged in
+ * advance, a tenth of the plan at a time.
+ */
 export function stepsCharged({ steps }: Pick<SharedNoise, 'steps'>, part: number): number {
   const tenth = Math.ceil(steps / 10);
   return Math.min(steps, tenth * Math.ceil((part + 1) / tenth));
@@ -48,14 +51,14 @@ export function stepsCharged({ steps }: Pick<SharedNoise, 'steps'>, part: number
 
 export type MaskingOptions = SumRule & {
   readonly membership: Membership;
-  /** As the terms name them. */
+  /** The hospitals that the terms name. */
   readonly hospitals: readonly string[];
-  /** Each hospital counts for at most so many rows. */
+  /** The maximum number of rows that one hospital is weighted by. Undefined means no limit. */
   readonly mostRows: number | undefined;
   readonly noise: SharedNoise | null;
 };
 
-/** Undefined where the server sees each gradient. */
+/** Returns the options for secure aggregation, or undefined if the study does not use it. */
 export function maskingOf(
   terms: SumTerms,
   { membership, noise }: { readonly membership?: Membership | undefined; readonly noise: SharedNoise | null },
@@ -78,16 +81,19 @@ type Own = {
 };
 type Computed = { readonly gradient: NamedTensors; readonly loss: number };
 
-/** What is left to do for a question: `frameOf` takes what was computed of `draw`, and nothing where that is null. */
+/**
+ * The work for one request. `draw` selects the rows to compute a gradient on, and `frameOf` encodes the result. If `draw` is null, pass
+ * null to `frameOf`.
+ */
 type Task = { readonly draw: Draw | null; readonly frameOf: (computed: Computed | null) => Promise<Uint8Array> };
 
 const answeredSchema = z.strictObject({ part: z.int(), digest: z.string() });
 
-/** By which the server knows what an answer is to. */
+/** Returns the id by which the server matches a response to its request. */
 export const sumId = ({ part, sum }: Pick<Question, 'part' | 'sum'>): string =>
   sha256OfJson([part, sum.isCount ?? false, sum.members.map(({ id, key }) => [id, key])]);
 
-/** Tensors are added up in the order of their names. */
+/** Returns the layout of the summed vector, in which tensors are sorted by name. */
 export const layoutOfSum = (shapes: ExpectedShapes): ParameterLayout =>
   layOutParameters([...shapes].toSorted(([left], [right]) => (left < right ? -1 : 1)));
 
@@ -97,7 +103,10 @@ export const unsafe = (what: string): Failure =>
     `The server ${what}: it could find out what this hospital sent. Nothing more was sent. Tell the study office.`,
   );
 
-/** Returns the rows of each member. @throws Failure contribution-refused unless they are enough different hospitals of this study. */
+/**
+ * Returns the row count of each member.
+ * @throws Failure contribution-refused unless the members are distinct, authentic hospitals of this study, and numerous enough.
+ */
 export function checkedRows(masks: StepMasks, members: StepSum['members'], rule: SumRule): readonly number[] {
   const ids = members.map(({ id }) => id);
   if (members.some(({ id }, place) => place > 0 && id <= (members[place - 1]?.id ?? '')))
@@ -115,7 +124,7 @@ export class MaskedPart {
   readonly #own: Own;
   readonly #layout: ParameterLayout;
   readonly #masks: StepMasks;
-  /** By context, the hash of what its masks have covered. */
+  /** For each mask context, the hash of the words that were masked with it. */
   readonly #covered = new Map<string, string>();
   #answered: z.infer<typeof answeredSchema> | null = null;
 
@@ -125,7 +134,7 @@ export class MaskedPart {
     this.#own = own;
     this.#layout = layoutOfSum(shapes);
     const owner = { id: sender.participant, termsHash: sender.planHash, membership: options.membership };
-    // Under noise every person weighs alike, and nobody is told how many there are.
+    // Under differential privacy every person has the same weight, and the row count is not disclosed.
     this.#masks = new StepMasks(owner, options.noise === null ? Math.min(own.rows, options.mostRows ?? own.rows) : 0);
   }
 
@@ -133,7 +142,10 @@ export class MaskedPart {
     return this.#masks.member;
   }
 
-  /** Null: it was meant for an earlier connection. @throws Failure contribution-refused for a question that could give its part away. */
+  /**
+   * Checks a request and returns the work for it, or null if it was meant for an earlier connection.
+   * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
+   */
   taskOf({ sum, ...step }: MessageOf<'step'>, values: NamedTensors): Task | null {
     if (sum === undefined) throw unsafe('asked for a gradient without masks');
     if (step.labelOffsets && (step.labelWeights || !this.#own.hasLinearStage))
@@ -143,10 +155,10 @@ export class MaskedPart {
     const { members, isCount = false } = sum;
     const place = members.findIndex(({ id, key }) => id === this.#sender.participant && key === this.member.key);
     if (place < 0) return null;
-    // A member that claims more rows than the terms allow would push the others' rows out of the sum.
+    // Cap the row counts, because a member that claims more than the terms allow would push the others' rows out of the sum.
     const { mostRows = Infinity } = this.#options;
     const rows = checkedRows(this.#masks, members, this.#options).map((claimed) => Math.min(claimed, mostRows));
-    // All that an answer depends on; it is the same after a restart, with other keys.
+    // `name` hashes everything that the response depends on. It excludes the keys, so it is the same after a restart.
     const ids = members.map(({ id }) => id);
     const name = sha256OfJson([
       part,
@@ -172,7 +184,10 @@ export class MaskedPart {
     return { draw, frameOf };
   }
 
-  /** The same masks on other words would show their difference: those wait for the keys of a new connection. */
+  /**
+   * Masks the words in place. Reusing masks on different words would reveal their difference, so in that case it throws `transport-closed`,
+   * and the words are sent after reconnecting with new keys.
+   */
   #hide(words: Uint32Array, members: StepSum['members'], context: string): void {
     const digest = sha256Hex(new Uint8Array(words.buffer));
     if ((this.#covered.get(context) ?? digest) !== digest)
@@ -185,9 +200,9 @@ export class MaskedPart {
     const { noise, hospitals, membership } = this.#options;
     const { part, batch, labelWeights, labelOffsets, isHeadOnly, sum } = question;
     if (noise !== null) return this.#underNoise(question, name, noise);
-    // There is only one set of all. In any other, rows are drawn in secret, anew for each question.
+    // There is only one set of all hospitals. For any other set, rows are sampled secretly and independently for each request.
     const isOfAll = sum.members.length === hospitals.length && sum.members.every(({ id }) => hospitals.includes(id));
-    // The linear stage may have counted the rows of another set exactly.
+    // The linear stage may already have counted the rows of a different set of hospitals exactly.
     const isExact = isOfAll && !(sum.isCount && this.#own.hasLinearStage);
     const secret = isExact ? null : createHmac('sha256', membership.own).update(name).digest('hex');
     if (sum.isCount) return { draw: null, wordsOf: () => this.#counts(rows[place] ?? 0, secret) };
@@ -200,7 +215,9 @@ export class MaskedPart {
     };
   }
 
-  /** In all and by label; with a secret, twice what a random half has. */
+  /**
+   * Returns the row counts, in total and by label. With a secret, each is randomised: it is twice the count in a random half of the rows.
+   */
   #counts(rows: number, secret: string | null): Uint32Array {
     const counts = Uint32Array.from([rows, ...(this.#own.labels ?? [])]);
     if (secret === null) return counts;
@@ -219,7 +236,8 @@ export class MaskedPart {
       wordsOf: async (gradient) => {
         const digest = sha256Hex(`${own} ${sha256Hex(bytesOf(gradient))}`);
         if (!(await this.#spend({ part, digest }, noise))) return null;
-        // Earlier releases divided by all members. The same draws at two scales would let a server subtract the noise.
+        // Earlier releases derived the share from the number of all members. A different share must use different random numbers, because
+        // the same numbers at two scales would let the server subtract the noise.
         const scale = share === 1 / (ids.length - 1) ? '' : ` ${share}`;
         const { normal } = secretDraws(await noise.key(), `share ${digest}${scale}`);
         return noisyWords(gradient, { ...noise, share }, normal);
@@ -227,7 +245,10 @@ export class MaskedPart {
     };
   }
 
-  /** Each number of a step is answered with one sum at most, so a step that is tried again counts as one of the plan. */
+  /**
+   * Records that a step is being answered. Returns false for any step up to the last one recorded, unless it repeats that response exactly.
+   * Each step number thus releases at most one noisy result, and a retry with other inputs uses up a planned step.
+   */
   async #spend(next: z.infer<typeof answeredSchema>, { journal }: SharedNoise): Promise<boolean> {
     const entry = this.#answered === null ? await journal?.read() : null;
     const last = entry ? answeredSchema.parse(parseJsonBytes(entry.bytes)) : this.#answered;
@@ -238,18 +259,19 @@ export class MaskedPart {
   }
 }
 
-/** `rows`: of each member. `place`: this hospital's among them. */
+/** `rows` holds the row count of each member, and `place` is this hospital's index among them. */
 type Asked = { readonly name: string; readonly place: number; readonly rows: readonly number[] };
 
 type Work = {
   readonly draw: Draw | null;
-  /** Null: this step is spent on another question. */
+  /** Returns the words to mask, or null if this DP-SGD step was already used for a different request. */
   readonly wordsOf: (gradient: Float32Array, loss: number) => Uint32Array | Promise<Uint32Array | null>;
 };
 
 /**
- * Which of its rows a hospital takes, and what their mean weighs. All pass through theirs at one pace, so that a step is a batch of all
- * rows as if they lay in one place. Nobody takes more than half: what is the same in two sums would leave the rest bare in their difference.
+ * Returns the range of rows that a hospital uses in a step, and the weight of their mean gradient. All hospitals move through their rows at
+ * the same relative pace, so a step resembles a batch of the pooled data. A hospital uses at most about half of its rows, because a
+ * contribution that is identical in two sums would cancel in their difference and expose the rest.
  */
 function takenRows(
   { part, batch, isHeadOnly }: Pick<Question, 'part' | 'batch' | 'isHeadOnly'>,
@@ -258,10 +280,10 @@ function takenRows(
   const shareOf = (some: readonly number[]): number => sumOf(some) / sumOf(rows);
   const share = shareOf(rows.slice(place, place + 1));
   const half = Math.ceil(own / 2);
-  // However small they are beside one, three have rows in every step.
+  // The three largest hospitals contribute rows to every step, even if one of them dwarfs the others.
   const isLarge = rows.filter((count, at) => (count - (rows[place] ?? 0) || place - at) > 0).length < fewestInSum;
   const pace = Math.min(half, isHeadOnly ? mostHeadRows : Math.max(batch * share, isLarge ? 1 : 0));
-  // Turns are spread, so that steps are alike.
+  // Stagger the hospitals' turns, so that all steps have a similar number of rows.
   const ahead = batch * shareOf(rows.slice(0, place));
   const begun = isHeadOnly ? 0 : part * pace + (ahead % 1);
   const from = Math.floor(begun);

@@ -1,5 +1,5 @@
-// The coordinator of a study or a simulated run, begun or as it was saved: of rounds or of steps, with a server that sees what each
-// hospital sends or learns sums only.
+// Creates or restores the right coordinator for a study or a simulation: for training in rounds or synchronous training, with or without
+// secure aggregation.
 
 import type { CoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import type { CoordinatorSnapshot, SavedCoordinator } from './coordinator-snapshot.ts';
@@ -9,14 +9,18 @@ import { StepCoordinator } from './step-coordinator.ts';
 import type { SteppingCoordinator } from './stepping-coordinator.ts';
 import { SumCoordinator } from './sum-coordinator.ts';
 
-/** `memory` is as in a snapshot, shared with the coordinator. */
+/** The interface that all coordinators share. `memory` holds the same tensors as in a snapshot, shared with the coordinator. */
 export type AnyCoordinator = Pick<
   Coordinator,
   'receive' | 'tick' | 'steer' | 'status' | 'awaited' | 'snapshot' | 'state' | 'adapter'
 > &
   Pick<CoordinatorSnapshot, 'memory'>;
 
-/** @param stepping Null where hospitals train by themselves. @throws Failure run-invalid for what is damaged. */
+/**
+ * Restores a coordinator from `saved`, or creates a new one if that is null.
+ * @param stepping The plan for synchronous training, or null for training in rounds.
+ * @throws Failure run-invalid if the saved state is damaged.
+ */
 export function openCoordinator(
   options: CoordinatorOptions,
   stepping: SteppingPlan | null,

@@ -1,4 +1,4 @@
-// What a coordinator's transitions ask for, gathered until the next call returns it: frames, events, and how many bytes they are.
+// Collects the frames and events that a coordinator produces until they are taken, and counts each participant's traffic.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import {
@@ -26,7 +26,7 @@ export class Outbox {
     this.#exchange = new ExchangeCount(counted);
   }
 
-  /** Bytes of the open round, by participant. */
+  /** The traffic of each participant in the current round. */
   get exchange(): Exchange[] {
     return this.#exchange.inOrderOf(this.#participants);
   }
@@ -35,7 +35,7 @@ export class Outbox {
     return this.#exchange.of(participant);
   }
 
-  /** What a round came to goes to everyone who is there, and bytes are counted anew. */
+  /** Publishes a round's result to all connected participants, and resets the byte counts. */
   endRound(ended: CompletedRound, rounds: number, adapter: NamedTensors, everyone: readonly string[]): void {
     const { round, adapterHash, loss, examples, hospitals } = ended;
     this.send(everyone, publicationOf(ended), adapter);
@@ -45,7 +45,7 @@ export class Outbox {
     this.#exchange = new ExchangeCount();
   }
 
-  /** The study office has changed the state to this one. */
+  /** Notifies the participants of an order from the study office. `state` is the state after the order. */
   tellOrder(order: SteeringOrder, state: CoordinatorState, everyone: readonly string[]): void {
     this.#participants = state.participants;
     for (const notice of noticesOf(order, state)) this.send(everyone, notice, null);
@@ -68,7 +68,7 @@ export class Outbox {
     }
   }
 
-  /** Whether so many have left that no round can be combined any more. */
+  /** Returns true, and notifies the recipients, if so many participants have left that no further round can be completed. */
   tellIfTooFew(recipients: readonly string[], state: CoordinatorState): boolean {
     const { round, rounds, quorum } = state;
     const remaining = remainingOf(state).length;
@@ -77,7 +77,7 @@ export class Outbox {
     return true;
   }
 
-  /** A participant leaves for good: returns the state without it. */
+  /** Handles a participant's permanent departure, and returns the state in which it has left. */
   takeOut<State extends CoordinatorState>(participant: string, state: State, joined: Set<string>): State {
     const { participants, left, round, rounds } = state;
     const rest = { ...state, left: participants.filter((id) => id === participant || left.includes(id)) };
@@ -93,7 +93,7 @@ export class Outbox {
 
   refuse(participant: string, code: RefusalCode, round: number): void {
     const reason = refusalReason(code, round);
-    // An unknown sender's name may be of any length.
+    // The name is truncated, because an unknown sender's name may have any length.
     const message = { kind: 'refuse', round, participant: participant.slice(0, 128) || '?', code, reason } as const;
     this.send([participant], message, null);
     this.tell({ ...message, kind: 'message-refused' });
@@ -106,7 +106,7 @@ export class Outbox {
     return step;
   }
 
-  /** One frame for all who are told the same, one after the other: a thousand that wait to be sent are one in memory. */
+  /** Encodes a frame, reusing the last one if the message is the same. A thousand queued copies then take the memory of one. */
   #frameOf(message: FederationMessage, tensors: NamedTensors | null): Uint8Array {
     const key = JSON.stringify(message);
     if (this.#lastFrame?.key !== key || this.#lastFrame.tensors !== tensors)
@@ -115,7 +115,7 @@ export class Outbox {
   }
 }
 
-/** Of the open round. */
+/** Returns the message that announces the current round. */
 export function announcementOf(state: CoordinatorState): Extract<FederationMessage, { kind: 'announce' }> {
   const { round, rounds, planHash, quorum, adapterHash, labels } = state;
   const deadlineMs = deadlineOf(state);

@@ -1,16 +1,16 @@
-// Hospitals whose contributions stood out, for whoever runs the study: remembered with the state, and said in words.
+// Records which hospitals' contributions were outliers, and describes them for the people who run the study.
 
 import { assertNever } from '../base/expect.ts';
 import type { CoordinatorState, Outlier } from './coordinator-snapshot.ts';
 
-/** The newest of each participant, in the order of ids. */
+/** Adds a record, keeping only the newest for each participant, sorted by id. */
 export function withOutlier(known: readonly Outlier[], found: Outlier): Outlier[] {
   return [...known.filter(({ participant }) => participant !== found.participant), found].toSorted((left, right) =>
     left.participant < right.participant ? -1 : 1,
   );
 }
 
-/** What happened in the open round and the one before; empty when nobody stood out. */
+/** Describes the outliers of the current and the previous round. Returns an empty string if there were none. */
 export function describeOutliers({ standouts, round }: Pick<CoordinatorState, 'standouts' | 'round'>): string {
   return standouts
     .filter((found) => found.round >= round - 1)
@@ -18,7 +18,7 @@ export function describeOutliers({ standouts, round }: Pick<CoordinatorState, 's
     .join('');
 }
 
-/** One sentence. */
+/** Describes an outlier in one sentence. */
 export function describeOutlier({ participant, round, what, times }: Outlier): string {
   const far = `moved the adapter ${times < 10 ? times.toFixed(1) : Math.round(times)} times as far as is usual for its rows`;
   switch (what) {

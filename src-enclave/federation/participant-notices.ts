@@ -1,4 +1,4 @@
-// What a participant tells its user about a coordinator's refusals, notices and invalid messages.
+// Turns a coordinator's refusals, notices and invalid messages into warnings and failures for the user at a hospital.
 
 import { assertNever } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -20,7 +20,7 @@ export function planMismatch(id: string): Failure {
   );
 }
 
-/** @throws Failure for a refusal that ends this hospital's part. */
+/** Returns the warning for a refusal that the hospital can continue after. @throws Failure for any other refusal. */
 export function warningOf({ code, reason, round }: MessageOf<'refuse'>, id: string): Warning {
   switch (code) {
     case 'late':

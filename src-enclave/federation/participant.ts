@@ -1,5 +1,6 @@
-// One hospital in a federated run, as a state machine over a transport: it trains when announced, or answers each step with a
-// gradient, and takes what is published. How training works is the caller's; the plan is approved by hash before anything is trained.
+// One hospital in a federated run, as a state machine over a transport. It trains each announced round or responds to each step with a
+// gradient, and receives the published results. The caller supplies the training code, and nothing is trained unless the server's plan has
+// the approved hash.
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -23,45 +24,47 @@ import type { Transport } from '../channel/transport.ts';
 import { adapterIn } from '../training/linear/published-model.ts';
 import { beginsAgain, learnedNothing } from '../training/collapse-detection.ts';
 
-/** `examples`: how many training examples are behind the adapter, its weight. `loss`: their mean training loss. */
+/**
+ * `examples` is the number of training examples behind the adapter, which is its weight in the average. `loss` is their mean training loss.
+ */
 export type TrainingResult = {
   readonly adapter: NamedTensors;
   readonly examples: number;
   readonly loss: number;
-  /** How many of them have each label, where the plan asks for it. */
+  /** The number of examples with each label, if the plan requires it. */
   readonly labels?: readonly number[];
 };
 
 /**
- * Trains one round from `adapter` (not to be written to) and yields whatever its caller wants to see on the way.
- * Given the same arguments it must end with the same bits, also when it continues from its own journal.
+ * Trains one round from `adapter`, which it must not modify, and yields progress events. The same arguments must give a bit-identical
+ * result, even if it resumes from its own journal.
  */
 export type Train<TrainingEvent> = (
   round: number,
   rounds: number,
   adapter: NamedTensors,
   signal?: AbortSignal,
-  /** Of all hospitals of the round before, where the plan asks for it. */
+  /** The label counts of all hospitals in the previous round, if the plan requires them. */
   allLabels?: readonly number[],
 ) => AsyncGenerator<TrainingEvent, TrainingResult, void>;
 
 export type ParticipantOptions<TrainingEvent> = {
   readonly id: string;
   readonly transport: Transport;
-  /** SHA-256 in hexadecimal of the terms that this hospital approved. */
+  /** The hexadecimal SHA-256 of the terms that this hospital approved. */
   readonly termsHash: string;
   readonly expectedShapes: ExpectedShapes;
   readonly train: Train<TrainingEvent> | Stepping<TrainingEvent>;
-  /** Where the server learns sums only. */
+  /** Given for training in rounds with secure aggregation. */
   readonly summing?: SummingOptions;
-  /** The coordinator answers a farewell, so that a refusal of the last contribution is heard before the end. */
+  /** True if the coordinator acknowledges a farewell message, so that a refusal of the last contribution arrives before the end. */
   readonly hasFarewell?: boolean;
 };
 
 export type ParticipantEvent<TrainingEvent> =
   | { readonly kind: 'training'; readonly round: number; readonly event: TrainingEvent }
   | { readonly kind: 'warning'; readonly code: string; readonly message: string; readonly round?: number }
-  /** A round was announced; `deadline` is ISO 8601 UTC. */
+  /** A round was announced. `deadline` is in ISO 8601, UTC. */
   | {
       readonly kind: 'announced';
       readonly round: number;
@@ -69,9 +72,9 @@ export type ParticipantEvent<TrainingEvent> =
       readonly quorum: number;
       readonly deadline: string | null;
     }
-  /** What this hospital trained is on its way. */
+  /** This hospital's contribution has been sent, or is about to be. */
   | { readonly kind: 'contributed'; readonly round: number; readonly examples: number; readonly loss: number }
-  /** The round is complete. The adapter is shared with the participant: never write to it. Null: the server keeps it. */
+  /** The round is complete. The adapter shares memory with the participant, so treat it as read-only. It is null if the server keeps it. */
   | {
       readonly kind: 'round-completed';
       readonly round: number;
@@ -81,14 +84,14 @@ export type ParticipantEvent<TrainingEvent> =
       readonly adapterHash: string;
     }
   | { readonly kind: 'notice'; readonly message: string }
-  /** Nothing to do before the coordinator's next message. */
+  /** The hospital has nothing to do until the coordinator's next message. */
   | { readonly kind: 'waiting'; readonly message: string };
 
-/** What is said over one connection, from the first message to the last. */
+/** A protocol that runs over one connection, from the first message to the last. */
 export type Conversation<TrainingEvent, Result> = (
   transport: Transport,
   signal: AbortSignal,
-  /** Of the channel: the first knows fewer messages. */
+  /** The channel's suite. Suite 1 supports fewer messages. */
   suite?: 1 | 2,
 ) => AsyncGenerator<ParticipantEvent<TrainingEvent>, Result, void>;
 
@@ -117,9 +120,9 @@ export class Participant<TrainingEvent> {
   }
 
   /**
-   * Takes part until the coordinator is finished and returns the final adapter. Stops at any `return()`; does not close
-   * the transport. Throws Failure `plan-mismatch`, `adapter-mismatch`, `contribution-refused`, `message-invalid`,
-   * `engine-failed` (numbers that are not finite) or `transport-closed`, and the signal's reason when aborted.
+   * Takes part until the coordinator has finished, and returns the final adapter. It stops on `return()`, and does not close the transport.
+   * @throws Failure `plan-mismatch`, `adapter-mismatch`, `contribution-refused`, `message-invalid`, `study-too-small`, `engine-failed`
+   * (non-finite numbers) or `transport-closed`; the signal's reason if aborted.
    */
   async *run(signal?: AbortSignal): AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void> {
     const { id, transport } = this.#options;
@@ -146,7 +149,7 @@ export class Participant<TrainingEvent> {
         case 'linear-question':
         case 'step': {
           const { round, rounds, quorum } = message;
-          // The deadline is that of one step.
+          // The message's deadline applies to one step, so none is reported for the round.
           if (round > begunRound) yield { kind: 'announced', round, rounds, quorum, deadline: null };
           begunRound = round;
           if (message.kind === 'linear-question') {
@@ -220,7 +223,7 @@ export class Participant<TrainingEvent> {
     }
   }
 
-  /** Null when the connection ends after everything was said. */
+  /** Returns the next frame, or null if the connection closes after the study has finished. */
   async #next(isOver: boolean, signal: AbortSignal | undefined): Promise<Uint8Array | null> {
     try {
       return await this.#options.transport.receive(signal);
@@ -302,7 +305,7 @@ export class Participant<TrainingEvent> {
     if (counted) yield { kind: 'contributed', ...counted };
   }
 
-  /** Of what was computed here. */
+  /** Checks the shapes and finiteness of a result that was computed locally. */
   #expectNumbers(tensors: NamedTensors, loss: number, round: number): void {
     if (!hasShapes(tensors, this.#options.expectedShapes))
       throw new TypeError('training gave other tensors than the adapter has');
@@ -347,7 +350,7 @@ export class Participant<TrainingEvent> {
 
 type Of<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;
 
-/** The same events; what training returns is put aside, since a `for await` loop would drop it. */
+/** Forwards the events and stores the generator's return value in `outcome`, because a `for await` loop would discard it. */
 async function* capturing<TrainingEvent, Result>(
   training: AsyncGenerator<TrainingEvent, Result, void>,
   outcome: { result: Result | null },

@@ -1,5 +1,5 @@
-// What a participant sends to a coordinator of either kind: read, and taken only from whom it says it is, who approved the same plan
-// and is still part of it. Whatever else comes is refused and changes nothing but the counts of bytes.
+// Decodes and checks a participant's frame for any coordinator. A message is accepted only if its stated sender owns the connection,
+// approved the same plan and is still in the study. Anything else is refused, and changes only the byte counts.
 
 import {
   decodeFrame,
@@ -23,7 +23,10 @@ type Sent<Kind extends FromParticipant['kind']> = {
   readonly tensors: FederationFrame['tensors'];
 };
 
-/** `participant` is who the connection belongs to, as the transport has proved. Null: it was refused, or a farewell, which is answered. */
+/**
+ * `participant` is the identity that the transport has authenticated. Returns null if the frame was refused, or was a farewell, which is
+ * acknowledged here.
+ */
 export function readSent<Kind extends FromParticipant['kind']>(
   participant: string,
   frame: Uint8Array,

@@ -1,36 +1,40 @@
-// Who takes part in which step, and with how many rows. Every hospital passes through its rows at the same pace, however many it
-// has: one with few rows takes part more seldom, since a gradient of one or two rows would give them away (docs/security.md).
+// Schedules which hospitals take part in each step of synchronous training, and with how many rows. Every hospital completes a pass over
+// its rows in the same number of steps. A small hospital takes part less often instead of using tiny batches, because a gradient of one or
+// two rows would reveal them (docs/security.md).
 
 import { z } from 'zod';
 
 export const shareSchema = z.object({
   participant: z.string(),
   rows: z.int().positive(),
-  /** How many of them have each label, where it is told. */
+  /** The number of rows with each label, if the hospital reports it. */
   labels: z.array(z.int().nonnegative()).optional(),
   batch: z.int().positive(),
-  /** Gradients that were counted, over all rounds. */
+  /** The number of this hospital's gradients that were counted, over all rounds. */
   parts: z.int().nonnegative(),
-  /** Rows that are due, at the pace of all. */
+  /** The number of rows that the hospital must still contribute to keep pace with the others. */
   due: z.number(),
-  /** Of the open round: what its gradients were the means of, and the sum of their losses. */
+  /** For the current round: the number of examples behind its gradients, and the sum of their losses. */
   examples: z.int().nonnegative(),
   lossSum: z.number(),
-  /** Of the norms of its gradients, the newest counting most; null before the first. */
+  /** The exponential moving average of its squared gradient norms. Null before the first gradient. */
   meanSquare: z.number().nonnegative().nullable().default(null),
-  /** The largest that `meanSquare` has been. */
+  /** The highest value that `meanSquare` has reached. */
   peakSquare: z.number().nonnegative().optional(),
-  /** It did not answer in time: steps do not wait for it until it is heard of again. */
+  /** True if the hospital missed a deadline or sent non-finite values. Steps do not wait for it until it is heard from again. */
   isAway: z.boolean(),
 });
 export type Share = z.infer<typeof shareSchema>;
 
-/** `batch`: rows of all hospitals in a step, on average. `leastRows`: the fewest of one of them, where it has as many. */
+/**
+ * `batch` is the average number of rows in a step, over all hospitals. `leastRows` is the minimum batch of one hospital, unless it has
+ * fewer rows in total.
+ */
 type Pace = { readonly batch: number; readonly leastRows: number };
 
-/** With one alone, the next values would show the others its gradient. */
+/** The minimum number of hospitals in a step. With only one, the updated weights would reveal its gradient to the others. */
 export const fewestInStep = 2;
-/** Sums of fractions are off by their roundings. */
+/** The tolerance for rounding errors in sums of fractions. */
 const rounding = 1e-9;
 
 const rowsOf = (shares: readonly Share[]): number => shares.reduce((sum, { rows }) => sum + rows, 0);
@@ -42,7 +46,7 @@ function batchOf(rows: number, allRows: number, { batch, leastRows }: Pace): num
 
 type Joined = { readonly participant: string; readonly rows: number; readonly labels?: number[] | undefined };
 
-/** A hospital has joined, perhaps with other rows than before. In the order of ids. */
+/** Adds or updates the entry of a hospital that has joined, whose row count may have changed. The result is sorted by id. */
 export function withRows(shares: readonly Share[], { participant, rows, labels }: Joined, pace: Pace): Share[] {
   const known = shares.find((share) => share.participant === participant);
   const others = shares.filter((share) => share !== known);
@@ -53,7 +57,7 @@ export function withRows(shares: readonly Share[], { participant, rows, labels }
   );
 }
 
-/** All are there, at the first step. Their turns are spread, so that steps are alike. */
+/** Sets each hospital's batch size before the first step, and staggers their turns so that all steps have a similar number of rows. */
 export function beginShares(shares: readonly Share[], pace: Pace): Share[] {
   const allRows = rowsOf(shares);
   let place = 0;
@@ -66,8 +70,8 @@ export function beginShares(shares: readonly Share[], pace: Pace): Share[] {
 }
 
 /**
- * For the next step: what has become due, and who takes part: whoever has a batch due, and the next where those are too few. `present`
- * are those who can.
+ * Advances each hospital's due rows by one step, and selects the hospitals to ask: all with a full batch due, plus the next in line if
+ * those are too few. Only hospitals in `present` are considered.
  */
 export function nextTurn(
   shares: readonly Share[],
@@ -87,7 +91,10 @@ export function nextTurn(
   return { shares: moved, asked: asked.map(({ participant }) => participant).toSorted() };
 }
 
-/** For how many rows its gradient stands: over many steps all rows weigh alike, also where somebody took part before its turn. */
+/**
+ * Returns the number of rows that a hospital's gradient is weighted by. Over many steps all rows get the same weight, even if a hospital
+ * was asked before its turn.
+ */
 export function weightOf({ due, batch }: Pick<Share, 'due' | 'batch'>): number {
   return Math.min(due, batch);
 }

@@ -1,5 +1,5 @@
-// What a study office changes while its study runs, as a change of the coordinator's state: whom nobody waits for, how long the open
-// round waits, a pause, an early end. Terms stay as they were agreed to.
+// Applies the study office's orders to the state of a running coordinator: excusing a hospital, changing the current deadline, pausing, or
+// ending early. The agreed terms do not change.
 
 import { Failure } from '../base/failure.ts';
 import type { Shortage } from '../protocol/study/shortage.ts';
@@ -14,7 +14,10 @@ export type SteeringOrder =
 
 type Steered = Pick<CoordinatorState, 'steering' | 'waitingSinceMs' | 'deadlineMs' | 'isStarted'>;
 
-/** When the open round stops waiting for who is missing; null: never, or nobody has joined yet. */
+/**
+ * Returns the time at which the current round stops waiting for missing hospitals. Null if there is no deadline or no hospital has joined
+ * yet.
+ */
 export function deadlineOf({ steering, waitingSinceMs, deadlineMs, isStarted }: Steered): number | null {
   return steering.waitUntilMs ?? (deadlineMs === null || !isStarted ? null : waitingSinceMs + deadlineMs);
 }
@@ -32,7 +35,7 @@ export function awaitedIn(state: Pick<CoordinatorState, 'participants' | 'left' 
 export function shortageOf(state: CoordinatorState): Shortage | null {
   const { round, rounds, quorum: minimum, left, stepping, receipts, steering } = state;
   if (round > rounds || steering.isPaused) return null;
-  // Once training together has begun, nobody waits for a hospital that has not joined.
+  // Once synchronous training has begun, the coordinator does not wait for a hospital that has not joined.
   const hasBegun =
     stepping !== undefined && (stepping.steps > 0 || stepping.asked.length > 0 || stepping.linear !== undefined);
   const present = new Set(
@@ -48,7 +51,7 @@ export function shortageOf(state: CoordinatorState): Shortage | null {
   return { minimum, available: taking.size, left, away: remainingOf(state).filter((id) => !taking.has(id)) };
 }
 
-/** A round, or a step, begins to wait. `waitMs`: for how long, where that is not what the terms say of all others. */
+/** Starts the clock of a round or a step. `waitMs`, if given, replaces the time limit from the terms. */
 export function openedAt<State extends CoordinatorState>(
   state: State,
   nowMs: number,
@@ -59,7 +62,7 @@ export function openedAt<State extends CoordinatorState>(
   return { ...state, isStarted: true, waitingSinceMs: nowMs, steering: { ...state.steering, waitUntilMs } };
 }
 
-/** It is there again. */
+/** Records that a participant is active again, so that it is no longer excused. */
 export function heardFrom<State extends CoordinatorState>(state: State, participant: string): State {
   const { steering } = state;
   if (!steering.excused.includes(participant)) return state;
@@ -68,7 +71,7 @@ export function heardFrom<State extends CoordinatorState>(state: State, particip
 
 const refused = (message: string): Failure => new Failure('option-invalid', message);
 
-/** @throws Failure option-invalid for an order that cannot be carried out. */
+/** Returns the state after an order. @throws Failure option-invalid if the order cannot be carried out. */
 export function steered<State extends CoordinatorState>(state: State, order: SteeringOrder, nowMs: number): State {
   const { steering, round, rounds, participants, left } = state;
   const withSteering = (change: Partial<Steering>): State => ({
@@ -80,7 +83,7 @@ export function steered<State extends CoordinatorState>(state: State, order: Ste
     case 'pause':
       return withSteering({ isPaused: true });
     case 'resume':
-      // Nobody has been waited for in the meantime.
+      // Restart the clock, because the pause does not count as waiting time.
       return { ...withSteering({ isPaused: false }), waitingSinceMs: steering.isPaused ? nowMs : state.waitingSinceMs };
     case 'wait':
       return withSteering({ waitUntilMs: order.untilMs });
@@ -97,7 +100,7 @@ export function steered<State extends CoordinatorState>(state: State, order: Ste
   }
 }
 
-/** What hospitals are told of an order that was carried out. */
+/** Returns the messages that notify the hospitals of an order that was carried out. */
 export function noticesOf(order: SteeringOrder, { rounds }: CoordinatorState): readonly FederationMessage[] {
   switch (order.kind) {
     case 'pause':

@@ -1,5 +1,5 @@
-// The coordinator of steps that sees each hospital's gradient. Each step asks some hospitals for one at the newest values, two at least,
-// and takes their mean, in which what stands out counts less.
+// Coordinates synchronous training without secure aggregation, so the server sees each hospital's gradient. Each step asks at least two
+// hospitals for a gradient at the latest weights, clips outliers and takes the mean.
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -74,19 +74,19 @@ export class StepCoordinator extends SteppingCoordinator {
   #take({ participant, round, step, examples, loss }: MessageOf<'gradient'>, tensors: NamedTensors): void {
     const { stepping, round: openRound } = this.state;
     const ahead = round === openRound ? step - stepping.step : round - openRound;
-    // It took longer than the others waited, but it is there.
+    // Even a late response shows that the hospital is connected again.
     this.#setAway([participant], false);
     if (ahead > 0) return this.refuse(participant, 'wrong-round', round);
-    // The open step may have been begun again with others.
+    // The current step may have been restarted with other hospitals.
     if (ahead < 0 || !stepping.asked.includes(participant)) return this.refuse(participant, 'late', round);
     if (!hasShapes(tensors, this.#shapes)) return this.refuse(participant, 'malformed');
     if (!hasOnlyFiniteValues(tensors)) {
-      // Nobody waits for it until it is heard of again.
+      // Stop waiting for this hospital until it is heard from again.
       this.#setAway([participant], true);
       this.noteOutlier({ participant, round, what: 'not-finite', times: 0 });
       return this.refuse(participant, 'not-finite');
     }
-    // Asked again after a lost connection, it answers with the same bits.
+    // A hospital that is asked again after reconnecting sends an identical gradient, so the first is kept.
     if (!this.#gradients.has(participant))
       this.#gradients.set(participant, { examples, loss, tensors: inOrderOf(this.#shapes, tensors) });
   }
@@ -112,7 +112,7 @@ export class StepCoordinator extends SteppingCoordinator {
     this.nextStep();
   }
 
-  /** The server has only the loss of all hospitals together. */
+  /** Reports the same loss for every hospital, because the server knows only the pooled loss of the sums. */
   protected countSums(members: readonly string[], loss: number): void {
     for (const { participant, rows } of this.state.stepping.shares)
       if (members.includes(participant)) this.#tellCounted(participant, rows, loss);

@@ -1,6 +1,6 @@
-// How long hospitals train together step by step, and how fast: as the plan has it, unless the losses say otherwise. Where nothing is
-// learned all begin again from the first adapter, more gently; where all is learned the rounds that follow are short, and where there is
-// still much to learn the last one is long. The rates go with it: they end near 0 whatever a round's length.
+// Adapts the length and the learning rates of synchronous training to the loss. If nothing is learned, training restarts from the initial
+// adapter with lower rates. If little is left to learn the remaining rounds are shortened, and if much is left the last round is extended.
+// The learning-rate schedule stretches with the rounds, so it always ends near 0.
 
 import { linearSchedule, scheduleFactor } from '../training/optimizer/schedule.ts';
 import {
@@ -14,16 +14,16 @@ import {
 } from '../training/collapse-detection.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
 
-/** Of the loss of knowing no more than the mix of answers: what is left to learn below it. */
+/** Thresholds for how much is left to learn, as fractions of the loss of a model that knows only the label distribution. */
 const [nothingLeft, littleLeft, muchLeft] = [0.02, 0.15, 0.5];
-/** So many steps let the rates come to their end. */
+/** The length of a round once nothing is left to learn: just enough steps to finish the learning-rate schedule. */
 const lastSteps = 10;
-/** Of the loss two looks before: a training that is above it stands still, and more steps would not help. */
+/** Training has plateaued, and more steps would not help, unless the loss is below this fraction of its value two checks earlier. */
 const stillFalls = 0.9;
-/** How much longer a last round may be. */
+/** The factor by which the last round may be extended. */
 const longer = 2;
 
-/** Before it is known how many rows there are. */
+/** The initial state, before the row counts are known. */
 export const notBegun: Stepping = {
   planned: 0,
   steps: 0,
@@ -44,13 +44,16 @@ export const notBegun: Stepping = {
 
 type Rounds = { readonly round: number; readonly rounds: number };
 
-/** The linear stage has the first round to itself if there are several. Returns the open round and all rounds without that one. */
+/**
+ * Returns the current round and the number of rounds, counting only fine-tuning. If there are several rounds, the linear stage takes the
+ * first.
+ */
 export function tuningRounds({ linear }: Stepping, { round, rounds }: Rounds): Rounds {
   const taken = linear?.facts && rounds > 1 ? 1 : 0;
   return { round: round - taken, rounds: rounds - taken };
 }
 
-/** What the learning rates are multiplied by in the open step. */
+/** Returns the factor by which the learning rates are multiplied in the current step. */
 export function rateOfStep(
   { planned, steps, step, begunAfter, rateShare, restarts }: Stepping,
   { round, rounds, warmupFraction }: Rounds & { readonly warmupFraction: number },
@@ -61,14 +64,14 @@ export function rateOfStep(
   return gentlerRate(rateShare * scheduleFactor(linearSchedule(rounds * planned, warmupFraction), place), restarts);
 }
 
-/** For whoever watches: steps in earlier rounds, and in later ones as far as is known. */
+/** Returns the number of steps in earlier rounds and the planned number in later rounds, for progress displays. */
 export function stepsAround({ planned, before }: Stepping, { round, rounds }: Rounds) {
   return { before, ahead: (rounds - round) * planned };
 }
 
 type Attendance = { readonly participant: string; readonly isAway: boolean };
 
-/** Those who have joined. */
+/** Returns the hospitals that have joined. */
 export const membersOf = ({ pool, shares }: Stepping): readonly Attendance[] => pool?.members ?? shares;
 
 export function withAway<Member extends Attendance>(
@@ -79,11 +82,11 @@ export function withAway<Member extends Attendance>(
   return members.map((member) => (participants.includes(member.participant) ? { ...member, isAway } : member));
 }
 
-/** Of all hospitals. */
+/** Returns the total row count of all hospitals. */
 export const rowsOf = ({ pool, shares }: Stepping): number =>
   pool?.rows ?? shares.reduce((sum, { rows }) => sum + rows, 0);
 
-/** Rows of all by label; none where a hospital does not tell its labels, or has none. */
+/** Returns the total row count of each label. The result is empty if any hospital does not report label counts. */
 export function labelsOf({ pool, shares }: Stepping): readonly number[] {
   if (pool !== undefined) return pool.labels;
   const told = shares.flatMap(({ labels }) => (labels === undefined ? [] : [labels]));
@@ -94,7 +97,7 @@ export function labelsOf({ pool, shares }: Stepping): readonly number[] {
 
 type Followed = Pick<Stepping, 'taken' | 'lossSum' | 'looks' | 'firstNorm' | 'normSum'>;
 
-/** One more step was taken, with this loss and a mean gradient of this length. */
+/** Updates the monitoring statistics after a step with the given loss and mean-gradient norm. */
 export function withStep(stepping: Stepping, loss: number, gradientNorm: number): Followed {
   const taken = stepping.taken + 1;
   const lossSum = stepping.lossSum + loss;
@@ -103,14 +106,14 @@ export function withStep(stepping: Stepping, loss: number, gradientNorm: number)
   return { ...followed, lossSum: 0, looks: [...stepping.looks.slice(-2), lossSum / stepsBetweenLooks] };
 }
 
-/** Whether the steps since the last look have just learned nothing, and more would not. */
+/** Returns true if a monitoring interval has just ended and shows that training has collapsed. */
 export function learnsNothing(stepping: Stepping): boolean {
   const { taken, looks, batch } = stepping;
   if (taken % stepsBetweenLooks !== 0) return false;
   return isStuck(looks.at(-1) ?? 0, stepping, taken, mixOnly(labelsOf(stepping), batch));
 }
 
-/** From the first adapter: the steps so far stay numbered, as a longer first round. */
+/** Returns the state changes for a restart from the initial adapter. Step numbers keep counting, so the first round becomes longer. */
 export function begunAgain({ step, planned, restarts }: Stepping): Partial<Stepping> {
   return {
     begunAfter: step,
@@ -123,7 +126,7 @@ export function begunAgain({ step, planned, restarts }: Stepping): Partial<Stepp
   };
 }
 
-/** How many steps the round has that comes next. `isOpen`: nobody chose how long to train. */
+/** Returns the number of steps in the next round. `isOpen` is true if the user did not fix the length of training. */
 export function stepsOfNext(
   stepping: Stepping,
   { round, rounds, isOpen }: Rounds & { readonly isOpen: boolean },

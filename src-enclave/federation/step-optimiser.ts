@@ -1,5 +1,5 @@
-// One optimiser where the gradients of all hospitals meet: it clips their mean and takes an AdamW step, as a trainer in one place
-// does. What it remembers is data, to be kept with the adapter.
+// The server's optimiser in synchronous training. It clips the mean gradient of all hospitals and takes an AdamW step, as a centralised
+// trainer does. Its state is exposed as tensors, to be stored with the adapter.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
@@ -16,7 +16,7 @@ export class StepOptimiser {
   readonly #parameters: Float32Array;
   readonly #gradients: Float32Array;
   readonly #adam: AdamWState;
-  /** The newest values: they share the optimiser's memory. */
+  /** The latest parameter values. They share memory with the optimiser. */
   readonly values: NamedTensors;
 
   constructor(initial: NamedTensors, rateOf: (tensor: string) => number) {
@@ -35,12 +35,15 @@ export class StepOptimiser {
     joinParameters(this.#layout, initial, this.#parameters);
   }
 
-  /** Everything but the number of steps; it shares the optimiser's memory. */
+  /** The optimiser's whole state except the step count. The tensors share memory with the optimiser. */
   get memory(): NamedTensors {
     return new Map(parts.map((name) => [name, flat(this.#partOf(name))]));
   }
 
-  /** Goes on where another left off, after so many steps. @throws TypeError, RangeError for a memory of other sizes. */
+  /**
+   * Restores the state of an optimiser that had taken `steps` steps. @throws TypeError or RangeError if a tensor is missing or has the
+   * wrong size.
+   */
   remember(memory: NamedTensors, steps: number): void {
     for (const name of parts) {
       const { values } = expectDefined(memory.get(name), name);
@@ -62,7 +65,7 @@ export class StepOptimiser {
     return splitParameters(this.#layout, this.#parameters);
   }
 
-  /** Returns the norm that the gradient had. @param factor Of the schedule. */
+  /** Takes one step, and returns the gradient's norm before clipping. @param factor The learning-rate factor from the schedule. */
   take(gradient: NamedTensors, factor: number, weightDecay = 0, rateOf = this.#rateOf): number {
     joinParameters(this.#layout, gradient, this.#gradients);
     const norm = clipByGlobalNorm(this.#gradients, maxGradientNorm);

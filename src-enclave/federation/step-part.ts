@@ -1,4 +1,5 @@
-// A hospital's part in steps, for one connection: from the server's question to the frame that answers it, as it is or under masks.
+// A hospital's side of synchronous training, for one connection. It turns the server's request into a response frame, with or without
+// secure aggregation.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -9,7 +10,9 @@ import type { LinearOptions } from './linear/linear-part.ts';
 import { MaskedPart, type MaskingOptions } from './masked-part.ts';
 import type { ExpectedShapes } from './tensor-checks.ts';
 
-/** What a hospital is asked for in one step: its batch number `part` over all passes, at these values (not to be written to). */
+/**
+ * The request for one step: the gradient of the hospital's batch number `part`, counted over all epochs, at the read-only weights `values`.
+ */
 type StepQuestion = Pick<
   MessageOf<'step'>,
   | 'round'
@@ -25,25 +28,27 @@ type StepQuestion = Pick<
   | 'isHeadOnly'
 > & {
   readonly values: NamedTensors;
-  /** Under masks: which rows, in place of `batch`. */
+  /** Under secure aggregation, this selects the rows instead of `batch`. */
   readonly draw?: Draw;
 };
 
-/** Their mean gradient and loss; under noise the sum of their clipped gradients. The same question must have the same answer, to the bit. */
+/**
+ * The batch's mean gradient and loss or, under DP-SGD, the sum of its clipped gradients. The same request must give a bit-identical result.
+ */
 export type StepAnswer = { readonly gradient: NamedTensors; readonly examples: number; readonly loss: number };
 
 export type Stepping<TrainingEvent> = {
   readonly rows: number;
-  /** How many of them have each label, where the plan asks for it. */
+  /** The number of rows with each label, if the plan requires it. */
   readonly labels?: readonly number[];
-  /** Where the server learns sums only. */
+  /** Given if the study uses secure aggregation. */
   readonly masking?: MaskingOptions | undefined;
   /** Given if the terms have a linear stage. */
   readonly linear?: LinearOptions<TrainingEvent> | undefined;
   readonly answer: (question: StepQuestion, signal?: AbortSignal) => AsyncGenerator<TrainingEvent, StepAnswer, void>;
 };
 
-/** What is left to do for a question. `frameOf` takes the answer to `asked`, and none where that is null. */
+/** The work for one request. `frameOf` encodes the result of computing `asked`. If `asked` is null, pass null to `frameOf`. */
 type StepTask = {
   readonly asked: StepQuestion | null;
   readonly frameOf: (answer: StepAnswer | null) => Promise<Uint8Array>;
@@ -55,7 +60,10 @@ export class StepPart {
   readonly #stepping: Omit<Stepping<unknown>, 'answer'>;
   readonly #sender: Sender;
   readonly #masked: MaskedPart | null;
-  /** Under masks, where the server cannot count for it: by step of the open round. */
+  /**
+   * The example count and loss of each step in the current round. The hospital tracks them under secure aggregation, because the server
+   * cannot.
+   */
   readonly #answered = new Map<number, Counted>();
   #countedRound = 0;
 
@@ -71,7 +79,10 @@ export class StepPart {
     return this.#masked ? { member: this.#masked.member } : { rows, ...(labels && { labels: [...labels] }) };
   }
 
-  /** Null: nobody waits for the answer. @throws Failure contribution-refused for a question that could give its part away. */
+  /**
+   * Returns the work for a request, or null if it was meant for an earlier connection.
+   * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
+   */
   taskOf(question: MessageOf<'step'>, values: NamedTensors): StepTask | null {
     const { round, step } = question;
     if (this.#masked === null) {
@@ -100,14 +111,17 @@ export class StepPart {
     return this.#masked && hasOwnRound && query.kind === 'counts' ? { round, examples: rows, loss: 0 } : null;
   }
 
-  /** Under masks, once for a round: what this connection gave to it. */
+  /**
+   * Under secure aggregation, returns the example count and mean loss that this connection contributed to a round. Returns null if there
+   * were none, or if they were already reported.
+   */
   count(round: number): Counted | null {
     const answers = [...this.#answered.values()].filter((answer) => answer.round === round);
     const examples = answers.reduce((sum, answer) => sum + answer.examples, 0);
     if (examples === 0) return null;
     this.#countedRound = round;
     this.#answered.clear();
-    // Who was drawn, and their loss, have no noise.
+    // The sample size and the loss are not protected by differential privacy, so they are not reported.
     if (this.#stepping.masking?.noise) return { round, examples: this.#stepping.rows, loss: 0 };
     return { round, examples, loss: answers.reduce((sum, one) => sum + one.loss * one.examples, 0) / examples };
   }

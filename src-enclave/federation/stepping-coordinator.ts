@@ -1,6 +1,6 @@
-// What coordinators of FedSGD ("together, step by step") have in common, whether they see single gradients or only their sum: one
-// optimiser, the steps of the head, beginning again, and the length of rounds. What a hospital answers follows from the question alone, so
-// a step that was lost with a process is asked again and ends with the same bits.
+// The base class of the coordinators of synchronous training (FedSGD), with or without secure aggregation. It handles the optimiser,
+// head-only steps, restarts after a collapse and the length of rounds. A hospital's response depends only on the request, so a step that is
+// lost in a crash can be repeated with a bit-identical result.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -52,7 +52,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     this.#optimiser = new StepOptimiser(adapterIn(options.initialAdapter), options.stepping.rateOf);
   }
 
-  /** Goes on from a snapshot; participants join again. @throws Failure run-invalid for a damaged one. */
+  /** Resumes from a snapshot. Participants must join again. @throws Failure run-invalid if the snapshot is damaged. */
   static restore<Coordinator extends SteppingCoordinator>(
     this: new (options: StepCoordinatorOptions) => Coordinator,
     { state, adapter, memory }: SavedCoordinator,
@@ -62,14 +62,14 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     if (stepping === undefined || memory === undefined || adapterHash(adapter) !== state.adapterHash)
       throw damagedSnapshot();
     const coordinator = new this({ ...state, ...options, initialAdapter: adapter });
-    // Everybody has the whole time to come back.
+    // Restart the clock, so that every hospital has the full time to reconnect.
     coordinator.goOnFrom({ ...state, stepping, waitingSinceMs: options.clock.now() });
     if (coordinator.isSumming) coordinator.restartSumClock();
     coordinator.#optimiser.remember(memory, stepping.taken);
     return coordinator;
   }
 
-  /** Answers to the open step are asked for again. */
+  /** The snapshot omits responses to the current step. They are requested again after a restore. */
   override snapshot(): CoordinatorSnapshot {
     return { ...super.snapshot(), memory: copyOf(this.memory) };
   }
@@ -78,7 +78,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return this.#optimiser.memory;
   }
 
-  /** The newest; they share the optimiser's memory. */
+  /** The latest parameter values. They share memory with the optimiser. */
   protected get values(): NamedTensors {
     return this.#optimiser.values;
   }
@@ -94,16 +94,16 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return linear && { ...linear, waitMs: startMs };
   }
 
-  /** Enough hospitals have joined for the first step. */
+  /** Starts training. It is called once enough hospitals have joined for the first step. */
   protected abstract begin(): void;
-  /** Ends the open step where nothing is waited for. */
+  /** Completes the current step if it is not waiting for any hospital. */
   protected abstract endStep(): void;
   protected abstract openStep(step: number): void;
-  /** Tells what hospitals had to do with the round, and counts anew. */
+  /** Reports each hospital's participation in the round, resets the counters and returns the round's totals. */
   protected abstract closeRound(): RoundOutcome;
-  /** Tells that these hospitals took part in a round that had sums and no steps. */
+  /** Reports that these hospitals took part in a round that consisted only of the linear stage's sums. */
   protected abstract countSums(members: readonly string[], loss: number): void;
-  /** Whether it has answered the open step. */
+  /** Returns true if the participant has responded to the current step. */
   protected abstract hasAnswered(participant: string): boolean;
 
   protected goOn(): void {
@@ -149,7 +149,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return this.state.stepping.asked.filter((id) => present.has(id) && !this.hasAnswered(id));
   }
 
-  /** Who can be asked, in the order of ids. */
+  /** Returns the hospitals that are available for a step, sorted by id. */
   protected present(): ReadonlySet<string> {
     const awaited = awaitedIn(this.state);
     return new Set(
@@ -159,7 +159,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     );
   }
 
-  /** Once it is known how many rows there are. */
+  /** Plans the batch size and the number of steps. Call it once the row counts are known. */
   protected planLength(): void {
     const { stepping } = this.state;
     const afterLinear = this.#afterLinear;
@@ -181,7 +181,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return counts && { rounds, isLong: hasManyWindows(counts), isUnsolved };
   }
 
-  /** One optimiser step on the mean gradient of the open step. */
+  /** Takes one optimiser step with the mean gradient of the current step. */
   protected learn(mean: NamedTensors, loss: number): void {
     const { round, rounds, stepping } = this.state;
     const { step, steps } = stepping;
@@ -195,7 +195,10 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     this.#beginAgainIfVain();
   }
 
-  /** After the last of these steps, the optimiser begins anew from the fitted head. */
+  /**
+   * Takes a head-only step and returns the gradient's norm. After the last such step, the optimiser is reset and starts from the fitted
+   * head.
+   */
   #learnHead(mean: NamedTensors): number {
     const { stepping } = this.state;
     const { step, headSteps } = stepping;
@@ -208,7 +211,10 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     return gradientNorm;
   }
 
-  /** In the first round only: later, others rely on what was published. */
+  /**
+   * Restarts with lower learning rates if training has collapsed. This happens only in the first round of fine-tuning, because others rely
+   * on the results that are published after it.
+   */
   #beginAgainIfVain(): void {
     const { round, stepping } = this.state;
     const { restarts: most = 0 } = this.plan;
@@ -240,11 +246,11 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     const { round, rounds, stepping } = this.state;
     const waitMs = stepping.steps === 0 ? (this.plan.startMs ?? null) : null;
     this.state = openedAt(this.state, this.clock.now(), waitMs);
-    // The deadline is a step's.
+    // Deadlines apply to single steps, so the round has none.
     this.outbox.tell({ kind: 'round-started', round, rounds, deadline: null });
   }
 
-  /** Of the open step, but for the rows that it is about. */
+  /** Returns the request for the current step, without the fields that select the rows. */
   protected question(): Omit<MessageOf<'step'>, 'part' | 'batch'> {
     const { round, rounds, planHash, quorum, stepping } = this.state;
     const { step, steps, begunAfter, restarts, headSteps } = stepping;
@@ -276,7 +282,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator {
     };
   }
 
-  /** What the learning rates are multiplied by in the open step. */
+  /** Returns the factor by which the learning rates are multiplied in the current step. */
   #rate(): number {
     const { round, stepping } = this.state;
     if (isHeadStep(stepping, round)) return rateOfHeadStep(stepping);

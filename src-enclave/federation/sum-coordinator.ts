@@ -1,6 +1,6 @@
-// The coordinator of rounds whose server learns nothing of a single hospital, as a state machine like the one of plain rounds
-// (coordinator.ts): hospitals say when they have trained, and are then asked for the sum of what they have (secagg/sum-server.ts). What was
-// under way with a process is begun anew, unless masks were about to be taken off: then it is on disk, and goes on from there.
+// Coordinates training in rounds with secure aggregation, as a state machine like coordinator.ts. Hospitals report when they have trained,
+// and the server then runs SecAgg+ over their updates (secagg/sum-server.ts). After a restart an unfinished sum starts again, unless it was
+// ready to be unmasked, in which case it resumes from disk.
 
 import { combineRound } from '../aggregation/combine-round.ts';
 import { memoryOf, stateOf } from '../aggregation/server-state.ts';
@@ -30,16 +30,16 @@ import { hasOnlyFiniteValues } from './tensor-checks.ts';
 
 type State = CoordinatorState & { readonly summing: Summing };
 
-/** Where a round has a deadline, each question waits for a tenth of its time, and a minute at least. */
+/** If rounds have a deadline, each stage of secure aggregation waits for a tenth of a round's time limit, but at least a minute. */
 const [shareOfDeadline, leastWaitMs] = [0.1, 60_000];
 const maskedSum = 'masked sum';
 
 export type SumCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'>;
 
 export class SumCoordinator extends CommonCoordinator<State> {
-  /** Who has trained in the open round, and is there to add it up. */
+  /** The hospitals that have trained in the current round and are available for secure aggregation. */
   readonly #ready = new Set<string>();
-  /** Of a server optimiser, between rounds. */
+  /** The server optimiser's state between rounds. */
   #memory: NamedTensors = new Map();
   #sum: SecureSum | null = null;
 
@@ -47,7 +47,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     super(options, { ...initialState(options), summing: { attempt: 0, isAdding: false, usual: null, closed: null } });
   }
 
-  /** Goes on from a snapshot; participants join again. @throws Failure run-invalid for a damaged one. */
+  /** Resumes from a snapshot. Participants must join again. @throws Failure run-invalid if the snapshot is damaged. */
   static restore(
     { state, adapter, memory = new Map() }: Pick<CoordinatorSnapshot, 'state' | 'adapter' | 'memory'>,
     options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation'>,
@@ -62,7 +62,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     coordinator.#memory = new Map([...memory].filter(([name]) => name !== maskedSum));
     if (closed?.proof !== undefined && words !== null)
       coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
-    // Everybody has time to come back.
+    // The sum starts again, with a new deadline so that the hospitals have time to reconnect.
     else if (summing.isAdding) coordinator.#gather();
     for (const participant of state.left) coordinator.#sum?.drop(participant);
     return coordinator;
@@ -91,7 +91,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     return awaitedIn(this.state).filter((id) => !this.#ready.has(id));
   }
 
-  /** Of a server optimiser, and the sum whose masks are about to be taken off. */
+  /** The server optimiser's state, and the masked sum if it is waiting to be unmasked. */
   get memory(): NamedTensors | undefined {
     const words = this.state.summing.closed === null ? null : (this.#sum?.sum ?? null);
     const memory = new Map([...this.#memory, ...(words === null ? [] : [[maskedSum, tensorOf(words)] as const])]);
@@ -121,7 +121,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     this.#ready.delete(participant);
     this.state = heardFrom(this.state, participant);
     if (!this.welcome(participant)) return;
-    // Who has given its part already has it still, and may be asked to help with the masks.
+    // Announce the round even to a hospital that has sent its masked update. It still has its result, and may be needed to unmask the sum.
     this.outbox.send([participant], announcementOf(this.state), this.state.previous === null ? this.adapter : null);
   }
 
@@ -139,7 +139,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     this.state = heardFrom(this.state, participant);
     if (round !== this.state.round) return;
     if (this.#sum === null || attempt !== this.state.summing.attempt) {
-      // The sum was given up meanwhile: who answers has trained, and is there for the next.
+      // That attempt has been abandoned. A hospital that responds has trained, so it is ready for the next attempt.
       if (answer.kind !== 'forgotten') this.#ready.add(participant);
       return;
     }
@@ -148,7 +148,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     if (refusal === 'late' || refusal === 'malformed') this.refuse(participant, refusal);
   }
 
-  /** What it has added to the sum cannot be told from the rest, and stays in it. */
+  /** Removes a participant. An update that it has already added to the sum cannot be separated from the others, and stays in it. */
   #leave(participant: string): void {
     if (!this.state.left.includes(participant)) this.#sum?.drop(participant);
     this.#ready.delete(participant);
@@ -160,7 +160,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     return isStarted && !steering.isPaused && round <= rounds && remainingOf(this.state).length >= quorum;
   }
 
-  /** Once all have trained, or the deadline has passed and enough have. */
+  /** Starts secure aggregation once all hospitals have trained, or the deadline has passed and a quorum has. Returns true if it started. */
   #begin(): boolean {
     const { quorum, round, planHash, summing } = this.state;
     const isWhole = this.awaited().length === 0;
@@ -194,7 +194,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
       else this.#giveUp(sum);
       return true;
     }
-    // Who has sent its part is in the sum whether it agrees or not: a majority is waited for, and nobody else.
+    // A hospital that has sent its masked update is in the sum whether or not it confirms, so the `agree` stage waits only for a majority.
     const isWaiting = sum.stage === 'agree' ? !sum.canGoOn() : !isWhole && !isLate;
     if (isWaiting && sum.hasHope()) return false;
     if (!sum.canGoOn()) this.#giveUp(sum);
@@ -206,7 +206,10 @@ export class SumCoordinator extends CommonCoordinator<State> {
     return true;
   }
 
-  /** Nothing was learned of anybody. Who is there tries again, with who comes back. */
+  /**
+   * Abandons the attempt, which has revealed nothing about any hospital. The remaining hospitals try again, together with any that
+   * reconnect.
+   */
   #giveUp(sum: SecureSum): void {
     const missing = sum.awaited();
     for (const participant of missing) this.#ready.delete(participant);
@@ -225,14 +228,14 @@ export class SumCoordinator extends CommonCoordinator<State> {
     this.#ask(this.#sum?.awaited() ?? []);
   }
 
-  /** For who has trained already: not as long as for a round. */
+  /** Starts the deadline of one stage. It is a fraction of a round's time limit, because the hospitals have already trained. */
   #wait(): void {
     const { deadlineMs } = this.state;
     const waitMs = deadlineMs === null ? null : Math.max(leastWaitMs, shareOfDeadline * deadlineMs);
     this.state = openedAt(this.state, this.clock.now(), waitMs);
   }
 
-  /** Who has lost the connection is asked when it has come back. */
+  /** Sends the current stage's request to these participants. One that has lost its connection is asked when it is back. */
   #ask(participants: readonly string[]): void {
     const { round, summing } = this.state;
     for (const participant of participants) {
@@ -263,7 +266,7 @@ export class SumCoordinator extends CommonCoordinator<State> {
     if (this.endRound(adapter, { hospitals, examples, loss, receipts: [] }, { summing: next })) this.announceNext();
   }
 
-  /** A server optimiser needs no more than the mean. */
+  /** Applies the server optimiser, if there is one. It needs only the mean of the updates. */
   #combine({ adapter, examples }: Totals): NamedTensors {
     const { aggregation } = this;
     if (aggregation?.server === undefined) return adapter;

@@ -1,5 +1,5 @@
-// A hospital's part in rounds whose server learns sums only: it keeps what it has trained, and answers what the server asks to add it up.
-// What it must remember is on disk before an answer leaves.
+// A hospital's side of training in rounds with secure aggregation. It holds the trained adapter and responds to the server's SecAgg+
+// requests. Its protocol state is written to disk before each response is sent.
 
 import { randomBytes } from 'node:crypto';
 import { sha256Hex } from '../base/digest.ts';
@@ -17,20 +17,20 @@ import { sumTensor, tensorOf } from './sum-tensor.ts';
 import { summandOf, type Trained } from './summand.ts';
 
 export type SummingOptions = SumRule & {
-  /** Null: in memory, where a hospital ends with its server. */
+  /** Persists the protocol state. If null, the state stays in memory, which suits a hospital that cannot outlive its server. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
-  /** Of the invitation; null where all are in one process. */
+  /** The secret from the invitation that the hospitals share. Null if they all run in one process. */
   readonly peersSecret: string | null;
   /** The terms' limit on the rows that a hospital counts for. */
   readonly mostRows?: number | undefined;
-  /** How many times the usual length its own change may have; undefined: any. */
+  /** The hospital clips its own update to this multiple of the typical norm. Undefined disables clipping. */
   readonly clip: number | undefined;
 };
 
-/** For hospitals that end with their server. */
+/** The options for hospitals that run in the same process as their server. */
 export const inOneProcess = { journal: null, peersSecret: null };
 
-/** Empty where the server sees what each hospital sends. */
+/** Returns the options for secure aggregation, or an empty object if the study does not use it. */
 export function summingOf(
   terms: SumTerms,
   { journal, peersSecret }: Pick<SummingOptions, 'journal' | 'peersSecret'>,
@@ -65,7 +65,10 @@ export class SumPart {
     this.#trained = { ...trained, round, start, startHash, digest };
   }
 
-  /** The frame that answers, and what was sent with it. @throws Failure contribution-refused for a question that could give its part away. */
+  /**
+   * Returns the response frame and, if it carries the masked update, the training result behind it.
+   * @throws Failure contribution-refused for a request that could reveal this hospital's contribution.
+   */
   async answer({ round, attempt, question }: Extract<FederationMessage, { kind: 'sum-question' }>): Promise<{
     readonly frame: Uint8Array;
     readonly sent: Trained | null;

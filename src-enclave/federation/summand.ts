@@ -1,5 +1,5 @@
-// What a hospital adds to the sum of a round, as integers that masks can hide: how many rows it has, how well it learned, and its change of
-// the shared adapter times its rows; and what the server reads from the sum of all: means and counts of everybody together.
+// Encodes a hospital's contribution to a round as integers for secure aggregation: its row count, its loss, the size of its update, and the
+// update weighted by its rows. It also decodes the sum into the means and totals of all hospitals.
 
 import { changeNorm, clipChange } from '../aggregation/norm-clipping.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -7,25 +7,28 @@ import type { NamedTensor, NamedTensors } from '../base/named-tensors.ts';
 import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { dequantise, quantise, toNearest, type Grid } from '../secagg/quantise.ts';
 
-/** Rows that a hospital counts for at most in the first round, unless the terms say fewer. */
+/** The maximum number of rows that a hospital is weighted by in the first round, unless the terms set a lower limit. */
 const firstMostRows = 100_000;
 
-/** With more than there are, changes would lose digits: none has more than all had in the round before. */
+/** Returns the cap on one hospital's weight. Too high a cap costs precision, so it is at most the total row count of the previous round. */
 export const mostRowsOf = (
   aggregation: Pick<AggregationRule, 'mostRows'> | undefined,
   previous: { readonly examples: number } | null,
 ): number => Math.min(aggregation?.mostRows ?? Infinity, previous?.examples ?? firstMostRows);
 
-/** No honest training moves a value so far in one round. */
+/** Updates are quantised within ± this range. No honest training moves a value that far in one round. */
 const range = 8;
 const largestWord = 2 ** 32 - 1;
 
-/** Counts travel in pieces of 16 bits, whose sums fit into 32. */
+/** Each count is split into five 16-bit pieces, so that the sum of each piece fits in 32 bits. */
 const [pieces, pieceBits] = [5, 16n];
 const lossUnit = 2 ** 16;
 const largestLoss = 2 ** 14;
 
-/** How far hospitals moved the adapter, for the root of one row: how many are between each half power of two and the next. */
+/**
+ * The histogram of update norms, each divided by the square root of the row count: its number of bins, and the base-2 logarithm of its
+ * smallest norm. Bins are a factor of √2 apart.
+ */
 const [lengths, shortest] = [64, -24];
 
 export type Rounding = {
@@ -38,10 +41,10 @@ export type Trained = { readonly adapter: NamedTensors; readonly examples: numbe
 export function summandLength(adapter: NamedTensors): number {
   return [...adapter.values()].reduce((count, { values }) => count + values.length, counts * pieces);
 }
-/** Rows, those that count, losses, lengths. */
+/** The number of counts before the update: the rows, the weight, the weighted loss and the histogram's bins. */
 const counts = 3 + lengths;
 
-/** @param limit How long its change may be: it cuts it back itself. */
+/** Encodes a hospital's contribution. @param limit The maximum norm of the update. The hospital clips a larger one itself. */
 export function summandOf(
   start: NamedTensors,
   { adapter, examples, loss }: Trained,
@@ -80,11 +83,13 @@ export type Totals = {
   readonly adapter: NamedTensors;
   readonly examples: number;
   readonly loss: number;
-  /** As `usual` of the next round; null where fewer than three moved anything. */
+  /**
+   * The typical update norm per square root of a row, for clipping in the next round. Null if fewer than three hospitals changed anything.
+   */
   readonly usual: number | null;
 };
 
-/** @param counted How many are in the sum. */
+/** Decodes the unmasked sum. @param counted The number of hospitals in the sum. */
 export function readTotals(
   start: NamedTensors,
   sum: Uint32Array,
@@ -117,13 +122,13 @@ export function readTotals(
 
 const gridFor = (hospitals: number): Grid => ({ range, levels: Math.floor(largestWord / hospitals) });
 
-/** Place 0 is for who changed nothing. */
+/** Returns the histogram bin of a norm. Bin 0 is reserved for hospitals that changed nothing. */
 function placeOf(length: number): number {
   if (length === 0) return 0;
   return Math.min(lengths - 1, Math.max(1, 1 + Math.round(2 * (Math.log2(length) - shortest))));
 }
 
-/** The median of those who changed something. */
+/** Returns the median norm of the hospitals that changed something, or null if there are fewer than three. */
 function usualOf(places: readonly number[]): number | null {
   const moved = places.slice(1);
   const all = moved.reduce((sum, count) => sum + count, 0);

@@ -1,4 +1,4 @@
-// What both sides ask of tensors that came from elsewhere: the names and sizes agreed on, and numbers only.
+// Checks that the server and the hospitals apply to received tensors: the agreed names and shapes, and only finite values.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -19,7 +19,7 @@ export function hasShapes(tensors: NamedTensors, expected: ExpectedShapes): bool
 }
 
 export function hasOnlyFiniteValues(tensors: NamedTensors): boolean {
-  // Zero times what is not finite is not a number. Without a branch for each value it takes a fifth of the time.
+  // Zero times a non-finite value is NaN. Avoiding a branch for each value makes the check five times faster.
   let zero = 0;
   for (const { values } of tensors.values()) for (let i = 0; i < values.length; i++) zero += 0 * (values[i] ?? 0);
   return zero === 0;
@@ -31,7 +31,7 @@ export function copyOf(tensors: NamedTensors): NamedTensors {
   );
 }
 
-/** The order of names decides nothing then, whatever is made of them. */
+/** Reorders the tensors to match `shapes`, so that the sender's order cannot affect any later result. */
 export function inOrderOf(shapes: ExpectedShapes, tensors: NamedTensors): NamedTensors {
   return new Map([...shapes.keys()].map((name) => [name, expectDefined(tensors.get(name), name)]));
 }

@@ -1,4 +1,4 @@
-// A hospital's rows in the sums of the linear stage. Virtual and real hospitals both use it.
+// Computes a hospital's contributions to the sums of the linear stage from its rows. Virtual and real hospitals both use it.
 
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
@@ -19,7 +19,7 @@ type Rows = SumTerms & { readonly texts: readonly EncodedText[] };
 export type LinearHost<Event> = {
   readonly terms: LinearTerms;
   readonly validation: readonly EncodedText[];
-  /** Null if the hospital cannot outlive its server. */
+  /** Records the combination of hospitals and rows whose sums are exact. Null if the hospital cannot outlive its server. */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Tells the user about a long wait. */
   readonly status: (message: string) => Iterable<Event>;
@@ -32,11 +32,11 @@ type Surroundings = {
   readonly expectPermitted: () => Promise<void>;
 };
 
-/** A simulation deals the run's validation rows to its hospitals in turn. */
+/** Returns one virtual hospital's validation set. A simulation distributes the run's validation rows round-robin. */
 export const validationShare = <Row>(rows: readonly Row[], hospital: number, hospitals: number): Row[] =>
   rows.filter((_, row) => row % hospitals === hospital);
 
-/** The terms may limit how many rows a hospital counts for, and the vectors of its rows must fit into memory. */
+/** Returns an evenly spread subset of the training rows that respects the terms' row limit and whose vectors fit into memory. */
 function rowsToUse({ texts, aggregation }: Rows, hiddenSize: number): readonly EncodedText[] {
   const fitting = Math.floor((texts.length * maxHeldWindows({ hiddenSize })) / windowCount(texts));
   return evenlySpread(texts, Math.min(fitting, (aggregation !== 'fedavg' && aggregation.mostRows) || Infinity));

@@ -3,7 +3,9 @@
 import type { EncodedText } from '../training/batching/encode.ts';
 
 type Repeats = {
-  /** Calls that are not timed. The first call builds the program, and kernels are compiled again during the second. */
+  /**
+   * The number of initial calls that are not timed. The first call builds the program, and kernels are compiled again during the second.
+   */
   readonly warmUps: number;
   readonly timed: number;
 };
@@ -23,7 +25,7 @@ export async function timeStep(
   return seconds;
 }
 
-/** Returns texts that belong to nobody. Only their number and length affect the time. */
+/** Returns synthetic texts for timing. Only their number and length affect the time. */
 export function madeUpTexts(rows: number, tokens: number, target: EncodedText['target']): EncodedText[] {
   const ids = Array.from({ length: tokens }, (_, index) => index % 100);
   return Array.from({ length: rows }, () => ({ ids, typeIds: ids.map(() => 0), target }));

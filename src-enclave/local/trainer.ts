@@ -25,7 +25,7 @@ import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
 export type Site = Pick<StudyTerms, 'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation'> & {
-  /** Its position in `hospitals` selects its stream of random numbers. */
+  /** The hospital's name. Its position in `hospitals` selects its stream of random numbers. */
   readonly name: string;
   readonly texts: readonly EncodedText[];
   readonly classes: number;
@@ -41,7 +41,9 @@ type StepHost<Event> = {
   readonly session: () => ModelSession;
   /** Returns the model before any training. It is given if the head is fitted first. */
   readonly frozen: (() => Promise<FrozenModel>) | undefined;
-  /** The site never sends a gradient of fewer rows, whatever the server asks for. */
+  /**
+   * The minimum batch size, which overrides a smaller request from the server. Under secure aggregation, the draw selects the rows instead.
+   */
   readonly minRows: number;
   readonly sendsLabelCounts: boolean;
   /** Required for secure aggregation. */
@@ -51,15 +53,15 @@ type StepHost<Event> = {
   /** Given if the terms have a linear stage. */
   readonly linear: LinearHost<Event> | undefined;
   /**
-   * A virtual hospital has no disclosure gate, so it is charged here before every step and sum. The argument is null without differential
-   * privacy. It throws if the step is not permitted.
+   * Charges the privacy account of a virtual hospital, which has no disclosure gate to do so. It is called before every step and sum, with
+   * null if there is no differential privacy, and throws if the step is not permitted.
    */
   readonly charge?: (spent: Learning | null) => Promise<void>;
   /** Called before the gradient is sent. `examples` is the number of rows or answer tokens behind it. */
   readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
 };
 
-/** Returns the site's part in synchronous training. The same question always gets the same gradient, bit for bit. */
+/** Returns the site's side of synchronous training. The same request always gets the same gradient, bit for bit. */
 export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<Event> {
   const { texts, numbers, noise } = site;
   const stream = site.hospitals.indexOf(site.name);
@@ -86,7 +88,7 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
 }
 
 export type LocalRound = {
-  /** Counted from 1. */
+  /** The round, counted from 1. */
   readonly round: number;
   /** The shared adapter that the round starts from. */
   readonly adapter: NamedTensors;
@@ -95,7 +97,9 @@ export type LocalRound = {
   readonly spent: Learning | null;
 };
 
-/** Charges the round and trains it from its last checkpoint. It returns null if the round must not be trained again. */
+/**
+ * Charges the round to the privacy account and trains it from its last checkpoint. It returns null if the round must not be trained again.
+ */
 export type RunRound<Event> = (
   round: LocalRound,
   signal?: AbortSignal,
@@ -106,7 +110,7 @@ export function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
   return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
 }
 
-/** Returns the site's part in training in rounds. A round throws Failure not-permitted if ε was not planned for it. */
+/** Returns the site's side of training in rounds. A round throws Failure not-permitted if ε was not planned for it. */
 export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRound: RunRound<Event>): Train<Event> {
   const { texts, classes, numbers, noise, rounds, aggregation } = site;
   const steps = stepsPerRound(site);
@@ -128,7 +132,7 @@ export function roundTrainer<Event>(site: Site, layout: ParameterLayout, runRoun
     return {
       adapter: splitParameters(layout, trained.parameters),
       examples: texts.length,
-      // The loss has no noise, so it is not sent under differential privacy.
+      // The loss is not protected by differential privacy, so 0 is sent in its place.
       loss: noise ? 0 : trained.meanLoss,
       ...toldLabels(aggregation, texts, classes),
     };

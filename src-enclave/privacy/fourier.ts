@@ -1,4 +1,4 @@
-// The discrete Fourier transform of complex numbers, in place; their count is a power of two.
+// An in-place fast Fourier transform of complex numbers. The length must be a power of two.
 
 export type Complex = { readonly real: Float64Array; readonly imaginary: Float64Array };
 
@@ -18,7 +18,7 @@ function swapBits({ real, imaginary }: Complex): void {
   }
 }
 
-/** The transform for so many numbers; make it once for several of them. */
+/** Returns the transform for one length. It precomputes the twiddle factors, so reuse it for several inputs. */
 export function fourierOf(length: number): (values: Complex) => void {
   if (length === 0 || (length & (length - 1)) !== 0) throw new RangeError(`${length} is no power of two`);
   const [cosines, sines] = [new Float64Array(length / 2), new Float64Array(length / 2)];

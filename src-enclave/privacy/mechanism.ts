@@ -1,15 +1,16 @@
-// What accountants count: steps that each add Gaussian noise to a sum over people, of whom a random part takes part.
+// Describes the mechanism that the privacy accountants analyse: the subsampled Gaussian mechanism. Each step adds Gaussian noise to a sum
+// over a random sample of people.
 
-/** So many alike steps. Two data sets are neighbours when one has one person more. */
+/** A sequence of DP-SGD steps with the same settings. Two datasets are neighbours if one has exactly one more person than the other. */
 export type NoisySteps = {
-  /** Deviation of the noise as a multiple of the most that one person can change the sum by. */
+  /** The noise's standard deviation as a multiple of the sensitivity, which is the most that one person can change the sum by. */
   readonly noiseMultiplier: number;
-  /** Probability with which each person takes part in a step, independently of the others (Poisson sampling). */
+  /** The probability that a person is included in a step, independently of the others (Poisson sampling). */
   readonly sampleRate: number;
   readonly steps: number;
 };
 
-/** @throws RangeError for numbers that describe no such steps. */
+/** @throws RangeError if a parameter is out of range. */
 export function expectNoisySteps({ noiseMultiplier, sampleRate, steps }: NoisySteps): void {
   if (!(noiseMultiplier > 0 && noiseMultiplier < Infinity))
     throw new RangeError(`noiseMultiplier must be positive and finite, got ${noiseMultiplier}`);

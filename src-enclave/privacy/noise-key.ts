@@ -1,4 +1,4 @@
-// Where a run keeps the key of its noise while it may still go on.
+// Stores the secret key of a run's DP-SGD noise for as long as the run can be resumed.
 
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
@@ -11,7 +11,7 @@ export const noiseKeyFile = 'noise-key';
 
 export const hasNoiseKey = (folder: string): boolean => existsSync(join(folder, noiseKeyFile));
 
-/** The key in this folder; a new one where there is none. @throws Failure run-invalid for a file that is none. */
+/** Returns the key in this folder, and creates one if there is none. @throws Failure run-invalid if the file is damaged. */
 export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
   const path = join(folder, noiseKeyFile);
   try {
@@ -26,7 +26,7 @@ export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
   throw new Failure('run-invalid', `The noise key in ${folder} is damaged, so this run cannot go on. Start a new one.`);
 }
 
-/** Call it when nothing more is trained: with the key, noise could be taken off again. */
+/** Deletes the key. Call this when training has ended, because anyone with the key could regenerate the noise and subtract it. */
 export async function forgetNoiseKey(folder: string): Promise<void> {
   await rm(join(folder, noiseKeyFile), { force: true });
 }

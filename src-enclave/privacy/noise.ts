@@ -1,11 +1,13 @@
-// Randomness that nobody else may know: who takes part in a step, and the noise on what leaves it. It comes from a secret key of the
-// run (AES-256 in counter mode), so that a run that goes on after a crash draws the same again, and nothing can be learned from the
-// difference of two answers to one question.
+// The secret randomness of DP-SGD: the sampling of people and the Gaussian noise. It is generated from the run's secret key with AES-256 in
+// counter mode. A run that resumes after a crash therefore draws the same values, so comparing two responses to the same request reveals
+// nothing.
 
 import { expectBytes } from '../base/expect.ts';
 import { createCipheriv, createHmac, randomBytes } from 'node:crypto';
 
-/** 32 bytes of the system's generator. Whoever has them can take the noise off again: they are deleted with the end of a run. */
+/**
+ * Returns 32 bytes from the system's secure generator. Anyone who has them can subtract the noise, so they are deleted when the run ends.
+ */
 export function newNoiseKey(): Uint8Array {
   return randomBytes(32);
 }
@@ -14,14 +16,14 @@ type Draws = { readonly uniform: () => number; readonly normal: () => number };
 
 const wordsAtOnce = 4096;
 
-/** One stream for each label. The same label must never go with two different questions. */
+/** Returns an independent random stream for each label. Never use the same label for two different queries. */
 export function secretDraws(key: Uint8Array, label: string): Draws {
   expectBytes(key, 32, 'key');
   const cipher = createCipheriv('aes-256-ctr', createHmac('sha256', key).update(label).digest(), new Uint8Array(16));
   const zeros = new Uint8Array(4 * wordsAtOnce);
   let words = new Uint32Array();
   let next = 0;
-  /** A multiple of 2⁻⁵³ between 0 and 1, never either of them. */
+  /** Returns an odd multiple of 2⁻⁵³, strictly between 0 and 1. */
   const uniform = (): number => {
     if (next === words.length) {
       const bytes = cipher.update(zeros);
@@ -33,7 +35,7 @@ export function secretDraws(key: Uint8Array, label: string): Draws {
     return ((high >>> 6) * 2 ** 26 + (low >>> 6) + 0.5) * 2 ** -52;
   };
   let other: number | null = null;
-  /** Box and Muller, both halves. */
+  /** Returns a standard normal value by the Box–Muller transform, using both values of each pair. */
   const normal = (): number => {
     if (other !== null) {
       const drawn = other;
@@ -49,9 +51,9 @@ export function secretDraws(key: Uint8Array, label: string): Draws {
 }
 
 /**
- * Makes a sum over people a mean over the expected number of them, with noise of this deviation on the sum, in place. Noise is added in
- * twice the precision of the sum: when that is rounded, each value can have come from any of many draws, so that its last digits tell
- * nothing of the sum (Mironov, "On significance of the least significant bits for differential privacy", CCS 2012).
+ * Adds Gaussian noise with the given standard deviation to a sum, and divides by the expected number of people, in place. The noise is
+ * added in float64 and the result rounded to float32. Each output can then have come from many noise values, so its low-order bits do not
+ * leak the sum (Mironov, "On significance of the least significant bits for differential privacy", CCS 2012).
  */
 export function addNoise(
   sum: Float32Array,

@@ -1,4 +1,4 @@
-// From a wanted ε to the noise of a training.
+// Calibrates the DP-SGD noise to a target ε.
 
 import { noiseFor } from '../protocol/dp/noise-for.ts';
 import { usualDelta } from '../protocol/dp/dp-plan.ts';
@@ -7,12 +7,12 @@ import { privacyLossEpsilon } from './privacy-loss.ts';
 
 type Training = { readonly sampleRate: number; readonly steps: number };
 
-/** Below one in ten of the people: what may happen to one of them by bad luck. */
+/** Returns the default δ: at most `usualDelta`, and at most 1 / (10 · people), rounded down to a power of ten. */
 export function deltaFor(people: number): number {
   return Math.min(usualDelta, 10 ** -Math.ceil(Math.log10(10 * people)));
 }
 
-/** The least noise with which a training of so many steps stays within ε and δ. */
+/** Returns the smallest noise multiplier, with the sampling settings, that keeps the training within (ε, δ). */
 export function planNoise({ sampleRate, steps }: Training, epsilon: number, delta: number): NoisySteps {
   const withNoise = (noiseMultiplier: number): NoisySteps => ({ noiseMultiplier, sampleRate, steps });
   return withNoise(noiseFor(epsilon, (noise) => privacyLossEpsilon([withNoise(noise)], delta)));

@@ -1,25 +1,25 @@
-// The ε of noisy steps by their distributions of privacy loss (Koskela et al., arXiv 1906.03049), tighter than by Rényi's orders.
-// Losses lie on a grid, between whose points they are shared out so that δ is never too small (Doroshenko et al., arXiv 2207.04380:
-// "connect the dots"). Steps add up by Fourier's transform.
+// The privacy loss distribution (PLD) accountant for DP-SGD (Koskela et al., arXiv 1906.03049), which gives a tighter ε than the Rényi
+// accountant. Losses are discretised on a grid in a way that never underestimates δ (Doroshenko et al., arXiv 2207.04380, "connect the
+// dots"). Steps are composed with the fast Fourier transform.
 
 import { gaussianDelta, gaussianEpsilon } from '../protocol/dp/gaussian-noise.ts';
 import { normalTail } from '../protocol/dp/normal-tail.ts';
 import { fourierOf, type Complex } from './fourier.ts';
 import { expectDelta, expectNoisySteps, type NoisySteps } from './mechanism.ts';
 
-/** Whether the data set in question has the person whom the other lacks. */
+/** The direction of the neighbouring relation: whether the dataset being analysed is the one with the extra person or the one without. */
 type Direction = 'with' | 'without';
 
-/** How likely each loss is: `masses[i]` that of (first + i) · width. */
+/** A discrete privacy loss distribution. `masses[i]` is the probability of the loss (first + i) · width. */
 type Losses = { readonly first: number; readonly masses: Float64Array };
 
-/** Deviations from the mean beyond which nothing is looked at: once in 10^19. */
+/** The Gaussian is truncated at this many standard deviations. The probability of each tail is about 10⁻¹⁹. */
 const farthest = 9;
-/** Of the deviation of one step's loss: the grid then changes ε by less than one part in a thousand. */
+/** The grid width as a fraction of the standard deviation of one step's loss. Discretisation then changes ε by less than 0.1%. */
 const gridShare = 0.04;
 const mostPoints = 2 ** 17;
 
-/** Where the loss log(1 − q + q·exp((2x − 1) / 2σ²)) has a value; −∞ where it is never so low. */
+/** Returns the x at which the privacy loss log(1 − q + q·exp((2x − 1) / 2σ²)) equals `loss`, or −∞ if the loss is never that low. */
 function placeOfLoss(loss: number, { noiseMultiplier: sigma, sampleRate: rate }: NoisySteps): number {
   const inner = rate === 1 ? loss : Math.log((Math.expm1(loss) + rate) / rate);
   return Number.isNaN(inner) ? -Infinity : sigma * sigma * inner + 0.5;
@@ -30,7 +30,7 @@ function lossAt(x: number, { noiseMultiplier: sigma, sampleRate: rate }: NoisySt
   return rate === 1 ? exponent : Math.log1p(rate * Math.expm1(exponent));
 }
 
-/** P(from < Z < to) without loss of digits on either side. */
+/** Returns P(from < Z < to) for a standard normal Z, without losing precision in either tail. */
 function between(from: number, to: number): number {
   return from >= 0 ? normalTail(from) - normalTail(to) : normalTail(-to) - normalTail(-from);
 }
@@ -58,7 +58,7 @@ function lossesOfStep(step: NoisySteps, width: number, direction: Direction): Lo
   return { first, masses };
 }
 
-/** What the sum of all losses is above with less than this probability, or below (Chernoff). */
+/** Returns a Chernoff bound that the total loss exceeds (`sign` 1) or falls below (`sign` -1) with a probability of less than `rare`. */
 function bound(parts: readonly (Losses & { steps: number })[], width: number, rare: number, sign: 1 | -1): number {
   let best = Infinity;
   for (let power = 2 ** -6; power <= 2 ** 9; power *= 2) {
@@ -108,12 +108,12 @@ function epsilonOf({ first, masses }: Losses, width: number, delta: number): num
   return 0;
 }
 
-/** δ at an ε of 0. */
+/** Returns δ at ε = 0, which is the total variation distance. */
 function differenceOf({ first, masses }: Losses, width: number): number {
   return masses.reduce((sum, mass, i) => sum + Math.max(0, mass) * Math.max(0, -Math.expm1(-(first + i) * width)), 0);
 }
 
-/** The losses of all phases together; those that are rarer than `rare` on either side may be missing. */
+/** Returns the composed loss distribution of all phases. Each tail may be truncated by a probability of up to `rare`. */
 function lossesOfAll(phases: readonly NoisySteps[], rare: number, width: number, direction: Direction): Losses {
   const parts = phases.map((phase) => ({ ...lossesOfStep(phase, width, direction), steps: phase.steps }));
   const [lowest, highest] = [bound(parts, width, rare, -1), bound(parts, width, rare, 1)];
@@ -132,7 +132,7 @@ function lossesOfAll(phases: readonly NoisySteps[], rare: number, width: number,
     multiplyPower(product, transformed, steps);
     offset += steps * first;
   }
-  // The inverse transform, by that of the mirrored numbers.
+  // Compute the inverse transform as the forward transform of the complex conjugate.
   for (let i = 0; i < length; i++) product.imaginary[i] = -(product.imaginary[i] ?? 0);
   fourier(product);
   const masses = new Float64Array(length);
@@ -143,11 +143,11 @@ function lossesOfAll(phases: readonly NoisySteps[], rare: number, width: number,
   return { first: start, masses };
 }
 
-/** Of the losses of all phases the finest grid that is needed. */
+/** Returns the finest grid width that any of the phases needs. */
 function fittingWidth(phases: readonly NoisySteps[]): number {
   const widths = phases.map((phase) => {
     const { noiseMultiplier: sigma, sampleRate: rate } = phase;
-    // χ² of a step is the variance of its small losses.
+    // For small losses, the variance of a step's loss is approximately its χ² divergence.
     const deviation = Math.min(1 / sigma, rate * Math.sqrt(Math.expm1(Math.min(50, 1 / sigma ** 2))));
     const range = lossAt(1 + farthest * sigma, phase) - lossAt(-farthest * sigma, phase);
     return Math.max(gridShare * deviation, range / mostPoints);
@@ -157,7 +157,10 @@ function fittingWidth(phases: readonly NoisySteps[]): number {
 
 const counted = (phases: readonly NoisySteps[]): readonly NoisySteps[] => phases.filter(({ steps }) => steps > 0);
 
-/** Of steps in which everybody takes part: they are like one sum, with this signal (gaussian.ts). Null for others. */
+/**
+ * Steps without subsampling compose to a single Gaussian mechanism (gaussian.ts). Returns its ratio of sensitivity to noise, or null if any
+ * phase is subsampled.
+ */
 function signalOf(phases: readonly NoisySteps[]): number | null {
   if (phases.some(({ sampleRate }) => sampleRate < 1)) return null;
   return Math.hypot(...phases.map(({ steps, noiseMultiplier }) => Math.sqrt(steps) / noiseMultiplier));
@@ -166,9 +169,9 @@ function signalOf(phases: readonly NoisySteps[]): number | null {
 const directions = ['with', 'without'] as const;
 
 /**
- * The ε of all these steps together. They must have been planned before the first of them gave anything; for runs that are
- * planned after seeing others, see renyi.ts.
- * @param gridWidth Between losses on the grid; a wider one is quicker and gives more, never less.
+ * Returns the ε of all phases composed. All steps must have been planned before the first released any output. For runs that are planned
+ * after seeing other results, see renyi.ts.
+ * @param gridWidth The spacing of the loss grid. A wider grid is faster, and can only overestimate ε.
  */
 export function privacyLossEpsilon(phases: readonly NoisySteps[], delta: number, gridWidth?: number): number {
   expectDelta(delta);
@@ -178,7 +181,7 @@ export function privacyLossEpsilon(phases: readonly NoisySteps[], delta: number,
   const signal = signalOf(taken);
   if (signal !== null) return gaussianEpsilon(signal, delta);
   const width = gridWidth ?? fittingWidth(taken);
-  // What is cut off counts as lost.
+  // The probability of the truncated tails is charged to δ.
   const rare = delta * 1e-6;
   return Math.max(
     ...directions.map((direction) => epsilonOf(lossesOfAll(taken, rare, width, direction), width, delta - 2 * rare)),
@@ -186,8 +189,8 @@ export function privacyLossEpsilon(phases: readonly NoisySteps[], delta: number,
 }
 
 /**
- * How often the best guess is right whether a given person was in the data, where both are as likely: (1 + δ(0)) / 2, the least error
- * of any test between the two (Wasserman and Zhou 2010, Journal of the American Statistical Association 105).
+ * Returns the accuracy of the best possible membership inference attack on one person, if membership and non-membership are equally likely:
+ * (1 + δ(0)) / 2 (Wasserman and Zhou 2010, Journal of the American Statistical Association 105).
  */
 export function rightGuesses(phases: readonly NoisySteps[]): number {
   phases.forEach(expectNoisySteps);

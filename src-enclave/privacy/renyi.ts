@@ -1,11 +1,11 @@
-// Rényi differential privacy of noisy steps (Mironov, Talwar and Zhang, arXiv 1908.10530): adds up over steps, and holds also
-// where later steps were chosen after seeing what earlier ones gave (Feldman and Zrnic, arXiv 2008.11193).
+// The Rényi differential privacy (RDP) accountant for DP-SGD (Mironov, Talwar and Zhang, arXiv 1908.10530). RDP adds up over steps, and
+// remains valid if later steps were chosen after seeing the results of earlier ones (Feldman and Zrnic, arXiv 2008.11193).
 
 import { expectDelta, expectNoisySteps, type NoisySteps } from './mechanism.ts';
 
 type Step = Omit<NoisySteps, 'steps'>;
 
-/** The usual list (Opacus 1.6, dp-accounting 0.6 with the same). */
+/** The customary Rényi orders (as used with Opacus 1.6 and dp-accounting 0.6). */
 const renyiOrders: readonly number[] = [
   ...Array.from({ length: 99 }, (_, index) => 1 + (index + 1) / 10),
   ...Array.from({ length: 53 }, (_, index) => index + 11),
@@ -14,7 +14,7 @@ const renyiOrders: readonly number[] = [
   512,
 ];
 
-/** log E[(P/Q)^α] for a whole α: a binomial sum (section 3.3). */
+/** Returns log E[(P/Q)^α] for an integer order α, as a binomial sum (section 3.3). */
 function logMomentOfWhole(order: number, { noiseMultiplier: sigma, sampleRate: rate }: Step): number {
   let [sum, logBinomial] = [-Infinity, 0];
   for (let i = 0; i <= order; i++) {
@@ -27,28 +27,31 @@ function logMomentOfWhole(order: number, { noiseMultiplier: sigma, sampleRate: r
 }
 
 /**
- * The same for any α, which must be small. The integral over the noise is a sum over few points, because the integrand is smooth
- * and ends in nothing on both sides (Trefethen and Weideman, SIAM Review 2014).
+ * Returns log E[(P/Q)^α] for any small order α, by the trapezoidal rule. Few points suffice, because the integrand is smooth and decays to
+ * zero on both sides (Trefethen and Weideman, SIAM Review 2014).
  */
 function logMoment(order: number, { noiseMultiplier: sigma, sampleRate: rate }: Step): number {
   const width = Math.min(sigma, sigma * sigma) / 8;
   let sum = 0;
   for (let x = -10 * sigma; x < order + 10 * sigma; x += width) {
     const ratio = rate * Math.expm1((2 * x - 1) / (2 * sigma * sigma));
-    // E[P/Q − 1] is 0: with it taken off, what is left is positive and keeps its digits.
+    // E[P/Q − 1] is 0, so α times that term can be subtracted. The remainder is positive, which avoids cancellation errors.
     sum += Math.exp((-x * x) / (2 * sigma * sigma)) * (Math.expm1(order * Math.log1p(ratio)) - order * ratio);
   }
   return Math.log1p((sum * width) / (sigma * Math.sqrt(2 * Math.PI)));
 }
 
-/** Of one step, at an order above 1. */
+/** Returns the Rényi divergence of one step at an order above 1. */
 export function renyiOfStep(order: number, step: Step): number {
   expectNoisySteps({ ...step, steps: 1 });
   if (step.sampleRate === 1) return order / (2 * step.noiseMultiplier ** 2);
   return (Number.isInteger(order) ? logMomentOfWhole : logMoment)(order, step) / (order - 1);
 }
 
-/** The ε of all these steps together, by the best order (Canonne, Kamath and Steinke, arXiv 2004.00010, proposition 12). */
+/**
+ * Returns the ε of all phases composed, using the order that gives the smallest value (Canonne, Kamath and Steinke, arXiv 2004.00010,
+ * proposition 12).
+ */
 export function renyiEpsilon(phases: readonly NoisySteps[], delta: number): number {
   expectDelta(delta);
   phases.forEach(expectNoisySteps);

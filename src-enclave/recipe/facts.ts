@@ -11,7 +11,7 @@ import type { SharedOptions } from './recipe.ts';
 export type FederationOptions = {
   readonly rounds: number;
   readonly aggregation: Aggregation;
-  /** Null if the user did not choose between steps and rounds. */
+  /** The choice between synchronous training and training in rounds, or null if the user did not choose. */
   readonly together: Together | null;
   /** The speed of the slowest hospital's connection in Mbit/s. */
   readonly line: number;
@@ -23,7 +23,7 @@ export type FederationOptions = {
 export type RecipeOptions = SharedOptions & {
   readonly classes: readonly string[];
   readonly reading: Reading;
-  /** Null for centralised training. */
+  /** The options of federated training, or null for centralised training. */
   readonly federation: FederationOptions | null;
 };
 
@@ -42,7 +42,7 @@ export type ModelFacts = {
 
 type HospitalFacts = { readonly rows: number; readonly people: number; readonly labelCounts: readonly number[] };
 
-/** Facts about the training rows. A study's office does not know them. */
+/** Facts about the training rows. The study office does not know them. */
 export type DataFacts = {
   readonly rows: number;
   readonly people: number;
@@ -50,7 +50,7 @@ export type DataFacts = {
   readonly windows: number;
   /** True for documents rather than sentences. */
   readonly isLong: boolean;
-  /** Empty for centralised training. */
+  /** The facts about each hospital. The list is empty for centralised training. */
   readonly hospitals: readonly HospitalFacts[];
 };
 

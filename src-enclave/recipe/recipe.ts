@@ -12,20 +12,20 @@ import type { Aggregation } from '../protocol/wire/aggregation-rule.ts';
 
 /** The settings of synchronous training (FedSGD). */
 export type StepsRecipe = {
-  /** The numbers that the server still fits to the row count in its first sum. It is empty if the rows were known. */
+  /** The settings that the server still adapts to the row count after its first sum. The list is empty if the rows were known. */
   readonly fitted: readonly TrainingNumber[];
   /** True if training may run longer or end sooner, depending on the loss. */
   readonly isLengthOpen: boolean;
   /** The steps that fit the head before the adapter is trained, or null if both are trained from the first step. */
   readonly head: HeadSteps | null;
-  /** The linear stage, which takes the place of those steps unless it is abandoned. */
+  /** The linear stage, which replaces the head-only steps unless it is abandoned. Null if there is none. */
   readonly linear: LinearTerms | null;
 };
 
 export type FederationRecipe = {
   readonly rounds: number;
   readonly aggregation: Aggregation;
-  /** Null for training in rounds (FedAvg) and for a split model. */
+  /** The settings of synchronous training. Null for training in rounds (FedAvg) and for a split model. */
   readonly steps: StepsRecipe | null;
 };
 
@@ -37,14 +37,14 @@ export type Recipe = Readonly<Omit<StudyRecipe, 'from' | 'describedLabels' | 'ke
   readonly headFirst: NonNullable<RunPlan['training']['headFirst']> | null;
   /** How often training may restart with lower learning rates, or null if it is not monitored for a collapse. */
   readonly restarts: number | null;
-  /** Null for centralised training. */
+  /** The settings of federated training, or null for centralised training. */
   readonly federation: FederationRecipe | null;
 };
 
 /** The options that `train` and `simulate` have in common. */
 export type SharedOptions = Omit<TrainOptions, 'patience' | 'shielded' | 'newHead' | 'folds'>;
 
-/** Returns the rows of the base model that the user chose to train (SPF). */
+/** Returns the configuration for training selected weight rows of the base model (SPF), if the user chose it. */
 export function sparseOf({ spf, spfRanking }: Pick<SharedOptions, 'spf' | 'spfRanking'>): {
   readonly sparse?: SparseConfig;
 } {

@@ -21,7 +21,7 @@ type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; rea
 
 export type Resolved = {
   readonly recipe: Recipe;
-  /** Explains the choice between steps and rounds. It is null if the user made that choice. */
+  /** Explains the choice between synchronous training and training in rounds. It is null if the user made that choice. */
   readonly proposal: Proposal | null;
 };
 
@@ -54,10 +54,13 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
   return { recipe: proposal?.together === 'rounds' ? inRounds(recipe, federation, inputs) : synchronous, proposal };
 }
 
-/** The numbers that are fitted to the rows. The options of a run that has already begun hold fitted numbers. */
+/** Returns the settings to adapt to the row count. A resumed run has none, because its options already hold the adapted values. */
 const openNumbers = ({ open, resume }: RecipeOptions): readonly TrainingNumber[] => (resume.kind === 'no' ? open : []);
 
-/** With more rows than this allows, training the head together with the adapter works just as well. */
+/**
+ * The memory limit for the frozen model's vectors. With more rows than this allows, training the head together with the adapter works just
+ * as well.
+ */
 const maxVectorBytes = 4e8;
 
 /** Returns the number of windows whose vectors the frozen model may keep in memory. */
@@ -68,11 +71,11 @@ export const canHoldVectors = (model: Pick<ModelFacts, 'hiddenSize'>, windows: n
   windows <= maxHeldWindows(model);
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
-  // The fit has no noise. In a federation with differential privacy, only the local-only comparison uses it.
+  // Fitting the head is not differentially private. In a federation with differential privacy, only the local-only comparison uses it.
   if (options.epsilon !== null && options.federation === null) return null;
   if (!options.headFirst || !supports(options.task, 'head-first') || !model.hasLinearHead) return null;
   if (data !== null && !canHoldVectors(model, data.windows)) return null;
-  // If texts are cut, word counts would see the part that the model does not.
+  // If texts are truncated, the word-count model would see text that the language model does not.
   const words = options.words && options.reading.whole === true;
   return { words, ...(data?.isLong && options.open.includes('epochs') && { canExtend: true }) };
 }
@@ -82,10 +85,13 @@ const adapterChoices: ReadonlySet<string> = new Set(
   'adapter rank alpha dropout targets rslora dora biases spf learningRate'.split(' '),
 );
 
-/** DP-SGD takes few steps and clipping shortens them, so the head's learning rate is higher than without noise. */
+/** DP-SGD takes few steps and clipping shortens them, so the head's learning rate is higher than without differential privacy. */
 const privateHeadRateFactor = 2;
 
-/** Noise is added to every trained value, so few values tolerate it best: by default an encoder only gets a new head. */
+/**
+ * Returns the settings for DP-SGD. Noise is added to every trained parameter, so it does least harm if there are few: by default an encoder
+ * only gets a new head.
+ */
 function privateSettings(inputs: Inputs): Partial<Recipe> {
   const { options, model } = inputs;
   const { epsilon, adapter, open } = options;
@@ -104,7 +110,7 @@ function privateSettings(inputs: Inputs): Partial<Recipe> {
     ...(isHeadOnly && { adapter: 'head', learningRate: rate, headLearningRate: rate }),
     epochs,
     ...(open.includes('batch') && { dpSgd: dpRecipe({ isHeadOnly, passes: rounds * epochs, rounds }) }),
-    // Monitoring the loss and keeping the best checkpoint would use the data without noise.
+    // Monitoring the loss and keeping the best checkpoint would use the data without differential privacy.
     restarts: null,
   };
 }
@@ -116,7 +122,7 @@ function defaultDelta({ options: { federation }, data }: Inputs): number {
   return deltaFor(Math.max(1, ...parties.map(({ people }) => people)));
 }
 
-/** A published classifier is changed gently, because a rate that suits a new one would undo its training. */
+/** The head's learning rate for a published classifier. It is low, because a rate that suits a new head would undo its training. */
 const publishedHeadRate = 1e-4;
 
 function centralised(recipe: Recipe, { options, model, data }: Inputs): Recipe {
@@ -184,7 +190,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
   };
 }
 
-/** The network traffic of a study whose rows are unknown is estimated for this many. */
+/** The row count assumed when estimating the network traffic of a study whose rows are unknown. */
 const supposedRows = 1000;
 
 function proposalFor(recipe: Recipe, { line }: FederationOptions, { model, data }: Inputs): Proposal {

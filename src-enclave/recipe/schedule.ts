@@ -49,8 +49,9 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
 }
 
 /**
- * @param steps Of the schedule, over all rounds: a round (counted from 1) goes on in it, with a fresh optimiser.
- * @param stream A hospital's place among all.
+ * Returns the options of a trainer for one round (counted from 1).
+ * @param steps The length of the learning-rate schedule over all rounds. Each round continues the schedule with a fresh optimiser.
+ * @param stream The hospital's index, which selects its random stream.
  */
 export function trainerOptions(recipe: TrainerNumbers, steps: number, stream = 0, round = 1): TrainerOptions {
   const { seed, epochs, batch, learningRate, headLearningRate, weightDecay = 0, warmup = 0 } = recipe;
@@ -69,7 +70,10 @@ export function trainerOptions(recipe: TrainerNumbers, steps: number, stream = 0
   };
 }
 
-/** Somebody chose how the optimiser works, or for how long: it runs, however little a fitted head leaves to learn. */
+/**
+ * Returns true if the user set the epochs, the warm-up or weight decay. Fine-tuning then runs even if the fitted head leaves little to
+ * learn.
+ */
 export const isTuningChosen = ({
   open,
   warmup,

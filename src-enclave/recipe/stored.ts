@@ -107,7 +107,7 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
   if (steps === null) return terms;
   const rateOf = tensorRates(definition, recipe);
   const rates = definition.layout.entries.map(({ name }) => [name, rateOf(name)] as const);
-  // The terms have no field for an open length. They express it by listing the passes as fitted.
+  // The terms have no field for an adaptive training length. They express it by listing `epochs` as fitted.
   const length: TrainingNumber[] = steps.isLengthOpen && !steps.fitted.includes('epochs') ? ['epochs'] : [];
   return {
     ...terms,

@@ -1,6 +1,5 @@
-// GF(2^128) with the polynomial x^128 + x^7 + x^2 + x + 1, in which secrets are shared. An element is four 32-bit words, the highest
-// powers first. Products with a small factor are quick; nothing here runs in constant time, so it is for processes that hold the
-// secret anyway.
+// Arithmetic in GF(2^128) with the polynomial x^128 + x^7 + x^2 + x + 1, for secret sharing. An element is four 32-bit words, highest
+// powers first. Nothing here runs in constant time, so use it only in processes that hold the secret anyway.
 
 export type Element = readonly [number, number, number, number];
 
@@ -8,7 +7,7 @@ export const zero: Element = [0, 0, 0, 0];
 export const one: Element = [0, 0, 0, 1];
 export const elementBytes = 16;
 
-/** What x^128 comes to. */
+/** x^128 reduced by the field's polynomial. */
 const overflow = 0x87;
 
 export function elementOf(integer: number): Element {
@@ -34,7 +33,7 @@ export function add(left: Element, right: Element): Element {
   ];
 }
 
-/** Takes as long as `factor` has bits. */
+/** Multiplies two elements. The time is proportional to the bit length of `factor`, so pass the smaller one first. */
 export function multiply(factor: Element, other: Element): Element {
   let [a, b, c, d] = [0, 0, 0, 0];
   let hasBegun = false;
@@ -57,7 +56,7 @@ export function multiply(factor: Element, other: Element): Element {
   return [a >>> 0, b >>> 0, c >>> 0, d >>> 0];
 }
 
-/** One inversion and three products for each. @throws RangeError where one is zero. */
+/** Inverts all elements with a single inversion and three multiplications per element. @throws RangeError if any element is zero. */
 export function invertAll(elements: readonly Element[]): readonly Element[] {
   const before: Element[] = [];
   let product = one;
@@ -74,7 +73,7 @@ export function invertAll(elements: readonly Element[]): readonly Element[] {
   return inverses;
 }
 
-/** x^(2^128 − 2), by Fermat. @throws RangeError for zero. */
+/** Computes the inverse as x^(2^128 − 2), by Fermat's little theorem. @throws RangeError for zero. */
 function invert(element: Element): Element {
   if (element.every((word) => word === 0)) throw new RangeError('zero has no inverse');
   let [result, square] = [one, element];

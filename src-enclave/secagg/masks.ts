@@ -1,16 +1,16 @@
-// Masks: AES-256 in counter mode under a seed of its own gives as many 32-bit integers as there are to hide. Sums wrap around at 2^32, so
-// that one masked integer is as likely as any other.
+// Generates and applies the masks of secure aggregation. A mask is the AES-256-CTR keystream of its seed, read as 32-bit integers. Addition
+// is modulo 2^32, so every value of a masked integer is equally likely.
 
 import { createCipheriv } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 
-/** A seed masks once. */
+/** A mask's seed, and whether it is added or subtracted. A seed must never mask two different inputs. */
 export type Mask = { readonly seed: Uint8Array; readonly sign: 1 | -1 };
 
-/** What a hospital adds to a sum, and what must be on it before anybody sees it. */
+/** A hospital's unmasked input to a sum, and the masks that must be applied before it is sent. */
 export type OpenPart = { readonly words: Uint32Array; readonly masks: readonly Mask[] };
 
-/** A copy under its masks. Others have their turn between two of them: large ones take a second each. */
+/** Returns a masked copy of the input. It yields to the event loop after each mask, because a large one takes about a second. */
 export async function hide({ words, masks }: OpenPart): Promise<Uint32Array> {
   const hidden = words.slice();
   for (const mask of masks) {
@@ -22,7 +22,7 @@ export async function hide({ words, masks }: OpenPart): Promise<Uint32Array> {
 
 const chunk = new Uint8Array(1 << 18);
 
-/** Adds it to `words`, or takes it off, in place. */
+/** Adds the mask to `words` or subtracts it, in place. */
 export function applyMask(words: Uint32Array, { seed, sign }: Mask): void {
   const cipher = createCipheriv('aes-256-ctr', seed, new Uint8Array(16));
   for (let start = 0; start < words.length; start += chunk.length / 4) {
@@ -32,7 +32,7 @@ export function applyMask(words: Uint32Array, { seed, sign }: Mask): void {
   }
 }
 
-/** Every platform the engine runs on is little-endian. */
+/** Reads bytes as 32-bit words in native byte order. Every platform that the engine runs on is little-endian. */
 function wordsOf(bytes: Buffer): Uint32Array {
   if (bytes.byteOffset % 4 === 0) return new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length / 4);
   return new Uint32Array(new Uint8Array(bytes).buffer);

@@ -1,12 +1,13 @@
-// Who shares masks and secrets with whom (Bell et al., arXiv 2005.02095 “SecAgg+”): with few hospitals everybody with everybody, with many
-// each with the next on a ring in an order that nobody chooses. Shares are held by a hospital and its neighbours, and more than half of
-// them are needed: a server that tells some holders that a hospital is missing and others that it is not gets one of its two secrets at most.
+// The neighbour graph of SecAgg+ (Bell et al., 2020), which decides who shares masks and secrets with whom. With few hospitals the graph is
+// complete; with many, each is linked to its nearest neighbours on a ring ordered by a hash, so nobody chooses the order. A hospital and
+// its neighbours hold the shares of its two secrets, and more than half are needed to recover one. A server that tells only some holders
+// that the hospital has dropped out therefore obtains at most one of the two.
 
 import { sha256Hex } from '../base/digest.ts';
 
 /**
- * With 1,000 hospitals, one in ten of which drops out, a secret is lost with a probability of 2·10⁻¹⁵; where one in ten works with the server,
- * they find out one hospital's with a probability of 10⁻¹⁴ (of one in five: 10⁻⁵ and 2·10⁻⁵).
+ * With 1,000 hospitals of which 10% drop out, a secret is unrecoverable with probability 2·10⁻¹⁵. If 10% collude with the server, they
+ * learn a hospital's secret with probability 10⁻¹⁴. At 20%, these probabilities are 10⁻⁵ and 2·10⁻⁵.
  */
 const mostNeighbours = 64;
 
@@ -27,7 +28,10 @@ export function holdersOf(ring: readonly string[], index: number): readonly stri
   });
 }
 
-/** Whether masks tie all of `counted` together: where two stretches of the ring share none, each has a sum of its own. */
+/**
+ * Returns true if pairwise masks connect all hospitals in `counted`. If two segments of the ring shared no mask, the server could unmask
+ * each segment's sum separately.
+ */
 export function isConnected(ring: readonly string[], counted: ReadonlySet<string>): boolean {
   const places = ring.flatMap((id, place) => (counted.has(id) ? [place] : []));
   const gaps = places.map((place, index) => (places[index + 1] ?? (places[0] ?? 0) + ring.length) - place);

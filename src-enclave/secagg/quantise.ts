@@ -1,5 +1,5 @@
-// Numbers as integers from 0 to `levels`, so that masked ones add up exactly (Flower's way of SecAgg+). A value between two of them is
-// rounded up or down as a draw says; the draw 1/2 rounds to the nearer one, so that the same values give the same integers.
+// Quantises numbers to integers from 0 to `levels`, so that masked values add up exactly, as in Flower's SecAgg+. Rounding is stochastic,
+// driven by a uniform draw. A constant draw of 1/2 rounds to the nearest integer, which makes the result deterministic.
 
 export type Grid = {
   readonly range: number;
@@ -8,7 +8,10 @@ export type Grid = {
 
 export const toNearest = (): number => 0.5;
 
-/** float32 values are computed in float32. @param draw Uniform in [0, 1), asked once for each value. */
+/**
+ * Clips the values to ±`range` and quantises them. A float32 input is processed in float32.
+ * @param draw Returns a uniform number in [0, 1). It is called once for each value.
+ */
 export function quantise(
   values: Float32Array | Float64Array,
   { range, levels }: Grid,
@@ -26,7 +29,7 @@ export function quantise(
   return integers;
 }
 
-/** Of one integer, or of a sum of `terms` of them. */
+/** Converts integers back to numbers. Each integer is the sum of `terms` quantised values. */
 export function dequantise(integers: Float64Array, { range, levels }: Grid, terms = 1): Float64Array {
   const step = (2 * range) / levels;
   return integers.map((integer) => integer * step - terms * range);

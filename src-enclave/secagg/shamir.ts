@@ -1,6 +1,6 @@
-// Shamir's shares of a secret (How to share a secret, 1979): any `threshold` of them give it back, fewer say nothing of it. The secret is
-// padded (PKCS #7) and cut into field elements, each the constant term of a polynomial; a share is the polynomials' values at its
-// number, in the layout of Flower: the number as u32 little-endian, then the values.
+// Shamir's secret sharing ("How to share a secret", 1979): any `threshold` shares recover the secret, and fewer reveal nothing about it.
+// The secret is padded (PKCS #7) and split into field elements, each the constant term of a polynomial. A share has Flower's layout: its
+// number as a little-endian u32, then the polynomials' values at that number.
 
 import { expectPositiveInteger } from '../base/expect.ts';
 import {
@@ -21,11 +21,11 @@ const numberBytes = 4;
 export type Sharing = {
   readonly threshold: number;
   readonly shares: number;
-  /** So many random bytes, that nobody else can know. */
+  /** Returns the given number of secret random bytes. */
   readonly draw: (bytes: number) => Uint8Array;
 };
 
-/** One share for each number from 1 on. */
+/** Splits a secret into shares, numbered from 1. */
 export function shareSecret(secret: Uint8Array, { threshold, shares, draw }: Sharing): Uint8Array[] {
   if (expectPositiveInteger(threshold, 'threshold') > expectPositiveInteger(shares, 'shares'))
     throw new RangeError('threshold is larger than the number of shares');
@@ -36,7 +36,7 @@ export function shareSecret(secret: Uint8Array, { threshold, shares, draw }: Sha
     return share;
   });
   for (let offset = 0; offset < padded.length; offset += elementBytes) {
-    // The highest power first.
+    // The coefficients are ordered from the highest power down.
     const coefficients = Array.from({ length: threshold - 1 }, () => readElement(draw(elementBytes), 0));
     coefficients.push(readElement(padded, offset));
     for (const [index, share] of result.entries()) {
@@ -48,7 +48,7 @@ export function shareSecret(secret: Uint8Array, { threshold, shares, draw }: Sha
   return result;
 }
 
-/** From as many shares as the threshold, each once. @throws RangeError for shares that are not of one secret. */
+/** Recovers a secret from `threshold` distinct shares. @throws RangeError if the shares are malformed or the result has invalid padding. */
 export function combineShares(shares: readonly Uint8Array[]): Uint8Array {
   const length = shares[0]?.length ?? 0;
   const isWhole = length > numberBytes && (length - numberBytes) % elementBytes === 0;
@@ -67,7 +67,7 @@ export function combineShares(shares: readonly Uint8Array[]): Uint8Array {
   return withoutPadding(padded);
 }
 
-/** Lagrange's weights: what each value counts in the polynomial's value at zero. */
+/** Returns the Lagrange coefficients for interpolating the polynomial at zero. */
 function weightsAtZero(numbers: readonly number[]): readonly Element[] {
   if (new Set(numbers).size !== numbers.length || numbers.includes(0)) throw notOfOneSecret();
   const terms = numbers.map((own) => {

@@ -1,6 +1,6 @@
-// Pairwise masks for steps, one message each (Bonawitz et al., arXiv 1611.04482, without the recovery of masks). A pair's mask is a PRF of
-// all that the server told, so hospitals that were told different things add up to noise (Pasquini, Francati and Ateniese, arXiv
-// 2111.07380). Keys live as long as one connection: nothing secret is stored, and no mask of an earlier process is used again.
+// Pairwise masks for synchronous training, with one message per step (Bonawitz et al., arXiv 1611.04482, without dropout recovery). Each
+// mask is a PRF of the server's request, so the sum is random if hospitals were sent different requests (Pasquini, Francati and Ateniese,
+// arXiv 2111.07380). Keys last for one connection, so they are never stored and no mask from an earlier process is reused.
 
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
@@ -9,9 +9,12 @@ import type { Member, Members, Membership } from '../protocol/wire/masked-steps.
 import { applyMask } from './masks.ts';
 import { derive, pairSeed, privateKeyOf, publicKeyOf } from './sum-keys.ts';
 
-/** On either side, on the ring of names. Any ring hides every sum but that of all; more neighbours bear more who tell their masks. */
+/**
+ * The number of neighbours on each side of the ring of names that a hospital shares masks with. Any ring hides every sum except the total,
+ * and more neighbours tolerate more colluding hospitals.
+ */
 const reach = 4;
-/** Each key seals one box. */
+/** A fixed nonce is safe, because each key encrypts only one message. */
 const nonce = new Uint8Array(12);
 const rowsBytes = 4;
 
@@ -27,7 +30,7 @@ export class StepMasks {
   readonly #owner: Owner;
   readonly #shared: Uint8Array;
   readonly #privateKey;
-  /** By name, with the newest key. */
+  /** The verified peers by name, each with its most recent key. */
   readonly #peers = new Map<string, Peer>();
   readonly member: Member;
 
@@ -44,13 +47,17 @@ export class StepMasks {
     this.member = { key, box, proof: prove(owner.membership, this.#statement(key, box)) };
   }
 
-  /** Of each member; null where one is no hospital of the study. */
+  /** Returns the row count of each member, or null if any member cannot be authenticated as a hospital of the study. */
   rowsOf(members: Members): number[] | null {
     const rows = members.flatMap((member) => this.#peer(member)?.rows ?? []);
     return rows.length === members.length ? rows : null;
   }
 
-  /** In place. @param members Genuine, this hospital among them. @param context Must never come again with other words. */
+  /**
+   * Masks the words in place.
+   * @param members Authenticated members, including this hospital.
+   * @param context It must never be reused with different words.
+   */
   hide(words: Uint32Array, members: Members, context: string): void {
     const { id, termsHash } = this.#owner;
     const own = members.findIndex((member) => member.id === id);
@@ -58,7 +65,7 @@ export class StepMasks {
       const distance = Math.abs(place - own);
       if (distance === 0 || Math.min(distance, members.length - distance) > reach) continue;
       const peer = expectDefined(this.#peer(member), 'peer');
-      // With the secret in it, who breaks X25519 one day has no mask yet.
+      // Mixing in the hospitals' shared secret means that breaking X25519 in the future is not enough to recover a mask.
       peer.pairKey ??= hmac(this.#shared, pairSeed(this.#privateKey, member.key, `steps ${termsHash}`));
       applyMask(words, { seed: hmac(peer.pairKey, context), sign: own < place ? 1 : -1 });
     }

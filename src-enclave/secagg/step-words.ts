@@ -1,6 +1,9 @@
-// A hospital's part of a step as 32-bit integers that add up modulo 2^32, and what their sum means. No scale comes from the server.
+// Encodes a hospital's gradient for one step as fixed-point 32-bit integers that add up modulo 2^32, and decodes their sum. The server has
+// no influence on the scale.
 
-/** No value of a gradient, and no loss, counts for more. Weights add up to about 1, and a sum has room for twice as much. */
+/**
+ * Gradient values and the loss are clamped to ± this value. The hospitals' weights add up to about 1, and the sum has room for twice that.
+ */
 const largest = 32;
 const unitsInOne = 2 ** 25;
 
@@ -8,7 +11,7 @@ const signed = ({ buffer, byteOffset, length }: Uint32Array): Int32Array => new 
 
 type Mean = { readonly gradient: Float32Array; readonly loss: number };
 
-/** The loss comes last. @param weight This hospital's share of the step. */
+/** Encodes the weighted gradient, followed by the weighted loss. @param weight This hospital's share of the step. */
 export function wordsOfMean({ gradient, loss }: Mean, weight: number): Uint32Array {
   const scale = weight * unitsInOne;
   const wordOf = (value: number): number => Math.round(scale * Math.max(-largest, Math.min(largest, value)));
@@ -30,31 +33,35 @@ export function meanOfWords(sum: Uint32Array): Mean {
   return { gradient: values.subarray(0, -1), loss: values.at(-1) ?? 0 };
 }
 
-/** A sum wraps around at 32,768 clipping norms in one value, which would spoil a step and reveal nothing. */
+/**
+ * The fixed-point scale under DP-SGD. A value of the sum overflows at 32,768 clipping norms, which would spoil the step but reveal nothing.
+ */
 const unitsInClipNorm = 2 ** 16;
-/** Adam goes by direction. Nobody is told how many people there are: the mean is taken as if of so many. */
+/** The true number of people is not disclosed, so the sum is divided by this constant. Adam is insensitive to the gradient's scale. */
 const supposedPeople = 4096;
 
 export type NoiseShare = {
   readonly clipNorm: number;
-  /** Of the sum. */
+  /** The noise multiplier of the sum over all hospitals. */
   readonly noiseMultiplier: number;
   /** The share of the variance that this hospital adds (`noiseShare`). */
   readonly share: number;
 };
 
 /**
- * In units. Rounding moves two sums apart by less than one unit in each value, so it is part of the sensitivity (Kairouz, Liu and Steinke,
- * arXiv 2102.06387). Each hospital knows its own share: those of the others make the whole noise.
+ * Returns the standard deviation of this hospital's noise, in fixed-point units. Rounding can move two sums apart by less than one unit per
+ * value, so it is included in the sensitivity (Kairouz, Liu and Steinke, arXiv 2102.06387). Each hospital knows its own noise, so the
+ * others' shares alone add up to the full amount.
  */
 function deviationOfShare({ noiseMultiplier, share }: NoiseShare, values: number): number {
   return (noiseMultiplier * (unitsInClipNorm + Math.sqrt(values))) / Math.sqrt(1 / share);
 }
 
 /**
- * A sum of clipped gradients with this hospital's share of the noise; the place of the loss stays 0. Shares are Gaussians of hundreds of
- * units or more, rounded: the sum of n of them is distributed as one Gaussian plus n − 1 uniform errors, rounded, but for terms of the order
- * exp(−deviation²) (Poisson summation). That is post-processing of the Gaussian mechanism, so its accountants hold.
+ * Encodes a sum of clipped gradients and adds this hospital's share of the noise. The word for the loss stays 0.
+ * Each share is a rounded Gaussian with a deviation of at least hundreds of units. Up to terms of order exp(−deviation²), the sum of n
+ * shares is distributed as one Gaussian plus n − 1 uniform errors, rounded (Poisson summation). That is post-processing of the Gaussian
+ * mechanism, so the Gaussian accountants remain valid.
  */
 export function noisyWords(sum: Float32Array, share: NoiseShare, normal: () => number): Uint32Array {
   const scale = unitsInClipNorm / share.clipNorm;

@@ -1,7 +1,6 @@
-// One hospital of a sum that nobody sees the parts of (Bonawitz et al., 2017; Bell et al., 2020), as a pure function: what it remembers and a
-// question go in, what it must remember and its answer come out. The caller writes down the memory before it sends the answer.
-// A server that asks the same has the same answer, to the bit; one that asks twice in different ways has none, since two answers could
-// give away what one hides.
+// A hospital's side of secure aggregation (Bonawitz et al., 2017; Bell et al., 2020), as a pure function from its state and a request to
+// its new state and a response. The caller must persist the state before it sends the response. A repeated request gets a bit-identical
+// response, and a conflicting one is refused, because two different responses could reveal the hospital's input.
 
 import { createCipheriv } from 'node:crypto';
 import { z } from 'zod';
@@ -27,27 +26,33 @@ import { haveVouched, statementOf, vouch } from './sum-view.ts';
 
 export const sumMemorySchema = z.strictObject({
   round: z.int().positive(),
-  /** 32 bytes that all secrets of the round follow from. */
+  /** The 32-byte seed from which all secrets of the round are derived. */
   root: z.base64(),
-  /** Of what it adds. */
+  /** The digest of the hospital's input. */
   digest: z.string(),
-  /** The newest. */
+  /** The most recent attempt. */
   attempt: z.int().positive(),
-  /** Questions of a release without the consistency check are forgotten: its sums had other secrets (`contextOf`). */
+  /**
+   * The requests answered in this attempt. Those stored by a release without the consistency check are dropped, because its sums used
+   * different secrets (`contextOf`).
+   */
   answered: z.array(sumQuestionSchema).catch([]),
-  /** Whose sums it has helped to open in this round. */
+  /** The members of each sum that this hospital has helped to unmask in this round. */
   opened: z.array(z.array(z.string())),
-  /** Digest of the numbers that its part in those sums was made with. */
+  /** The digest of the scaling and clipping parameters that its input to those sums was encoded with. */
   numbers: z.string().optional(),
 });
 export type SumMemory = z.infer<typeof sumMemorySchema>;
 
-/** Returns the memory with a new seed, from which no earlier mask follows. `respond` then helps with no further sum of an opened round. */
+/**
+ * Returns the state with a new seed, from which no earlier mask can be derived. If the hospital has already helped to unmask a sum of this
+ * round, `respond` then takes part in no further one.
+ */
 export function withoutSecrets(memory: SumMemory, draw: (bytes: number) => Uint8Array): SumMemory {
   return { ...memory, root: Buffer.from(draw(32)).toString('base64'), digest: '', answered: [] };
 }
 
-/** A question that an honest server does not ask. The message is a sentence without a subject: “the server …”. */
+/** Thrown for a request that an honest server would not make. The message completes the sentence “The server …”. */
 export class UnsafeQuestion extends Error {
   override readonly name = 'UnsafeQuestion';
 }
@@ -55,13 +60,13 @@ export class UnsafeQuestion extends Error {
 export type SummingHospital = SumRule & {
   readonly id: string;
   readonly study: string;
-  /** What all hospitals have, and the server has not; empty where nobody could come between them. */
+  /** A secret that all hospitals share and the server does not have. It is empty if no attacker can come between them. */
   readonly peersSecret: Uint8Array;
-  /** What it adds, for so many hospitals. */
+  /** Returns the hospital's input, encoded for the number of parties and the parameters that the server stated. */
   readonly summand: (told: Told) => Uint32Array;
-  /** Hash of the adapter that the round began with, which all must have in common. */
+  /** The hash of the adapter that the round started from. It must be the same at all hospitals. */
   readonly start: string;
-  /** Of everything that `summand` depends on. */
+  /** A digest of all local data that `summand` depends on. */
   readonly digest: string;
 };
 
@@ -71,7 +76,7 @@ type Asked = { readonly round: number; readonly attempt: number; readonly questi
 export type Response = {
   readonly memory: SumMemory;
   readonly answer: SumAnswer;
-  /** To be hidden, and sent with the answer. */
+  /** The input to mask and send with the response. Null unless the request asked for it. */
   readonly part: OpenPart | null;
 };
 
@@ -79,9 +84,10 @@ export const contextOf = (study: string, { round, attempt }: Pick<Asked, 'round'
   `agreed ${study} ${round} ${attempt}`;
 
 /**
- * @param known What it remembers; null: nothing.
- * @param draw So many random bytes, once a round.
- * @throws UnsafeQuestion, and nothing may be answered.
+ * Responds to one request from the server.
+ * @param known The hospital's stored state, or null if there is none.
+ * @param draw Returns the given number of random bytes. It is called once per round.
+ * @throws UnsafeQuestion, in which case nothing may be sent.
  */
 export function respond(
   hospital: SummingHospital,
@@ -93,11 +99,11 @@ export function respond(
   const fresh = { round, digest, attempt, answered: [] };
   const ofRound =
     known?.round === round ? known : { ...fresh, root: Buffer.from(draw(32)).toString('base64'), opened: [] };
-  // What it has now is not what it had: two sums would show the difference.
+  // The input has changed since a sum was unmasked. A second sum would reveal the difference.
   if (ofRound.digest !== digest && ofRound.opened.length > 0)
     return { memory: ofRound, answer: { kind: 'forgotten' }, part: null };
   const memory = attempt > ofRound.attempt || ofRound.digest !== digest ? { ...ofRound, ...fresh } : ofRound;
-  // Whoever else has agreed, the answer is the same.
+  // The response does not depend on which hospitals have agreed, so those fields are ignored when requests are compared.
   const asked = question.kind === 'open' ? { ...question, agreed: [], proof: noProof } : question;
   const before = memory.answered.find(({ kind }) => kind === question.kind);
   if (before !== undefined && attempt === memory.attempt && canonicalJson(before) !== canonicalJson(asked))
@@ -122,11 +128,11 @@ const noProof = Buffer.alloc(32).toString('base64');
 
 const numbersOf = ({ mostRows, usual }: Of<'masked'>): string => statementOf(mostRows, usual);
 
-/** All that the server has told, and that hospitals of one sum must have been told alike. */
+/** Returns a digest of everything that the server has stated and that must be the same for all hospitals in a sum. */
 const viewOf = ({ start }: SummingHospital, { ring }: Of<'shares'>, masked: Of<'masked'>, context: string): string =>
   statementOf(context, start, ring, masked.absent, numbersOf(masked));
 
-/** Shares open only among hospitals that were told the same ring. */
+/** Binds the encrypted shares to the ring, so that only hospitals that were sent the same ring can decrypt them. */
 const boxContextOf = ({ ring }: Of<'shares'>, context: string): string => statementOf(context, ring);
 
 function answerOf(
@@ -143,7 +149,7 @@ function answerOf(
       return { answer: { kind: 'shares', boxes: boxesFor(hospital, question, secrets, context) } };
     case 'masked': {
       const shares = questionOf(memory, 'shares');
-      // By two sums that were scaled or clipped differently, one hospital's part could be all that differs.
+      // Two sums that were scaled or clipped differently could differ in only one hospital's input, which would reveal it.
       if (memory.numbers !== undefined && memory.numbers !== numbersOf(question))
         throw new UnsafeQuestion('wants a second sum with other numbers than the first');
       const proof = vouch(hospital.peersSecret, hospital.id, viewOf(hospital, shares, question, context));
@@ -206,7 +212,7 @@ function boxesFor(
   });
 }
 
-/** Random to all others, and the same each time. */
+/** Splits one of the hospital's secrets into shares. They look random to everyone else, but are the same on every call. */
 function sharesOf(secrets: SumSecrets, which: 'own' | 'mask', sharing: Omit<Sharing, 'draw'>): Uint8Array[] {
   const stream = createCipheriv('aes-256-ctr', derive(secrets.draws, which), new Uint8Array(16));
   const draw = (bytes: number): Uint8Array => stream.update(new Uint8Array(bytes));
@@ -216,7 +222,7 @@ function sharesOf(secrets: SumSecrets, which: 'own' | 'mask', sharing: Omit<Shar
 const tooFew = (fewest: number): UnsafeQuestion =>
   new UnsafeQuestion(`wants the sum of fewer than ${fewest} hospitals`);
 
-/** Each once, and all of them in `all`. */
+/** Returns true if `ids` has no duplicates and is a subset of `all`. */
 function isAmong(ids: readonly string[], all: readonly string[]): boolean {
   const left = new Set(all);
   return ids.every((id) => left.delete(id));
@@ -245,10 +251,13 @@ function partOf(
   return { words: hospital.summand({ parties, mostRows, usual }), masks: [own, ...withPartners] };
 }
 
-/** One of two adds what the other takes off. */
+/** Returns the sign of a pairwise mask. One hospital of the pair adds it and the other subtracts it. */
 export const signOf = (own: string, other: string): 1 | -1 => (byCodeUnit(own, other) < 0 ? 1 : -1);
 
-/** @returns what its hospitals vouch for: with their parts, and when they agree on it. */
+/**
+ * Throws UnsafeQuestion unless the sum over `counted` is safe to unmask. Returns the statements that its hospitals authenticate: `view`
+ * with their masked inputs, and `sum` when they agree on its members.
+ */
 function expectSafeSum(
   hospital: SummingHospital,
   counted: readonly string[],

@@ -1,5 +1,5 @@
-// The secrets of one hospital in one sum. All of them follow from one number of its own, from what is added up and from where: the same
-// sum gives the same bits after a restart, and another one never meets the same masks.
+// Derives a hospital's keys and seeds for one secure sum. They all follow from its root seed, its input and the sum's context. The same sum
+// therefore gives identical messages after a restart, and a different sum never reuses a mask.
 
 import {
   createCipheriv,
@@ -15,7 +15,7 @@ import {
 import { sha256Hex } from '../base/digest.ts';
 import type { PublicKeys } from '../protocol/wire/secure-sum.ts';
 
-/** RFC 8410: what stands before the bytes of a key. */
+/** The DER prefixes of X25519 keys (RFC 8410). */
 const privatePrefix = Buffer.from('302e020100300506032b656e04220420', 'hex');
 const publicPrefix = Buffer.from('302a300506032b656e032100', 'hex');
 const tagBytes = 16;
@@ -34,7 +34,7 @@ export function publicKeyOf(seed: Uint8Array): string {
   return spki.subarray(publicPrefix.length).toString('base64');
 }
 
-/** What both have in common. @throws Error for a key that is none, or of small order. */
+/** Returns the X25519 shared secret. @throws Error if the public key is invalid or has small order. */
 function agreed(privateKey: KeyObject, publicKey: string): Uint8Array {
   const key = Buffer.concat([publicPrefix, Buffer.from(publicKey, 'base64')]);
   return diffieHellman({
@@ -43,21 +43,21 @@ function agreed(privateKey: KeyObject, publicKey: string): Uint8Array {
   });
 }
 
-/** Of the mask that two hospitals have in common: one's private key, the other's public one. */
+/** Derives the seed of two hospitals' pairwise mask from the private key of one and the public key of the other. */
 export function pairSeed(privateKey: KeyObject, publicKey: string, context: string): Uint8Array {
   return derive(agreed(privateKey, publicKey), `mask of two ${context}`);
 }
 
 export type SumSecrets = {
-  /** Of its keys. */
+  /** The seeds of the two key pairs: `seal` for encrypting shares, and `mask` for pairwise masks. */
   readonly seal: Uint8Array;
   readonly mask: Uint8Array;
-  /** Of its own mask. */
+  /** The seed of the hospital's self-mask. */
   readonly own: Uint8Array;
   readonly draws: Uint8Array;
 };
 
-/** @param context Which sum: study, round and attempt. */
+/** @param context Identifies the sum by study, round and attempt. */
 export function secretsOf(root: Uint8Array, context: string): SumSecrets {
   return {
     seal: derive(root, `seal ${context}`),
@@ -67,7 +67,7 @@ export function secretsOf(root: Uint8Array, context: string): SumSecrets {
   };
 }
 
-/** Whose keys they are, and which sum they are for. `peersSecret`: what all hospitals have, and the server has not. */
+/** Identifies the hospital and the sum that keys belong to. All hospitals share `peersSecret`, and the server does not have it. */
 type Owner = { readonly id: string; readonly context: string; readonly peersSecret: Uint8Array };
 
 export function publicKeysOf({ seal, mask, own }: SumSecrets, owner: Owner): PublicKeys {
@@ -81,13 +81,13 @@ function proofOf({ seal, mask, own }: Omit<PublicKeys, 'proof'>, { id, context, 
     .digest('base64');
 }
 
-/** Whether a hospital made them that has the secret. */
+/** Returns true if the keys were authenticated by a holder of `peersSecret`. */
 export const areGenuine = (keys: PublicKeys, owner: Owner): boolean =>
   timingSafeEqual(Buffer.from(keys.proof, 'base64'), Buffer.from(proofOf(keys, owner), 'base64'));
 
 type Way = { readonly from: string; readonly to: string; readonly context: string };
 
-/** Each key seals one box: from one hospital to another, in one sum. */
+/** Derives the key for one sender, recipient and sum. Each key encrypts only one message. */
 const boxKey = (privateKey: KeyObject, publicKey: string, { from, to, context }: Way): Uint8Array =>
   derive(agreed(privateKey, publicKey), `shares ${JSON.stringify([from, to])} ${context}`);
 
@@ -96,7 +96,7 @@ export function sealBox(privateKey: KeyObject, publicKey: string, way: Way, plai
   return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]).toString('base64');
 }
 
-/** Null for a box that was not sealed so. */
+/** Decrypts a box. Returns null if authentication fails. */
 export function openBox(privateKey: KeyObject, publicKey: string, way: Way, box: string): Uint8Array | null {
   const bytes = Buffer.from(box, 'base64');
   const decipher = createDecipheriv('aes-256-gcm', boxKey(privateKey, publicKey, way), new Uint8Array(12));

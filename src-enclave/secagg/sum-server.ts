@@ -1,6 +1,6 @@
-// The server's side of a sum that it sees no parts of: it asks each hospital one question after the other, passes sealed shares on, adds up
-// masked integers, and takes the masks off the sum once enough hospitals have helped. Whoever drops out before its masked integers have
-// come is not in the sum; who does later is. With too few it learns nothing.
+// The server's side of secure aggregation (SecAgg+). It takes the hospitals through the protocol's stages, forwards their encrypted shares,
+// adds up their masked inputs, and unmasks the sum once enough have sent shares. A hospital that drops out is in the sum only if its masked
+// input has already arrived. If too few hospitals remain, the server learns nothing.
 
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
@@ -12,16 +12,19 @@ import { combineShares } from './shamir.ts';
 import { signOf } from './sum-hospital.ts';
 import { aggregate } from './sum-view.ts';
 
-/** All that is needed, with the masked sum, to open it after a restart. */
+/** The state that is needed, together with the masked sum, to unmask it after a restart. */
 export const closedSumSchema = z.object({
   context: z.string(),
   ring: z.array(z.string()),
-  /** Who has shared its secrets. */
+  /** The hospitals that have distributed shares of their secrets. */
   joined: z.array(z.string()),
   counted: z.array(z.string()),
-  /** Of those who have shared. */
+  /** The public keys of the hospitals in `joined`. */
   keys: z.record(z.string(), z.object({ mask: z.string(), own: z.string() })),
-  /** Of all who are counted. Absent in sums of a release without the consistency check, which are begun anew. */
+  /**
+   * The aggregate MAC of all hospitals in `counted`. It is absent in sums of a release without the consistency check, which are started
+   * again.
+   */
   proof: z.string().optional(),
 });
 type ClosedSum = z.infer<typeof closedSumSchema>;
@@ -29,7 +32,7 @@ type ClosedSum = z.infer<typeof closedSumSchema>;
 type SumOptions = {
   readonly context: string;
   readonly hospitals: readonly string[];
-  /** With fewer, nothing is added up. */
+  /** The minimum number of hospitals in the sum. */
   readonly fewest: number;
   readonly length: number;
   readonly usual: number | null;
@@ -44,24 +47,24 @@ export class SecureSum {
   #stage: Stage = 'keys';
   #asked: readonly string[];
   readonly #answered = new Set<string>();
-  /** Nothing more comes from them. */
+  /** The hospitals that have dropped out for good. */
   readonly #gone = new Set<string>();
   readonly #keys = new Map<string, Pick<PublicKeys, 'mask' | 'own'>>();
-  /** As they came, to be passed on. */
+  /** The public keys exactly as received, to be forwarded to the neighbours. */
   readonly #given = new Map<string, PublicKeys>();
-  /** By who they are for. */
+  /** The encrypted shares, by recipient. */
   readonly #boxes = new Map<string, { readonly from: string; readonly box: string }[]>();
-  /** Who holds shares of whose secrets, itself among them. */
+  /** For each hospital, the hospitals that hold shares of its secrets, including itself. */
   #holders: ReadonlyMap<string, readonly string[]> = new Map();
   #joined: readonly string[] = [];
   readonly #sum: Uint32Array;
-  /** Of the answers to the open question. */
+  /** The MACs received in the current stage. */
   #proofs: string[] = [];
-  /** That all who are counted have sent their parts. */
+  /** The aggregate MAC which proves that all counted hospitals have sent their inputs. */
   #sent = '';
   #agreed: readonly string[] = [];
   #agreement = '';
-  /** By whose secret they are. */
+  /** The shares received for unmasking, by the hospital whose secret they belong to. */
   readonly #shares = new Map<string, Uint8Array[]>();
 
   constructor({ hospitals, ...options }: SumOptions, sum: Uint32Array = new Uint32Array(options.length)) {
@@ -70,7 +73,7 @@ export class SecureSum {
     this.#sum = sum;
   }
 
-  /** Goes on where masks were about to be taken off. `sum` is changed. */
+  /** Resumes a sum whose masked inputs had all arrived. `sum` is later modified in place. */
   static restore(
     { context, ring, joined, counted, keys, proof = '' }: ClosedSum,
     sum: Uint32Array,
@@ -90,7 +93,7 @@ export class SecureSum {
     return this.#stage;
   }
 
-  /** All that is in the sum has come. */
+  /** True once the set of masked inputs is final. */
   get isClosed(): boolean {
     return this.#stage === 'agree' || this.#stage === 'open';
   }
@@ -99,7 +102,7 @@ export class SecureSum {
     return this.#asked;
   }
 
-  /** Once all that is in the sum has come; null before. The masked sum itself is `sum`. */
+  /** The state to persist once the set of masked inputs is final, and null before that. The masked sum itself is `sum`. */
   get closed(): ClosedSum | null {
     if (!this.isClosed) return null;
     const keys = Object.fromEntries(
@@ -128,7 +131,7 @@ export class SecureSum {
     return this.#asked.filter((id) => !this.#answered.has(id) && !this.#gone.has(id));
   }
 
-  /** What a hospital is to be asked now; null where it has answered, or is no part of it. */
+  /** Returns the current request for a hospital, or null if it has already responded or is not taking part. */
   questionFor(id: string): SumQuestion | null {
     if (!this.awaited().includes(id)) return null;
     switch (this.#stage) {
@@ -155,13 +158,13 @@ export class SecureSum {
     }
   }
 
-  /** Null where it was taken, else why not. The same again changes nothing. */
+  /** Processes a response. Returns null if it was accepted, and otherwise the reason for refusing it. A duplicate has no effect. */
   take(id: string, answer: SumAnswer, words: Uint32Array | null): 'late' | 'malformed' | null {
     if (answer.kind === 'forgotten') {
       this.drop(id);
       return null;
     }
-    // Enough had agreed before it.
+    // A majority had already agreed, so this late confirmation is not needed.
     if (answer.kind === 'agree' && this.#stage === 'open') return null;
     if (answer.kind !== this.#stage || !this.#asked.includes(id))
       return stages.indexOf(answer.kind) <= stages.indexOf(this.#stage) ? 'late' : 'malformed';
@@ -193,14 +196,14 @@ export class SecureSum {
     return null;
   }
 
-  /** Nothing more comes from it. What it has added to the sum stays in it. */
+  /** Records that a hospital has dropped out. An input that it has already added stays in the sum. */
   drop(id: string): void {
     this.#gone.add(id);
     const isInSum = this.isClosed || (this.#stage === 'masked' && this.#answered.has(id));
     if (!isInSum) this.#asked = this.#asked.filter((other) => other !== id);
   }
 
-  /** Whether the answers that are there are enough for the next question, or for the sum. */
+  /** Returns true if the responses so far are enough to move to the next stage, or to unmask the sum. */
   canGoOn(): boolean {
     const hasAnswered = (holder: string): boolean => this.#answered.has(holder);
     if (this.#stage === 'open') return this.#secrets().every((id) => this.#hasShares(id, hasAnswered));
@@ -212,7 +215,7 @@ export class SecureSum {
     return members.every((id) => this.#hasShares(id, hasAnswered));
   }
 
-  /** Whether it could go on if all answered who have not gone for good. */
+  /** Returns true if the protocol could continue once all hospitals that have not dropped out respond. */
   hasHope(): boolean {
     const canAnswer = (holder: string): boolean => this.#asked.includes(holder) && !this.#gone.has(holder);
     if (this.#stage === 'agree' && !this.#isMajority(this.#asked.filter(canAnswer).length)) return false;
@@ -220,7 +223,7 @@ export class SecureSum {
     return this.#asked.length >= this.#options.fewest;
   }
 
-  /** To the next question, for those who have answered the last. */
+  /** Moves to the next stage with the hospitals that responded in this one. */
   goOn(): void {
     if (this.#stage === 'open' || !this.canGoOn())
       throw new TypeError('there is no next question, or too few have answered');
@@ -234,7 +237,7 @@ export class SecureSum {
     this.#stage = expectDefined(stages[stages.indexOf(this.#stage) + 1], 'stage');
   }
 
-  /** The sum without its masks; null while shares are missing, or are not what they should be. Once. */
+  /** Unmasks the sum in place and returns it, or returns null if shares are missing or invalid. Do not call it again after it succeeds. */
   open(): Uint32Array | null {
     if (this.#stage !== 'open' || !this.canGoOn()) return null;
     const secrets = new Map<string, Uint8Array>();
@@ -249,7 +252,7 @@ export class SecureSum {
     const { context } = this.#options;
     for (const [id, secret] of secrets)
       if (counted.has(id)) applyMask(this.#sum, { seed: derive(secret, `mask of one ${context}`), sign: -1 });
-      // The masks that its neighbours have in common with it stand alone.
+      // This hospital dropped out, so the pairwise masks that its neighbours share with it did not cancel and must be removed.
       else {
         const maskKey = privateKeyOf(secret);
         for (const other of this.#holdersOf(id)) {
@@ -294,7 +297,7 @@ export class SecureSum {
 const holdersOn = (ring: readonly string[]): ReadonlyMap<string, readonly string[]> =>
   new Map(ring.map((id, index) => [id, holdersOf(ring, index)]));
 
-/** Null where it is not the one with this public key. A share that was made up is left out, where there are others. */
+/** Recovers the secret that matches this public key, or returns null. One forged share is tolerated if there is a spare share. */
 function secretFrom(shares: readonly Uint8Array[], threshold: number, publicKey: string): Uint8Array | null {
   const spare = shares.length - threshold;
   for (let without = -1; without < (spare > 0 ? shares.length : 0); without++) {

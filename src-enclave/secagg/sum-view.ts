@@ -1,11 +1,11 @@
-// The consistency check of secure aggregation (Bonawitz et al. 2017, section 6.2): masks come off only when every hospital of a
-// sum was told the same, and more than half of all have agreed on who is in it. Hospitals vouch with a MAC under the secret that
-// their server has not; the server passes on the XOR of many (aggregate MACs: Katz and Lindell 2008), which stays 32 bytes.
+// The consistency check of secure aggregation (Bonawitz et al. 2017, section 6.2). A sum is unmasked only if all its hospitals were sent
+// the same view, and more than half of all hospitals have agreed on its members. Hospitals confirm this with a MAC under a secret that the
+// server does not have. The server forwards the XOR of the MACs, which stays 32 bytes long (aggregate MACs: Katz and Lindell 2008).
 
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { canonicalJson, sha256Hex } from '../base/digest.ts';
 
-/** @param statement A digest of what is vouched for, from `statementOf`. */
+/** Returns a hospital's MAC on a statement. @param statement A digest from `statementOf`. */
 export const vouch = (peersSecret: Uint8Array, id: string, statement: string): string =>
   createHmac('sha256', peersSecret).update(`${statement} ${id}`).digest('base64');
 
@@ -18,7 +18,7 @@ export function aggregate(proofs: readonly string[]): string {
   return all.toString('base64');
 }
 
-/** @param ids Distinct: the proof of one that stands twice cancels. */
+/** Verifies an aggregate MAC. @param ids They must be distinct, because the MAC of an id that occurs twice cancels out. */
 export function haveVouched(
   peersSecret: Uint8Array,
   ids: readonly string[],

@@ -1,4 +1,4 @@
-// The code of each task: the one place where it is looked up.
+// Maps each task to its implementation. This is the only place where tasks are looked up.
 
 import type { Example } from '../data/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
@@ -28,7 +28,7 @@ export const kindOf = (task: Task): TaskKind => kinds[task];
 export const evaluatorOf = ({ task, labels }: { readonly task: Task; readonly labels: readonly string[] }): Evaluator =>
   kinds[task].evaluator(labels);
 
-/** With the number of texts that lost their end. @throws Failure data-invalid, model-unsupported. */
+/** Encodes the examples, and also returns how many were truncated. @throws Failure data-invalid, model-unsupported. */
 export function encodeExamples(
   examples: readonly Example[],
   tokenizer: TextTokenizer,

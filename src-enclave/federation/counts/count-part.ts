@@ -1,5 +1,5 @@
-// A hospital's side of adding up counts, over one connection: SecAgg+ as for the adapters of a round (secagg/sum-hospital.ts). What it
-// must remember is on disk before an answer leaves, so that no two sums are opened that differ by this or another hospital.
+// A hospital's side of pooling counts over one connection. It uses SecAgg+, as for the adapters of a round (secagg/sum-hospital.ts). The
+// hospital writes its state to disk before it responds, so the server cannot unmask two sums that differ by a single hospital.
 
 import { Failure } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -17,9 +17,12 @@ export type CountEvent = Extract<HospitalEvent, { kind: 'count' | 'counts-sent' 
 type Told = ParticipantEvent<CountEvent>;
 
 export type CountPart = CountSummand & {
-  /** Null: this hospital adds nothing, and hears what came of it. */
+  /** The counts to contribute. If null, the hospital contributes nothing but still receives the result. */
   readonly counts: Uint32Array | null;
-  /** Asked before counts are offered, and again before they leave: why they may not; null where they may. */
+  /**
+   * Returns the reason why the counts must not be sent, or null if they may be. It is called before they are offered, and again before they
+   * are sent.
+   */
   readonly objection: () => Promise<string | null>;
 };
 
@@ -36,7 +39,7 @@ export const notByName = (why: string): Told => ({
 });
 const tensorsOf = (words: Uint32Array): NamedTensors => new Map([[sumTensor, tensorOf(words)]]);
 
-/** Frames of the training may still be on their way. */
+/** Returns the next frame of the counts protocol, skipping any training frames that are still in transit. */
 async function nextOf(
   transport: Transport,
   signal: AbortSignal,
@@ -47,7 +50,7 @@ async function nextOf(
   }
 }
 
-/** @throws UnsafeQuestion. */
+/** Returns the frame that responds to a secure aggregation request. @throws UnsafeQuestion. */
 async function answerTo(
   question: Extract<CountMessage, { kind: 'question' }>,
   counts: Uint32Array,
@@ -58,7 +61,10 @@ async function answerTo(
   return encodeCountFrame({ kind: 'answer', topic: part.topic, attempt, answer }, words && tensorsOf(words));
 }
 
-/** Until the server has nothing more to say of this topic. @throws Failure transport-closed; the signal's reason. */
+/**
+ * Takes part in pooling one topic's counts until the server reports that it is over, and returns the final state.
+ * @throws Failure transport-closed, or the signal's reason.
+ */
 export async function* takeCountPart(
   part: CountPart,
   transport: Transport,
@@ -112,7 +118,10 @@ export async function* takeCountPart(
   }
 }
 
-/** Of a validator: the result of the study, once there is one. @throws Failure study-too-small where the office has called it off. */
+/**
+ * Requests the study's final model for a validating hospital, and waits until it is available.
+ * @throws Failure study-too-small if the study office has called the study off.
+ */
 export async function* modelToValidate(
   transport: Transport,
   signal: AbortSignal,
@@ -132,7 +141,7 @@ export function expectNotCalledOff({ training }: CountView): void {
     throw new Failure('study-too-small', 'The study office has called the study off. Nothing was trained.');
 }
 
-/** Ends once the server has it on disk. */
+/** Removes a validating hospital from the study. It returns once the server has recorded this on disk. */
 export async function* leaveValidation(
   transport: Transport,
   signal: AbortSignal,

@@ -1,5 +1,6 @@
-// The server's side of one topic's counts: who has offered them, SecAgg+ among those (secagg/sum-server.ts), and what came of it. A sum
-// lives in memory: when a hospital drops out too early, or the server restarts, it is begun again as the next attempt.
+// The server's side of pooling one topic's counts. It tracks which hospitals have offered counts, runs SecAgg+ among them
+// (secagg/sum-server.ts) and stores the result. A sum in progress is held only in memory, so it starts again as a new attempt if a hospital
+// drops out too early or the server restarts.
 
 import { z } from 'zod';
 import { termsHash } from '../../channel/invitation.ts';
@@ -19,13 +20,13 @@ const names = z.array(z.string());
 export const keptSumSchema = z.object({
   attempt: z.int().nonnegative(),
   untilMs: z.number().nullable(),
-  /** They add nothing. */
+  /** The hospitals that contribute no counts. */
   abstained: names,
-  /** Null while it is open; without hospitals where they were too few. */
+  /** The result, or null while the sum is still open. Its list of hospitals is empty if there were too few. */
   outcome: countViewSchema.pick({ hospitals: true, feasibility: true, pooled: true }).nullable(),
-  /** The hospitals that allowed figures by name when the first sum began. Every question carries this list, and it never changes. */
+  /** The hospitals that allowed per-hospital results when the first sum began. Every request carries this list, and it never changes. */
   named: names.optional(),
-  /** Who is asked for its own counts. */
+  /** The hospitals that have been asked for their individual counts and have not yet sent them. */
   owing: names,
   byHospital: countViewSchema.shape.byHospital,
 });
@@ -33,7 +34,7 @@ export type KeptSum = z.infer<typeof keptSumSchema>;
 
 export const unopened: KeptSum = { attempt: 0, untilMs: null, abstained: [], outcome: null, owing: [], byHospital: [] };
 
-/** Whoever lost its connection has so long to come back, also past the deadline. */
+/** How long a hospital that lost its connection has to reconnect, even past the deadline. */
 const returnMs = 60_000;
 
 type CountSumOptions = {
@@ -41,16 +42,16 @@ type CountSumOptions = {
   readonly topic: CountTopic;
   readonly nowMs: () => number;
   readonly kept: () => KeptSum;
-  /** On disk when it returns. */
+  /** Persists the state. It is on disk when the call returns. */
   readonly keep: (kept: KeptSum) => void;
-  /** Who could still offer counts, and is waited for. */
+  /** Returns the hospitals that could still offer counts and should be waited for. */
   readonly expected: () => readonly string[];
   readonly send: (hospital: string, message: CountMessage) => void;
 };
 
 export class CountSum {
   readonly #options: CountSumOptions;
-  /** Over the connections that there are now. */
+  /** The offers made over the current connections, by hospital. */
   readonly #offers = new Map<string, 'masked' | 'own'>();
   #sum: SecureSum | null = null;
   #patientUntilMs: number;
@@ -80,11 +81,11 @@ export class CountSum {
       this.change({ owing: [...without(owing), hospital] });
   }
 
-  /** Its connection has ended, or it offers anew. */
+  /** Withdraws a hospital's offer, because its connection has ended or it is making a new offer. */
   forget(hospital: string, mayReturn = true): void {
     if (this.#offers.delete(hospital) && mayReturn) this.#patientUntilMs = this.#options.nowMs() + returnMs;
     if (this.#sum?.has(hospital) !== true) return;
-    // Once all parts have come, the others can open the sum without it.
+    // Once all masked inputs have arrived, the other hospitals can unmask the sum without this one.
     if (this.#sum.isClosed) this.#sum.drop(hospital);
     if (!this.#sum.isClosed || !this.#sum.hasHope()) this.#sum = null;
   }
@@ -96,7 +97,7 @@ export class CountSum {
   ): void {
     const sum = this.#sum;
     if (sum === null || attempt !== this.#options.kept().attempt || !sum.has(hospital)) return;
-    // Its rows have changed since it helped to open a sum, or it sends nonsense.
+    // The hospital's rows have changed since it helped to unmask a sum, or its response is malformed. Treat it as abstaining.
     if (answer.kind === 'forgotten' || sum.take(hospital, answer, words) === 'malformed') this.offer(hospital, 'none');
   }
 
@@ -109,7 +110,7 @@ export class CountSum {
     this.change({ owing: owing.filter((other) => other !== hospital), byHospital: all });
   }
 
-  /** Goes on where nothing is waited for. */
+  /** Advances the protocol if it is not waiting for any hospital. */
   tick(): void {
     if (!this.isOpen) return;
     const sum = this.#sum;
@@ -124,7 +125,7 @@ export class CountSum {
     this.close(words && { words, hospitals: sum.hospitals });
   }
 
-  /** @param added Null: without a sum. */
+  /** Records the outcome. @param added The unmasked sum and its hospitals, or null if no sum was obtained. */
   close(added: { readonly words: Uint32Array; readonly hospitals: readonly string[] } | null): void {
     if (added === null) return this.change({ outcome: { hospitals: [] } });
     const { terms, topic, kept } = this.#options;
@@ -133,7 +134,7 @@ export class CountSum {
     const feasibility = topic === 'feasibility' ? feasibilityIn(terms, added.words) : null;
     const allowing = new Set(kept().named ?? this.#allowingOwn());
     const willing = hospitals.filter((hospital) => allowing.has(hospital));
-    // The sum less the figures by name is the sum of the hospitals that stay unnamed.
+    // Subtracting the per-hospital results from the total reveals the sum of the remaining hospitals, so these must not be too few.
     const named = isolatesBySubtraction(hospitals, willing, this.#fewest) ? [] : willing;
     const outcome = { hospitals, ...(pooled && { pooled }), ...(feasibility && { feasibility }) };
     this.change({ outcome, owing: [...kept().owing, ...named] });
@@ -143,7 +144,7 @@ export class CountSum {
     this.#options.keep({ ...this.#options.kept(), ...change });
   }
 
-  /** Nobody waits for it any more. */
+  /** Stops waiting for a hospital. */
   leaveOut(hospital: string): void {
     this.forget(hospital, false);
     this.#patientUntilMs = 0;

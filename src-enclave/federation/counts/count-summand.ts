@@ -1,5 +1,5 @@
-// A hospital's counts in the secure sum of one topic: what it adds, what it must remember, and when its counts may also leave by name.
-// It checks every question against its terms, and its memory is on disk before an answer leaves.
+// Computes a hospital's input to the secure aggregation of one topic's counts, and decides whether the counts may also be sent under the
+// hospital's name. Every request is checked against the terms, and the hospital's state is written to disk before it responds.
 
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
@@ -22,15 +22,15 @@ import { withMissingPartsSpoiled } from './test-counts.ts';
 export type CountSummand = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'peersSecret'>;
   readonly topic: CountTopic;
-  /** Hash of the model that was tested, which all must have in common. */
+  /** The hash of the model that was tested. It must be the same at all hospitals. */
   readonly model: string;
-  /** The hospital allows the office to see its figures by name. */
+  /** True if the hospital allows the study office to see its individual results. */
   readonly allowsOwn: boolean;
-  /** Of this topic. */
+  /** The journal for this topic. */
   readonly journal: Pick<Journal, 'read' | 'write'>;
 };
 
-/** `named`: the hospitals that allow figures by name, as this hospital was told when it first added its counts. */
+/** `named` lists the hospitals that allow per-hospital results, as the server stated it when this hospital first contributed its counts. */
 const memorySchema = sumMemorySchema.extend({ named: z.array(z.string()).optional() });
 
 async function readMemory({ journal }: CountSummand): Promise<z.infer<typeof memorySchema> | null> {
@@ -38,14 +38,17 @@ async function readMemory({ journal }: CountSummand): Promise<z.infer<typeof mem
   return entry && memorySchema.parse(parseJsonBytes(entry.bytes));
 }
 
-/** @param secret It is the same in every attempt, so that asking again does not average the rounding away. */
+/**
+ * Returns the words that the hospital adds to the sum.
+ * @param secret Seeds the random rounding. It is the same in every attempt, so that repeated requests cannot average the rounding away.
+ */
 function summandOf({ invitation: { terms }, topic }: CountSummand, counts: Uint32Array, secret: string): Uint32Array {
   if (topic !== 'feasibility') return withMissingPartsSpoiled(terms.recipe, counts, randomBytes);
   const { uniform } = secretDraws(Buffer.from(secret, 'base64'), 'rounding of counts');
   return terms.counts?.hidesSmallCounts ? withoutSmallCounts(counts, uniform) : counts;
 }
 
-/** Returns the answer, and the masked counts if the question asks for them. @throws UnsafeQuestion. */
+/** Returns the response to a secure aggregation request, with the masked counts if it asks for them. @throws UnsafeQuestion. */
 export async function answerSumQuestion(
   { attempt, question, named }: Extract<CountMessage, { kind: 'question' }>,
   counts: Uint32Array,
@@ -65,7 +68,7 @@ export async function answerSumQuestion(
     study: `${termsHash(terms)} ${topic}`,
     peersSecret: Buffer.from(peersSecret, 'base64'),
     summand: () => summandOf(summand, counts, expectDefined(known, 'memory').root),
-    // The sum opens only if all its hospitals were told the same list, so each hospital on the list has agreed to it.
+    // The sum can be unmasked only if all its hospitals were sent the same list, so each hospital on the list has agreed to it.
     start: named === undefined ? model : sha256OfJson([model, named]),
     digest: sha256Hex(counts.join(' ')),
   };
@@ -75,11 +78,14 @@ export async function answerSumQuestion(
   return { answer, words: part && (await hide(part)) };
 }
 
-/** Returns false if the pooled figures less those by name could leave the figures of too few hospitals. */
+/**
+ * Returns whether the hospital's counts may be sent under its name. They may not if subtracting the per-hospital results from the pooled
+ * ones could isolate too few hospitals.
+ */
 export async function mayLeaveByName(summand: CountSummand): Promise<boolean> {
   const { invitation, topic } = summand;
   const { terms, hospital } = invitation;
-  // Earlier terms leave this check to the server.
+  // Terms of earlier releases lack `hidesSmallCounts`, and leave this check to the server.
   if (countsAlone(terms, topic, hospital) || !terms.counts?.hidesSmallCounts) return true;
   const { opened = [], named = [] } = (await readMemory(summand)) ?? {};
   const isSafe = (members: readonly string[]): boolean => {

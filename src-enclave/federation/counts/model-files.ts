@@ -1,9 +1,9 @@
-// An adapter from elsewhere travels as its files, so that a validator has it to the bit, with its thresholds and word counts. They go
-// where a study has tensors, three bytes in each value: those are whole numbers that float32 holds exactly.
+// Packs the files of an external adapter into tensors, so that a validating hospital receives it bit for bit, with its thresholds and
+// word-count model. Each float32 value carries three bytes, because float32 represents 24-bit integers exactly.
 
 import type { NamedTensors } from '../../base/named-tensors.ts';
 
-/** No other name is ever written. */
+/** The only file names that are ever unpacked. */
 export const modelFileNames = [
   'adapter_config.json',
   'adapter_model.safetensors',
@@ -13,7 +13,7 @@ export const modelFileNames = [
   'sparse_deltas.safetensors',
 ] as const;
 
-/** The first value says how many bytes of the last are padding. */
+/** Returns one tensor for each file. Its first value is the number of padding bytes in its last value. */
 export function packFiles(files: ReadonlyMap<string, Uint8Array>): NamedTensors {
   return new Map(
     [...files].map(([name, bytes]) => {

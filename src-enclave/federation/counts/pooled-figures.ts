@@ -1,4 +1,5 @@
-// The figures of all test rows from the sum of their counts, by the definitions that hold for rows in one place (training/evaluation).
+// Computes metrics over the test sets of all hospitals from the sum of their counts. The definitions are the same as for centralised
+// evaluation (training/evaluation).
 
 import { meanOf, sumBy } from '../../base/sums.ts';
 import { caseFigures } from '../../protocol/results/case-figures.ts';
@@ -11,7 +12,7 @@ import { readTestCounts, writtenNames, type Counted, type ReadCounts } from './t
 
 type Part = Partial<Figures>;
 
-/** The mean over labels. @param needsAll Classes have none where one of them has no row. */
+/** Returns the mean AUROC over the labels. @param needsAll If true, as for classes, the AUROC is null unless every label has one. */
 function aurocOf({ histograms }: ReadCounts, needsAll: boolean): Part {
   const areas = histograms.flatMap((histogram) => areaOf(histogram) ?? []);
   if (areas.length === 0 || (needsAll && areas.length < histograms.length)) return { auroc: null };
@@ -30,7 +31,7 @@ function ofTwoLabels({ sum, byLabel, histograms: [histogram] }: ReadCounts): Par
   return {
     finding: caseFigures({ ...sought, others: sum('rows') - sought.cases }),
     calibration: calibrationOf(place === 1 ? histogram : mirrored(histogram)),
-    // Without a variance, as where no pair is in the wrong order, there is none.
+    // There is no confidence interval if the variance is zero, for example when the ranking is perfect.
     ...(margin > 0 && { aurocInterval: { low: Math.max(0, area - margin), high: Math.min(1, area + margin) } }),
   };
 }
@@ -82,7 +83,8 @@ function figuresOf({ task }: Counted, counts: ReadCounts): Figures {
 }
 
 /**
- * Returns null without rows. A contender that a hospital has not tested is left out, because its sum is random (`withMissingPartsSpoiled`).
+ * Returns the pooled metrics, or null if there are no rows. A model that some hospital has not tested is left out, because its sum is
+ * random (`withMissingPartsSpoiled`).
  * @param groupedAt The number of hospitals in the sum if they grouped their scores, and 0 if they did not.
  */
 export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0): Pooled | null {

@@ -1,4 +1,4 @@
-// How many rows a hospital has, and how many of them have each label, as integers that add up; and what may be shown of their sum.
+// Encodes a hospital's row counts, in total and by label, as integers that can be summed, and decides what may be shown of the sum.
 
 import type { Parts } from '../../data/split.ts';
 import { isSmallCount, smallestCount } from '../../protocol/study/count-terms.ts';
@@ -23,7 +23,10 @@ function countsOf(rows: readonly Row[], labels: number): readonly number[] {
   return [rows.length, ...counts];
 }
 
-/** People, then rows and rows by label: of training with validation, and of the test. */
+/**
+ * Returns the number of people in the training set, then the total and per-label row counts of the training and validation sets together,
+ * then those of the test set.
+ */
 export function rowCounts({ train, validation, test }: Parts<readonly Row[]>, labels: number): Uint32Array {
   const people = new Set(train.map(({ person }, row) => person ?? row)).size;
   return Uint32Array.from([people, ...countsOf([...train, ...validation], labels), ...countsOf(test, labels)]);
@@ -34,7 +37,7 @@ function partsOf([people = 0, ...both]: Uint32Array) {
   return { people, training: both.slice(0, both.length / 2), test: both.slice(both.length / 2) };
 }
 
-/** The number of rows that lack a label is a count too. */
+/** Returns true if any count is small. This includes the number of rows without a label, which follows by subtraction. */
 function hasSmallCount(counts: Uint32Array): boolean {
   const { people, training, test } = partsOf(counts);
   const cells = [training, test].flatMap(([rows = 0, ...byLabel]) => [
@@ -60,7 +63,7 @@ export function withoutSmallCounts(counts: Uint32Array, uniform: () => number): 
 function shownAs(sum: Uint32Array, isRounded: boolean, round: (count: number) => number): Feasibility {
   const { people, training, test } = partsOf(sum);
   const shown = (count: number): number | null => (!isRounded ? count : count < smallestCount ? null : round(count));
-  // Counts that were rounded one by one can give a label more rows than there are.
+  // Because counts are rounded independently, a label's count can exceed the total, so it is capped.
   const partOf = ([rows = 0, ...byLabel]: readonly number[]) => ({
     rows: shown(rows),
     byLabel: byLabel.map((count) => shown(Math.min(count, rows))),

@@ -1,11 +1,15 @@
-// Scores of one label in bins, for the rows that have it and for the others. Histograms add up over hospitals, and the AUROC of the sum is
-// that of all rows, but for pairs of a case and another row in one bin: they count half, and their share bounds the difference.
+// Histograms of one label's scores, for positive rows (`cases`) and negative rows (`others`). Histograms can be summed over hospitals, and
+// the AUROC of the sum approximates that of all rows. A positive and a negative in the same bin count as a tie, and the share of such pairs
+// bounds the error.
 
 import { meanOf, sumOf } from '../../base/sums.ts';
 import { smallestCount } from '../../protocol/study/count-terms.ts';
 import type { Figures } from '../../protocol/study/counts.ts';
 
-/** Bins are even in asinh(log-odds / `fine`): narrow where a model that is unsure has all its scores, and reaching to ±`widest`. */
+/**
+ * Bins are evenly spaced in asinh(log-odds / `fine`), up to log-odds of ±`widest`. They are narrowest near 0.5, where an uncertain model
+ * puts all its scores.
+ */
 const [fine, widest] = [0.01, 30];
 const reach = Math.asinh(widest / fine);
 const fewestInTenth = 10;
@@ -35,13 +39,13 @@ export function groupedScores(scores: readonly number[]): number[] {
   return grouped;
 }
 
-/** Estimates the most that grouping changes an AUROC by: half the share of an average hospital's rows that one group holds. */
+/** Estimates the largest error that grouping adds to an AUROC: half the share of an average hospital's rows that one group holds. */
 export const groupingError = (rows: number, hospitals: number): number => (smallestCount * hospitals) / (2 * rows);
 
 const probabilityOf = (bin: number, bins: number): number =>
   1 / (1 + Math.exp(-fine * Math.sinh(((2 * bin + 1) / bins - 1) * reach)));
 
-/** For each bin, the share of these rows below it, and half of those in it. */
+/** Returns, for each bin, the share of the rows that lie below it, counting half of those in the bin itself. */
 function placements(rows: readonly number[]): number[] {
   const all = sumOf(rows);
   let below = 0;
@@ -51,7 +55,10 @@ function placements(rows: readonly number[]): number[] {
 const weighted = (rows: readonly number[], value: (bin: number) => number): number =>
   sumOf(rows.map((count, bin) => count * value(bin)));
 
-/** Null where all rows are of one kind. The variance is that of DeLong, DeLong and Clarke-Pearson (1988). */
+/**
+ * Returns the AUROC, its maximum error from binning, and its variance (DeLong, DeLong and Clarke-Pearson 1988). Returns null unless there
+ * are both positives and negatives.
+ */
 export function areaOf({ cases, others }: Histogram): { area: number; error: number; variance: number } | null {
   const [m, n] = [sumOf(cases), sumOf(others)];
   if (m === 0 || n === 0) return null;
@@ -62,7 +69,7 @@ export function areaOf({ cases, others }: Histogram): { area: number; error: num
   return { area, error: weighted(cases, (bin) => others[bin] ?? 0) / (2 * m * n), variance: ofCases + ofOthers };
 }
 
-/** Of the label that these rows lack. */
+/** Returns the histogram of the opposite label in a binary task. */
 export const mirrored = ({ cases, others }: Histogram): Histogram => ({
   cases: others.toReversed(),
   others: cases.toReversed(),

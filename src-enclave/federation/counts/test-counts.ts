@@ -1,5 +1,6 @@
-// How models did on the test rows of one hospital, as integers that add up to those of all rows in one place. The layout follows from the
-// task and the labels alone: for each contender some sums, three counts for each label, and histograms of the scores.
+// Encodes the results of models on one hospital's test set as integers whose sum over hospitals gives the results on the pooled test set.
+// The layout depends only on the task and the labels. For each model compared, it holds some sums, three counts per label, and score
+// histograms.
 
 import { sumBy } from '../../base/sums.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
@@ -14,7 +15,10 @@ import { binOf, groupedScores, type Histogram } from './score-histogram.ts';
 export type Counted = Pick<StudyRecipe, 'task' | 'labels'>;
 
 export const writtenNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
-/** The three of matches are over texts: right², right · all and all², where all is given + wanted. The variance of micro-F1 needs them. */
+/**
+ * `rightSquared`, `rightByAll` and `allSquared` are sums over texts of right², right · all and all², where `right` counts correct
+ * predictions and `all` is predicted plus true labels. They are needed for the variance of micro-F1.
+ */
 const sumNames = [
   'rows',
   'loss',
@@ -28,7 +32,7 @@ const sumNames = [
 ] as const;
 type SumName = (typeof sumNames)[number];
 
-/** A sum is two words, its whole part and its fraction in these units: those of 10,000 hospitals do not wrap around. */
+/** Each sum takes two words: its integer part, and its fraction in units of 2⁻¹⁸. The fractions of 10,000 hospitals do not overflow. */
 const unitsInOne = 2 ** 18;
 const [fewestBins, mostBins, binsInAll] = [64, 4096, 65_536];
 
@@ -55,7 +59,7 @@ export type Tested = Pick<Judgement, 'confusion' | 'probabilities' | 'said'> & {
 
 type TestRows = {
   readonly texts: readonly Targeted[];
-  /** What the loss is the mean of: texts, or their tokens. */
+  /** The number of items that the loss is averaged over: texts or tokens. */
   readonly lossRows: number;
 };
 
@@ -80,7 +84,7 @@ function sumsOf({ metrics, said }: Tested, { texts, lossRows }: TestRows): Reado
 
 type LabelCounts = readonly [cases: number, found: number, falseAlarms: number];
 
-/** @param hidden These labels are counted as if no row had them. */
+/** Returns the counts of each label. @param hidden These labels are counted as if no row had them. */
 function labelCountsOf({ confusion, metrics }: Tested, hidden: ReadonlySet<number>): readonly LabelCounts[] {
   if (confusion === null)
     return (metrics.byLabel ?? []).map(({ cases, found, falseAlarms }, label) =>
@@ -100,13 +104,15 @@ export function rareLabelsOf(tested: Tested | null | undefined): ReadonlySet<num
 }
 
 type Hiding = {
-  /** Scores enter the histograms in groups (`groupedScores`). */
+  /** If true, scores are replaced by group means before they enter the histograms (`groupedScores`). */
   readonly groupsScores: boolean;
-  /** These labels are left out. So are the rows of such a class, because their number would follow from the other classes. */
+  /**
+   * The labels to suppress. The rows of a suppressed class are dropped too, because their number could be derived from the other classes.
+   */
   readonly hidden: ReadonlySet<number>;
 };
 
-/** A contender that is left out has zeros. */
+/** Encodes a hospital's test results. The section of a model that was not tested is all zeros. */
 export function testCounts(
   counted: Counted,
   { texts, lossRows }: TestRows,
@@ -139,8 +145,9 @@ export function testCounts(
 }
 
 /**
- * Returns the counts for the secure sum, with random words in place of each contender that this hospital has not tested. Zeros would leave
- * the total of the other hospitals, or of a single one. Random words make the total random, so a part is readable only if all add to it.
+ * Returns the counts for secure aggregation, with random words in place of each model that this hospital has not tested. Zeros would reveal
+ * the total of the other hospitals, which may be a single one. Random words make the total random, so a model's section is readable only if
+ * every hospital contributes to it.
  */
 export function withMissingPartsSpoiled(
   counted: Counted,

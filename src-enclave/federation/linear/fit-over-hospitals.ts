@@ -1,5 +1,5 @@
-// Runs a fit at the server: each of its requests goes to a fixed set of hospitals, and the sum of their masked answers goes back into it.
-// Nothing here is stored. A fit is deterministic, so after a restart it begins again and asks for the same sums.
+// Runs a fit on the server. Each request of the fit is sent to a fixed set of hospitals, and the sum of their masked responses is passed
+// back to it. Nothing is persisted: a fit is deterministic, so after a restart it starts again and requests the same sums.
 
 import { sha256OfJson } from '../../base/digest.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
@@ -15,7 +15,7 @@ type OpenSum = { readonly id: string; readonly answered: Set<string>; readonly t
 type Running = { readonly members: readonly string[]; readonly fit: Fit<void>; request: SumRequest | null };
 
 export class FitOverHospitals {
-  /** The key of each hospital's current connection, and the tensors that it has from its last question. */
+  /** The key of each hospital's current connection, and the tensors that it holds from the last request. */
   readonly #connections = new Map<string, { readonly member: Member; tensors: ReadonlyMap<string, NamedTensor> }>();
   #running: Running | null = null;
   #sum: OpenSum | null = null;
@@ -27,13 +27,17 @@ export class FitOverHospitals {
     return this.#running !== null;
   }
 
-  /** A new key changes the masks of all members, so an open sum is asked for again. */
+  /** Registers a hospital's connection. A new key changes the pairwise masks, so a sum in progress is requested again. */
   join(hospital: string, member: Member): void {
     this.#connections.set(hospital, { member, tensors: new Map() });
     if (this.#running?.members.includes(hospital)) this.#sum = null;
   }
 
-  /** @param members In the order of their names. @param fit It stores its own result. */
+  /**
+   * Starts a fit.
+   * @param members The hospitals, sorted by name.
+   * @param fit The fit, which must store its own result.
+   */
   start(members: readonly string[], fit: Fit<void>): void {
     this.#running = { members, fit, request: null };
     [this.#sum, this.completed] = [null, 0];
@@ -43,12 +47,18 @@ export class FitOverHospitals {
     [this.#running, this.#sum] = [null, null];
   }
 
-  /** True if the open sum does not wait for this hospital. Before it can be asked for, that is any hospital that has joined. */
+  /**
+   * Returns true if the current sum is not waiting for this hospital. Until the sum can be requested, this holds for every hospital that
+   * has joined.
+   */
   hasAnswered(hospital: string): boolean {
     return (this.#sum?.answered ?? this.#connections).has(hospital);
   }
 
-  /** Answers to earlier questions are ignored. `declined` means that the hospital sent no contribution, or one of the wrong length. */
+  /**
+   * Adds a hospital's response to the current sum. Responses to earlier requests are ignored. `declined` means that the hospital sent no
+   * contribution, or one of the wrong length.
+   */
   take(hospital: string, id: string, words: Uint32Array | null): 'taken' | 'ignored' | 'declined' {
     const sum = this.#sum;
     if (sum?.id !== id || sum.answered.has(hospital) || !this.#running?.members.includes(hospital)) return 'ignored';

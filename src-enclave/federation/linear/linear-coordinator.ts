@@ -1,5 +1,5 @@
-// The part of a coordinator of steps that runs sums between the steps: the linear stage before the first one, and after each round the
-// choice between the fine-tuned adapter and the model that is kept so far. What it publishes is a complete model.
+// The part of a synchronous-training coordinator that runs secure sums between steps. It runs the linear stage before the first step, and
+// after each round chooses between the fine-tuned adapter and the model kept so far. It always publishes a complete model.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -18,7 +18,10 @@ import { FitOverHospitals } from './fit-over-hospitals.ts';
 
 export type SteppingState = CoordinatorState & { readonly stepping: Stepping };
 
-/** Ends a fit with null before it sends a value that is not finite. Hospitals refuse those, and one wrong total can cause them. */
+/**
+ * Wraps a fit so that it returns null instead of sending a non-finite value. Hospitals refuse such values, and one wrong total can cause
+ * them.
+ */
 function* whileFinite<Result>(fit: Fit<Result>): Fit<Result | null> {
   let next = fit.next();
   for (; next.done !== true; next = fit.next(yield next.value))
@@ -28,18 +31,18 @@ function* whileFinite<Result>(fit: Fit<Result>): Fit<Result | null> {
 
 export abstract class LinearCoordinator extends CommonCoordinator<SteppingState> {
   readonly #sums = new FitOverHospitals();
-  /** Hospitals that declined the open sum. */
+  /** The hospitals that declined the current sum. */
   readonly #declined = new Set<string>();
-  /** What follows the running fit. The fit sets it when it has its result. */
+  /** The callback to run after the current fit. The fit sets it once it has its result. */
   #then: (() => void) | null = null;
 
-  /** Undefined if the study has no linear stage. */
+  /** The plan of the linear stage, or undefined if the study has none. */
   protected abstract get linearPlan(): (LinearPlan & { readonly waitMs: number | null }) | undefined;
   /** The newest values of the adapter. */
   protected abstract get values(): NamedTensors;
-  /** The linear stage has ended. `start` is the adapter to fine-tune, or null if the stage was abandoned. */
+  /** Called when the linear stage has ended. `start` is the adapter to fine-tune, or null if the stage was abandoned. */
   protected abstract afterLinearStage(start: NamedTensors | null): void;
-  /** The model of the open round is chosen, and `adapter` holds it. */
+  /** Called when the current round's model has been chosen and stored in `adapter`. */
   protected abstract afterChoice(): void;
 
   protected get linear(): LinearState | undefined {
@@ -59,7 +62,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     return (this.linear?.members ?? []).filter((id) => !this.#sums.hasAnswered(id));
   }
 
-  /** Returns false if the study has a linear stage and the hospital brought no key for it. */
+  /** Registers a hospital's key for the sums. Returns false if the study has a linear stage and the hospital sent no key for it. */
   protected joinSums({ participant, linear }: MessageOf<'join'>): boolean {
     this.#declined.delete(participant);
     if (linear !== undefined) this.#sums.join(participant, linear);
@@ -97,13 +100,16 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     then?.();
   }
 
-  /** Returns false if too few hospitals would be left, so that the lost ones are waited for. */
+  /**
+   * Continues without the lost hospitals, or abandons the linear stage. Returns false if it waits for them instead, because too few would
+   * be left.
+   */
   #goOnWithout(lost: readonly string[]): boolean {
     const linear = expectDefined(this.linear, 'linear stage');
     const { quorum } = this.state;
     const rest = linear.members.filter((id) => !lost.includes(id));
     if (linear.stage === 'choosing') {
-      // A hospital that joined after the choice began may make up the number.
+      // A hospital that joined after the selection began may complete the quorum.
       const others = awaitedIn(this.state).filter((id) => this.joined.has(id) && !lost.includes(id));
       const members = rest.length >= quorum ? rest : others;
       if (members.length >= quorum) this.beginSums('choosing', members);
@@ -111,7 +117,7 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     }
     if (rest.length < quorum && lost.every((id) => awaitedIn(this.state).includes(id) && !this.#declined.has(id)))
       return false;
-    // The same sums without one hospital would reveal that hospital's part, so the stage is never repeated.
+    // Repeating the sums without one hospital would reveal that hospital's contribution, so the stage is never repeated.
     this.#abandon(lost);
     return true;
   }
@@ -143,7 +149,9 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     };
   }
 
-  /** Returns false, and keeps nothing, if the model is not valid. A hospital that sends nonsense can cause that. */
+  /**
+   * Stores the model as the one to publish. Returns false and stores nothing if it is invalid, which a hospital's faulty input can cause.
+   */
   #keep({ model, facts }: KeptModel, baseline: Baseline | null): boolean {
     const linear = { ...expectDefined(this.linear, 'linear stage'), stage: 'fitted', facts } as const;
     const packed = packModel(model, baseline);
@@ -163,7 +171,10 @@ export abstract class LinearCoordinator extends CommonCoordinator<SteppingState>
     return true;
   }
 
-  /** The linear stage reads all training rows and cannot go on without a hospital, so its sums wait as long as the first step does. */
+  /**
+   * Restarts the deadline for a sum. The linear stage reads all training rows and cannot continue without a hospital, so its sums wait as
+   * long as the first step does.
+   */
   protected restartSumClock(): void {
     const waitMs = this.linear?.stage === 'fitting' ? this.linearPlan?.waitMs : null;
     this.state = openedAt(this.state, this.clock.now(), waitMs);

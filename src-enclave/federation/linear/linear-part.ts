@@ -1,5 +1,5 @@
-// A hospital's part in the sums of the linear stage, for one connection. Every contribution is hidden by secure aggregation, whether or not
-// the study's gradients are. The hospital trusts nothing that the server says about who takes part.
+// A hospital's side of the sums of the linear stage, for one connection. These sums always use secure aggregation, even if the study's
+// gradients do not. The hospital verifies the server's list of participants instead of trusting it.
 
 import { createHmac } from 'node:crypto';
 import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
@@ -24,9 +24,11 @@ export type LinearOptions<Event> = {
   readonly membership: Membership;
   readonly rule: SumRule;
   readonly validationRows: number;
-  /** A fingerprint of the rows that the contributions are computed from. */
+  /** Returns a fingerprint of the rows that the contributions are computed from. */
   readonly rowsSha256: () => Promise<string>;
-  /** Records the one set of hospitals and rows whose sums are exact. Null if the hospital cannot outlive its server. */
+  /**
+   * Records the only combination of hospitals and rows for which sums are answered exactly. Null if the hospital cannot outlive its server.
+   */
   readonly journal: Pick<Journal, 'read' | 'write'> | null;
   /** Checks permission and computes the contribution. `takes` selects the validation rows that count; by default all do. */
   readonly contribute: (
@@ -42,7 +44,7 @@ export class LinearPart<Event> {
   readonly #options: LinearOptions<Event>;
   readonly #sender: Sender;
   readonly #masks: StepMasks;
-  /** The tensors of the last question. The server does not send those again that the next one shares with it. */
+  /** The tensors of the last request. The server omits from the next request any that have not changed. */
   #tensors: NamedTensors = new Map();
   readonly #digests = new WeakMap<NamedTensor, string>();
   #exactSum: string | null = null;
@@ -59,8 +61,8 @@ export class LinearPart<Event> {
   }
 
   /**
-   * Returns the frame that answers the question, or null if the question was meant for an earlier connection.
-   * @throws Failure contribution-refused for a question that could reveal this hospital's part; message-invalid.
+   * Returns the frame that responds to the request, or null if the request was meant for an earlier connection.
+   * @throws Failure contribution-refused for a request that could reveal this hospital's contribution; message-invalid.
    */
   async *answer(
     { sum, members, query, repeated }: MessageOf<'linear-question'>,
@@ -74,8 +76,9 @@ export class LinearPart<Event> {
     const tensors = this.#complete(sent ?? new Map(), repeated);
     const answer = { kind: 'linear-answer', ...this.#sender, sum } as const;
 
-    // Two exact sums that differ by one hospital, or by the rows of a person who withdrew, would reveal the difference. So only the
-    // first set is answered exactly. Any other gets no sums of training rows, and a secret half of the validation rows.
+    // Two exact sums that differ by one hospital, or by the rows of a person who withdrew, would reveal the difference. So only the first
+    // combination of hospitals and rows is answered exactly. For any other, the hospital declines sums over training rows, and uses a
+    // secret random half of its validation rows.
     const set = sha256OfJson([members.map(({ id }) => id), await rowsSha256()]);
     const isExact = await this.#isExact(set);
     if (!isExact && !isOfValidation(query)) return encodeFrame(answer, null);
@@ -84,7 +87,7 @@ export class LinearPart<Event> {
 
     const words = yield* contribute({ query, tensors }, takes, signal);
     if (words.byteLength > terms.maxBytes) throw unsafe('asked for a larger sum than the terms allow');
-    // The masks depend on everything that the server said, so hospitals that were asked different things add up to noise.
+    // The masks depend on the whole request, so the sum is random if the server sent different requests to different hospitals.
     const digests = [...tensors].map(([name, tensor]) => `${name} ${this.#digestOf(tensor)}`).toSorted();
     this.#masks.hide(words, members, `linear ${sha256OfJson([sum, query, digests, members])}`);
     return encodeFrame(answer, new Map([[sumTensor, tensorOf(words)]]));

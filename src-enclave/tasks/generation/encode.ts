@@ -1,4 +1,4 @@
-// What a model that writes learns from, as token ids: a question and its answer, a conversation, or plain text.
+// Tokenises the training examples of a generative model: a question with its response, a conversation, or plain text.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -12,14 +12,14 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { FreshText } from '../../training/batching/encode.ts';
 
-/** Of an answer whose length nobody knows or chose. */
+/** The default token budget of a response whose length is neither known nor set by the user. */
 export const usualAnswerTokens = 256;
 
-/** `answer` null: it is still to be written. */
+/** `answer` is null if the response is still to be generated. */
 type Written = Pick<Example, 'first' | 'answer'> & Partial<Pick<Example, 'row'>>;
 type Model = Pick<ModelConfig, 'maxPositions' | 'eosTokenIds'>;
 
-/** Between an answer and the token that ends it, a template may have white space. */
+/** The number of tokens after a response in which to look for the end-of-turn token. A template may put white space between them. */
 const endWithin = 3;
 
 const plainIds = (text: string, tokenizer: TextTokenizer): readonly number[] =>
@@ -29,7 +29,7 @@ function encoded(ids: readonly number[], target: Omit<Completion, 'kind'>, unrea
   return { ids, typeIds: ids.map(() => 0), target: { kind: 'completion', ...target }, ...(unread > 0 && { unread }) };
 }
 
-/** A question that is too long loses its end: what the chat format puts after it stays. */
+/** Truncates the end of a question that is too long, but keeps the tokens that the chat template puts after it. */
 function cutQuestion(ids: readonly number[], tokenizer: TextTokenizer, room: number): readonly number[] {
   if (ids.length <= room) return ids;
   const keepStart = Math.max(0, room - plainIds(tokenizer.chat().between, tokenizer).length);
@@ -37,8 +37,9 @@ function cutQuestion(ids: readonly number[], tokenizer: TextTokenizer, room: num
 }
 
 /**
- * Question and answer have half of the tokens each. Where the reading is `whole`, each may take what the other does not need; an
- * answer that is still to be written (null) needs none of them, but some of the model's positions.
+ * Returns the token budgets of the question and the response, which are half each by default. If `whole` is set, each may use what the
+ * other does not need. A response that is still to be generated (null) then takes none of the budget, but some of the model's positions are
+ * reserved for it.
  */
 function roomsOf(
   { maxTokens, whole }: Reading,
@@ -55,7 +56,7 @@ function roomsOf(
   return { question: maxTokens - answer, answer };
 }
 
-/** An answer that is cut has no token that ends it: the model does not learn to stop there. */
+/** Joins a question and its response. A truncated response has no end token, so the model does not learn to stop there. */
 function exchange(
   asked: readonly number[],
   said: readonly number[] | null,
@@ -70,13 +71,13 @@ function exchange(
 }
 
 /**
- * The ids of transformers' apply_chat_template, and those of each answer: `said` without the token that ends it, `end` behind that.
- * No answers are looked for behind the first that ends past `most`.
+ * Returns the same token ids as transformers' apply_chat_template, and the position of each response: `said` is its end without the
+ * end-of-turn token, and `end` is its end with it. The search stops after the first response that reaches `most` tokens.
  */
 function throughTemplate(messages: readonly Message[], tokenizer: TextTokenizer, most: number) {
   const { text, answers } = tokenizer.conversation(messages);
   const ids = plainIds(text, tokenizer);
-  // A token that reaches over the place belongs to what follows.
+  // A token that spans the character position belongs to the text after it.
   const tokenAt = (place: number): number => sharedStart(plainIds(text.slice(0, place), tokenizer), ids);
   const turns: { readonly start: number; readonly said: number; readonly end: number }[] = [];
   for (const [from, to] of answers) {
@@ -91,11 +92,11 @@ function throughTemplate(messages: readonly Message[], tokenizer: TextTokenizer,
 function withAnswer(turns: readonly Message[], answer: string | null, { system }: Reading): readonly Message[] {
   const opening =
     system === undefined || turns[0]?.role === 'system' ? [] : [{ role: 'system', content: system } as const];
-  // Any word shows where an answer begins.
+  // If there is no response yet, a placeholder marks where it begins.
   return [...opening, ...turns, { role: 'assistant', content: answer ?? 'A' }];
 }
 
-/** One question and its answer. Without a system prompt, also without the one that a ChatML template would add. */
+/** Encodes one question and its response. If no system prompt is set, the default one of a ChatML template is omitted too. */
 export function encodeAnswer({ first, answer }: Written, ...given: [TextTokenizer, Model, Reading]): FreshText {
   const [tokenizer, , reading] = given;
   if (answer === null && isConversation(first)) return encodeConversation({ first, answer }, ...given);
@@ -110,9 +111,9 @@ export function encodeAnswer({ first, answer }: Written, ...given: [TextTokenize
 }
 
 /**
- * All turns as the model's template writes them; each answer is learned with the token that ends it. One that is too long loses its
- * last exchanges, so that no answer is learned without what led to it.
- * @throws Failure model-unsupported where the template refuses it.
+ * Encodes a conversation with the model's chat template. The model is trained on each response and its end-of-turn token. A conversation
+ * that is too long loses its last exchanges, so that no response is learned without its context.
+ * @throws Failure model-unsupported if the template rejects the conversation.
  */
 export function encodeConversation(
   { first, answer, row }: Written,
@@ -146,7 +147,10 @@ function inRow<T>(row: number | undefined, work: () => T): T {
   }
 }
 
-/** Every token is learned, and the one that ends a text. Nothing is cut: a long text becomes windows of about one length. */
+/**
+ * Encodes plain text, training on every token and on the end-of-text token. A long text is split into windows of about equal length instead
+ * of being truncated.
+ */
 export function encodePlainText(
   { first }: Written,
   tokenizer: TextTokenizer,

@@ -1,4 +1,5 @@
-// A decoder learns to write: the completion of a question, the answers of a conversation, or plain text.
+// The generative tasks, in which a decoder is trained on responses to questions, on the assistant's turns in a conversation, or on plain
+// text.
 
 import { Failure } from '../../base/failure.ts';
 import { isEncoder } from '../../model/config.ts';

@@ -1,6 +1,6 @@
-// From logits to a probability for each label, and from where on it is given: Platt scaling (Platt 1999) for all labels together and
-// then for each, and thresholds at half of the F1 that can be reached (Lipton et al. 2014, arXiv 1402.1892). Pure. Never fit it on
-// rows that the model was trained on, nor on the test rows.
+// Calibrates multi-label logits into probabilities and chooses a threshold for each label. It uses Platt scaling (Platt 1999), first over
+// all labels and then per label, and sets thresholds at half of the achievable F1 (Lipton et al. 2014, arXiv 1402.1892). The functions are
+// pure. Never fit the calibration on the training set or the test set.
 
 import { sumOf } from '../../base/sums.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
@@ -12,12 +12,12 @@ type Two = readonly [number, number];
 type Point = { readonly x: Two; readonly isCase: boolean };
 
 const fewestRows = 10;
-/** Of normal priors: a label with few cases keeps the calibration of all. */
+/** The precisions of the Gaussian priors. A label with few positives stays close to the calibration of all labels. */
 const precisions = { ofAll: [0.5, 0.5], ofOne: [10, 4] } as const;
-/** What macro-F1 counts for beside micro-F1: rare labels are given sooner, at next to no cost for the common ones. */
+/** The weight of macro-F1 relative to micro-F1. It lowers the thresholds of rare labels at almost no cost to the common ones. */
 const macroWeight = 0.25;
 
-/** Without a decision: the sigmoid of each logit, and a half. */
+/** Returns a label's threshold. Without a fitted decision it is 0.5, applied to the plain sigmoid of the logit. */
 export const thresholdOf = (decision: Decision | null, label: number): number =>
   decision?.labels?.[label]?.threshold ?? 0.5;
 
@@ -32,7 +32,7 @@ export function decide(logits: ArrayLike<number>, decision: Decision | null) {
   return { probabilities, labels };
 }
 
-/** Logistic regression on two features by Newton's method, drawn toward the weights 1 and 0. */
+/** Fits a logistic regression on two features by Newton's method, regularised towards the weights 1 and 0. */
 function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two): Two {
   let [a, b] = [1, 0];
   for (let step = 0, moved = Infinity; step < 100 && moved > 1e-6; step++) {
@@ -52,7 +52,7 @@ function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two): Tw
     const determinant = aa * bb - ab * ab;
     const [byA, byB] = [(bb * slopeA - ab * slopeB) / determinant, (aa * slopeB - ab * slopeA) / determinant];
     moved = Math.hypot(byA, byB);
-    // Far from the least loss, whole steps overshoot.
+    // Damp the step, because full Newton steps overshoot far from the minimum.
     const share = Math.min(1, 1 / ((1 + step / 4) * moved));
     [a, b] = [a - share * byA, b - share * byB];
   }
@@ -60,9 +60,9 @@ function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two): Tw
 }
 
 /**
- * A label is worth giving where its probability is above half of the F1 that it counts toward. The F1 is the one that the
- * probabilities themselves expect, so a label with three cases gets no threshold that fits just those.
- * @param probabilities Of each label, by row.
+ * Returns each label's threshold: half of the F1 that the label counts towards. It uses the F1 expected from the probabilities, not the
+ * observed one, so the threshold of a label with three positives does not overfit them.
+ * @param probabilities Indexed by label, then by row.
  */
 function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly number[] {
   let thresholds = probabilities.map(() => 0.5);
@@ -75,14 +75,14 @@ function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly n
     const micro = (2 * sumOf(expected.map(({ right }) => right))) / both;
     thresholds = expected.map((one) => {
       const weight = (macroWeight * both) / (expected.length * one.both);
-      // No lower than a quarter of micro-F1: a label that is never found would else be given to all.
+      // The threshold is at least a quarter of micro-F1. Otherwise a label that is never detected would be predicted for every row.
       return Math.max(micro / 4, 0.01, (micro + (weight * 2 * one.right) / one.both) / (2 * (1 + weight)));
     });
   }
   return thresholds;
 }
 
-/** Null where the rows are too few to fit anything on. */
+/** Fits the calibration and the thresholds. Returns null if there are too few rows or a logit is not finite. */
 export function fitDecision(logits: readonly ArrayLike<number>[], texts: readonly Targeted[]): Decision | null {
   if (texts.length < fewestRows || logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
   const truth = texts.map((text) => new Set(labelsOf(text)));

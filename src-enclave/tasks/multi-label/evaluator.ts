@@ -1,4 +1,4 @@
-// Micro- and macro-F1, the figures of each label, and the mean AUROC.
+// Evaluates multi-label classification: micro- and macro-F1, per-label metrics and the mean AUROC.
 
 import { meanOf } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
@@ -9,7 +9,7 @@ import { labelMetrics, type Matches } from '../../training/evaluation/label-metr
 import { binaryAuroc } from '../../training/evaluation/metrics.ts';
 import { decide, fitDecision, thresholdOf } from './decision.ts';
 
-/** The best micro-F1 of giving every row the same labels. */
+/** Returns the best micro-F1 that can be reached by predicting the same labels for every row. */
 function ofCommonest(cases: readonly number[], rows: number): number {
   const wanted = cases.reduce((sum, count) => sum + count, 0);
   let right = 0;
@@ -39,7 +39,7 @@ export const multiLabelEvaluator = (labels: readonly string[]): Evaluator => ({
       const cases = rows.filter(({ wanted }) => wanted.has(at)).length;
       return { label, cases, found, falseAlarms: alarms.length - found, threshold: thresholdOf(decision, at) };
     });
-    // Of the labels that some rows have and some have not.
+    // The AUROC is computed only for labels that have both positive and negative rows.
     const areas = labels.flatMap(
       (_, at) =>
         binaryAuroc(

@@ -1,4 +1,5 @@
-// Any number of labels for a text: the classifier of one label, with a sigmoid and a threshold for each.
+// The multi-label classification task. It uses the same classifier as single-label classification, with a sigmoid and a threshold for each
+// label.
 
 import { newClassifier } from '../../model/heads/published-classifier.ts';
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
