@@ -1,5 +1,5 @@
-// What a task does its own way. The floors below own the types of these parts and are handed them; what a task is, as data, stands in
-// protocol/tasks.
+// The interface that each task implements: encoding, head, evaluation and prediction. Lower-level folders define the types of these parts
+// and receive them as arguments. The tasks are described as data in protocol/tasks.
 
 import type { Example } from '../data/task-data.ts';
 import type { Checkpoint } from '../model/checkpoint.ts';
@@ -20,21 +20,21 @@ export type TrainedModel = ModelFacts & {
   readonly checkpoint: Checkpoint;
   readonly session: ModelSession;
   readonly parameters: Float32Array;
-  /** Calibration and thresholds of `parameters`. */
+  /** The calibration and thresholds that belong to `parameters`, or null if none were fitted. */
   readonly decision: Decision | null;
 };
 
 export type Case = { readonly text: string; readonly pair: string | null };
 
-/** A case as the model reads it: masked as in training. */
+/** An input as the model reads it, with identifiers redacted as in training. */
 export type ReadCase = Case & {
   readonly encoded: EncodedText;
   readonly isTruncated: boolean;
-  /** What masking made of `text`. */
+  /** The edits that redaction made to `text`. */
   readonly edits: readonly Edit[];
 };
 
-/** What a model makes of a case; the table of predictions and the screens draw each kind. */
+/** A model's prediction for one input. The predictions table and the screens render each kind. */
 export type Answer =
   | {
       readonly kind: 'label';
@@ -42,24 +42,24 @@ export type Answer =
       readonly probabilities: readonly number[];
       readonly passage: DecidingPassage;
     }
-  /** In the text as it was read. */
+  /** The spans' offsets refer to the text as the model read it. */
   | { readonly kind: 'spans'; readonly spans: readonly FoundSpan[] }
   | { readonly kind: 'labels'; readonly labels: readonly number[]; readonly probabilities: readonly number[] }
   | { readonly kind: 'written'; readonly answer: string };
 
 export type TaskKind = {
-  /** `unread` says what was cut off. @throws Failure data-invalid, model-unsupported. */
+  /** Encodes an example. `unread` in the result counts the truncated tokens. @throws Failure data-invalid, model-unsupported. */
   readonly encode: (
     example: Example,
     tokenizer: TextTokenizer,
     config: ModelConfig,
     options: EncodeOptions,
   ) => FreshText;
-  /** Of a made-up text of so many tokens, with which a step is timed. */
+  /** Returns a placeholder target for a synthetic text of this many tokens, which is used to time a step. */
   readonly anyTarget: (tokens: number) => Target;
   /** Creates a new, untrained head. */
   readonly head: (checkpoint: Checkpoint, labels: number, pooling: PoolingChoice) => HeadConfig;
   readonly evaluator: (labels: readonly string[]) => Evaluator;
-  /** One for each case of a batch. */
+  /** Returns one prediction for each input in the batch. */
   readonly predict: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;
 };

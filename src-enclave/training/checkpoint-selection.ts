@@ -15,7 +15,7 @@ export type SelectionState = {
 export const initialSelection: SelectionState = { kept: null, evaluationsSinceBest: 0, shouldStop: false };
 
 type Epoch = {
-  /** Counted from 1. */
+  /** The epoch, counted from 1. */
   readonly epoch: number;
   readonly isLast: boolean;
   /** Training stops after this many epochs without improvement. 0 turns early stopping off. */

@@ -1,39 +1,43 @@
-// Whether a training learns anything at all, seen early enough to begin again more gently. Pure
-// decisions over a small state, so that a run that is continued decides alike.
+// Detects that training has collapsed, early enough to restart it with lower learning rates. The functions are pure and their state is
+// small, so a resumed run makes the same decisions.
 
 import { labelsOf, type Targeted } from '../model/objectives/objective.ts';
 
 type Norms = {
   readonly firstNorm: number;
-  /** Of the steps since the last look. */
+  /** The sum of the gradient norms since the last check. */
   readonly normSum: number;
 };
 export const noNorms: Norms = { firstNorm: 0, normSum: 0 };
 
 export type WatchState = Norms & {
   readonly restarts: number;
-  /** Of the trainer, at the last look. */
+  /** The trainer's cumulative loss at the last check. */
   readonly lossSum: number;
 };
 export const initialWatch: WatchState = { restarts: 0, lossSum: 0, ...noNorms };
 
 export const stepsBetweenLooks = 50;
 const firstSteps = 20;
-/** A model that knows no more than how common each answer is has a loss of 1 of this; one that learns is soon well below. */
+/**
+ * A model has learned nothing if its loss is at least this fraction of the label prior's loss. One that is learning soon falls well below
+ * it.
+ */
 const knowsNothing = 0.98;
-/** Beyond both, the factor and what is added, it knows less than that: its steps are too long. */
+/** If the loss exceeds the label prior's by both this factor and this margin, the learning rate is too high. */
 const worseThanNothing = { times: 1.15, more: 0.1 };
 /**
- * A model that has collapsed gives one answer whatever it reads, and its gradients are below half of the first ones. One that is yet
- * to begin, as where two texts are compared, has them as long as at first, for up to 150 steps (docs/accuracy.md).
+ * The threshold for collapse, relative to the initial gradient norm. A collapsed model predicts the same for every input, and its gradients
+ * fall below half of the initial norm. A model that is only slow to start, as on text pairs, keeps the initial norm for up to 150 steps
+ * (docs/accuracy.md).
  */
 const collapsed = 0.6;
-/** What the rates are multiplied by when a training begins again. */
+/** The factor by which the learning rates are multiplied at each restart. */
 const gentler = 1 / 3;
 
 /**
- * The loss of always giving each answer its share of the rows, in nats: what a model has that learned the mix of answers and nothing
- * else. From how many rows have each label; null where there is none.
+ * Returns the entropy of the label distribution in nats, which is the loss of a model that has learned only the label prior. Returns null
+ * if there are no rows.
  */
 export function lossOfMix(labelCounts: readonly number[]): number | null {
   const all = labelCounts.reduce((sum, count) => sum + count, 0);
@@ -41,16 +45,20 @@ export function lossOfMix(labelCounts: readonly number[]): number | null {
   return labelCounts.reduce((sum, count) => (count === 0 ? sum : sum - (count / all) * Math.log(count / all)), 0);
 }
 
-/** What a training is like that learned the mix of answers and nothing else. */
+/** The expected statistics of a model that has learned only the label prior. */
 type MixOnly = {
   readonly loss: number;
-  /** Its gradients beside the first ones, which also have to learn the mix: shorter where some answers are rare. */
+  /**
+   * Its gradient norm relative to the initial one. The ratio is smaller if some labels are rare, because the initial gradients also learn
+   * the prior.
+   */
   readonly length: number;
 };
 
 /**
- * From how many rows have each label, in batches of so many. A gradient is about as long as the mean error of its batch: at first that of
- * giving all answers alike, a part of which is the same in each batch.
+ * Computes those statistics from the label counts and the batch size, or returns null if there are no rows. A gradient's norm is roughly
+ * proportional to the mean error of its batch. Initially that is the error of uniform predictions, part of which is the same in every
+ * batch.
  */
 export function mixOnly(labelCounts: readonly number[], batch: number): MixOnly | null {
   const loss = lossOfMix(labelCounts);
@@ -67,7 +75,7 @@ export function countLabels(texts: readonly Targeted[], classes: number): number
   return counts;
 }
 
-/** After step number `step`, counted from 1 since the training began. */
+/** Adds the gradient norm of a step to the statistics. `step` counts from 1 since training last started. */
 export function withNorm({ firstNorm, normSum }: Norms, norm: number, step: number): Norms {
   return {
     firstNorm: step <= firstSteps ? firstNorm + norm / firstSteps : firstNorm,
@@ -76,23 +84,23 @@ export function withNorm({ firstNorm, normSum }: Norms, norm: number, step: numb
 }
 
 /**
- * To be asked every `stepsBetweenLooks` steps: whether those since the last look, with this mean loss, learned nothing, and more of them
- * would not either.
+ * Returns true if the steps since the last check, with this mean loss, learned nothing and further steps would not either. Call it every
+ * `stepsBetweenLooks` steps.
  */
 export function isStuck(meanLoss: number, { firstNorm, normSum }: Norms, step: number, mix: MixOnly | null): boolean {
-  // The first steps warm up.
+  // The first interval is not judged, because it includes the warm-up.
   if (mix === null || step <= stepsBetweenLooks) return false;
   const { times, more } = worseThanNothing;
   if (meanLoss >= Math.max(times * mix.loss, mix.loss + more)) return true;
   return meanLoss >= knowsNothing * mix.loss && normSum / stepsBetweenLooks < collapsed * mix.length * firstNorm;
 }
 
-/** @param restarts How often it began again. */
+/** Returns the learning rate after the given number of restarts. */
 export function gentlerRate(rate: number, restarts: number): number {
   return rate * gentler ** restarts;
 }
 
-/** Both are said where it begins again, here or at a server. */
+/** This sentence and `beginsAgain` are shown when training restarts, locally or on a server. */
 export const learnedNothing = (steps: number): string =>
   `After ${steps} steps the model knows no more than how common each answer is.`;
 export const beginsAgain = 'It begins again with a third of the learning rate.';

@@ -1,4 +1,4 @@
-// Programs of a model, compiled when they are first asked for; the least recently used ones are released.
+// An LRU cache of a model's compiled programs. Each is compiled when it is first requested.
 
 import type { CompiledProgram, Executor, Program } from '../engine/executor.ts';
 

@@ -1,5 +1,5 @@
-// A model that can be stepped and evaluated: the definition's programs, compiled on demand for the buckets that come
-// up, the least recently used ones released. Parameters belong to the caller.
+// Runs training steps and evaluation on a model. Its programs are compiled on demand for each bucket of shapes, and the least recently used
+// ones are released. The caller owns the parameters.
 
 import { expectDefined } from '../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs, RunOutputs } from '../engine/executor.ts';
@@ -34,12 +34,12 @@ import {
 } from './batching/window-steps.ts';
 
 type Prediction = {
-  /** [texts, classes], and perhaps rows that only fill the batch; none where text is written. */
+  /** Shape [texts, classes], possibly followed by padding rows. Empty for generative models. */
   readonly logits: Float32Array;
   readonly rowLosses: Float32Array;
   readonly batch: Pick<BatchInputs, 'labelled'>;
 };
-/** `windowLogits`: [windows, classes] of each text, before they were pooled. */
+/** `windowLogits` holds each text's logits [windows, classes] before pooling. */
 type OwnPrediction = Prediction & { readonly windowLogits: readonly Float32Array[] };
 type Dropout = { readonly seed: number; readonly step: number };
 
@@ -49,24 +49,24 @@ const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, {
 
 const keptPrograms = 64;
 
-/** What evaluating and writing need of a model, wherever its layers are computed. */
+/** The interface that evaluation and generation need, wherever the model's layers are computed. */
 export type AnsweringModel = Pick<ModelSession, 'definition'> & {
   readonly predict: (...given: Parameters<ModelSession['predict']>) => Promise<Prediction>;
   readonly generator: Pick<TextGenerator, 'generate'>;
-  /** Its last layers are computed elsewhere. */
+  /** True for a split model, whose later layers are computed elsewhere. */
   readonly isCut?: boolean;
 };
 
 export class ModelSession {
   readonly definition: ModelDefinition;
-  /** Writes text with this model, where it is a decoder with a language head. */
+  /** Generates text, if the model is a decoder with a language-model head. */
   readonly generator: TextGenerator;
   readonly states: CutStates | BorrowedStates | null;
   readonly #executor: Executor;
   readonly #stateBatches: StateBatches | null;
   readonly #programs: KeptPrograms;
 
-  /** With `states`, only the layers behind their cut are computed, and texts need no words. */
+  /** With `states`, only the layers after their cut are computed, and the texts need no input tokens. */
   constructor(definition: ModelDefinition, executor: Executor, states: CutStates | BorrowedStates | null = null) {
     this.definition = definition;
     this.#executor = executor;
@@ -86,7 +86,7 @@ export class ModelSession {
     return await this.#programs.compiled(key, () => this.definition.program(bucket, mode, this.states?.cut));
   }
 
-  /** Runs a program on a batch of texts: with hidden states in the place of words where the model is cut. */
+  /** Runs a program on a batch of texts. If the model is cut, hidden states replace the tokens. */
   async #run(
     program: CompiledProgram,
     { inputs, bucket }: BatchInputs,
@@ -98,7 +98,7 @@ export class ModelSession {
     return await (this.#stateBatches?.run(program, texts, bucket, all, signal) ?? program.run(all, signal));
   }
 
-  /** The hidden states [tokens, hidden] of each text behind the first `cut` layers. */
+  /** Returns each text's hidden states [tokens, hidden] after the first `cut` layers. */
   async hiddenStates(
     texts: readonly EncodedText[],
     batchSize: number,
@@ -122,8 +122,8 @@ export class ModelSession {
   }
 
   /**
-   * Loss and gradients of one (micro-)batch; `divisor` as in batchInputs. Gradients are valid until the next call.
-   * @param labelOffsets Added to the logits, by label; null for none.
+   * Returns the loss and gradients of one (micro-)batch. `divisor` is as in `batchInputs`. The gradients are valid until the next call.
+   * @param labelOffsets The offset to add to each label's logit, or null for none.
    */
   async step(
     texts: readonly EncodedText[],
@@ -164,9 +164,9 @@ export class ModelSession {
   }
 
   /**
-   * Gradients that say only so much of each person: the mean over a person's texts, of at most `clipNorm`, summed over people.
-   * The loss is summed alike. Gradients are valid until the next call.
-   * @param people The number of each text's person, from 0 on. All texts of a person come together.
+   * Returns the sum over people of each person's mean gradient, clipped to `clipNorm` (for DP-SGD), and the sum of their mean losses. The
+   * gradients are valid until the next call.
+   * @param people The number of each text's person, counted from 0. All texts of a person must be in the same call.
    */
   async stepByPerson(
     texts: readonly EncodedText[],
@@ -193,7 +193,7 @@ export class ModelSession {
     return { loss: expectDefined(outputs.get('loss')?.[0], 'loss'), gradients, tokens: batch.tokens };
   }
 
-  /** As stepByPerson, where a person's windows may be more than a batch holds: their sum is clipped here. */
+  /** Works like `stepByPerson` if a person's windows may not fit into one batch. Each person's gradient is accumulated and clipped here. */
   async #stepPersonByPerson(
     texts: readonly EncodedText[],
     people: readonly number[],
@@ -215,7 +215,7 @@ export class ModelSession {
     return { loss, gradients, tokens: tokensOf(texts) };
   }
 
-  /** Adds the mean gradient of sequences whose losses add up, one at a time and unclipped. Returns their mean loss. */
+  /** Adds the mean of the sequences' unclipped gradients to `into`, computing one at a time. Returns their mean loss. */
   async #addSequences(
     sequences: readonly EncodedText[],
     parameters: Float32Array,
@@ -231,7 +231,7 @@ export class ModelSession {
     return loss;
   }
 
-  /** Its loss is a sum over tokens: windows are sequences by themselves, and nothing is pooled. */
+  /** True if the loss is a sum over tokens, so that windows are independent sequences and nothing is pooled. */
   get #addsUp(): boolean {
     return this.definition.head.kind === 'languageModel' || isTokenHead(this.definition.head);
   }
@@ -256,7 +256,7 @@ export class ModelSession {
     return classesOf(this.definition.head);
   }
 
-  /** Each person weighs 1, each of their texts the same share of it, and so each label of a text. */
+  /** Returns loss weights that add up to 1 for each person, divided equally among their texts and then among each text's labels. */
   #weightsByPerson(texts: readonly EncodedText[], people: readonly number[], labelled: number): Float32Array {
     const weights = new Float32Array(labelled);
     let row = 0;
@@ -289,7 +289,7 @@ export class ModelSession {
     });
   }
 
-  /** What a classifier's head reads: [windows, hidden] of each text. */
+  /** Returns the input of a classifier's head for each text, with the shape [windows, hidden]. */
   vectors(texts: readonly EncodedText[], parameters: Float32Array, signal?: AbortSignal) {
     return this.#ofWindows(texts, 'pooled', parameters, signal);
   }
@@ -323,10 +323,9 @@ export class ModelSession {
   }
 
   /**
-   * How the lead of one answer over the others changes with each hidden number behind the embeddings, [tokens, hidden] of each
-   * text.
-   * @param hidden What stands for the words of each text: `hiddenStates` with a cut of 0.
-   * @param contrast What each logit counts for in the lead, by answer.
+   * Returns the gradient of a logit margin with respect to each text's embeddings, with the shape [tokens, hidden].
+   * @param hidden The embeddings of each text: `hiddenStates` with a cut of 0.
+   * @param contrast The weight of each label's logit in the margin.
    */
   async leadGradients(
     texts: readonly EncodedText[],
@@ -351,8 +350,8 @@ export class ModelSession {
   }
 
   /**
-   * A prefix table [virtual tokens, layers·2·kv heads·head size] that does what the text `ids` does when it stands before
-   * every other; `ids` has one id a virtual token.
+   * Returns a prefix table [virtual tokens, layers·2·kv heads·head size] that has the same effect as putting the text `ids` before every
+   * input. `ids` has one id for each virtual token.
    */
   async prefixOfText(ids: readonly number[]): Promise<Float32Array> {
     const { keyValue, virtualTokens } = this.definition;
@@ -383,7 +382,7 @@ export class ModelSession {
     return table;
   }
 
-  /** The table of prefixes as PEFT stores it, or null for an adapter without. */
+  /** Returns the prefix table as PEFT stores it, or null if the adapter has none. */
   async prefixTable(parameters: Float32Array): Promise<Float32Array | null> {
     const program = this.definition.prefixProgram();
     if (!program) return null;

@@ -1,34 +1,33 @@
-// How a model is trained where nobody chose: from the number of rows to the size of batches, the passes over the rows, the learning
-// rates and the warm-up. One pure function for everybody who trains to the end with one optimiser: all rows in one place, or the
-// gradients of all hospitals where they meet (`rows` are then those of all of them together). The same rows always give the same
-// recipe, so it may be worked out again wherever it is needed. docs/accuracy.md has the table that each number comes from.
+// Derives the default batch size, epochs, learning rates and warm-up from the number of rows. It serves all training with a single
+// optimiser: centralised training, and synchronous training, where `rows` is the total of all hospitals. The functions are pure, so the
+// recipe can be recomputed wherever it is needed. docs/accuracy.md has the measurements behind each number.
 
 import type { Task, TrainingNumber } from '../protocol/results/run-events.ts';
 import { usualBatch } from '../protocol/options/usual-numbers.ts';
 import { writes, specOf } from '../protocol/tasks/index.ts';
 
-/** What the options say: defaults for plenty of rows, and what a person chose. */
+/** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
 
 type ToTrain = {
   readonly rows: number;
   readonly task: Task;
-  /** Those that nobody chose. The others stay as they are, and the rest is fitted to them. */
+  /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
   readonly open: readonly TrainingNumber[];
-  /** Batches are not made smaller than this. */
+  /** The batch size is never reduced below this. */
   readonly leastBatch?: number;
-  /** The texts are long, and the head has been fitted on them. */
+  /** True if the texts are long and the head has been fitted on them. */
   readonly isLong?: boolean;
 };
 
-/** Of the steps, in which the rates go up from 0. */
+/** The fraction of the steps in which the learning rates rise from 0. */
 export const warmupFraction = 0.06;
 /** Gradients are clipped to this global norm. */
 export const maxGradientNorm = 1;
 
 /**
- * A pass over long texts is expensive, and a good linear model leaves little for it to add, so they get one. If the linear model leaves
- * much of the loss, as it does when the label depends on word order, they get up to this many.
+ * An epoch over long texts is expensive, and adds little to a good linear model, so they get only one. If the linear model's loss stays
+ * high, as it does when the label depends on word order, they get up to this many.
  */
 const maxPassesOverLongTexts = 6;
 
@@ -43,12 +42,15 @@ export function withPasses<Numbers extends TrainingNumbers>(
   return isExtended ? { ...numbers, epochs: Math.min(maxPassesOverLongTexts, enough) } : numbers;
 }
 
-/** With few rows, batches are halved before there are more passes, and again when those do not suffice. */
+/**
+ * With few rows, the batch size is first halved down to `smallBatch`. If adding epochs is not enough, it is then halved down to
+ * `smallestBatch`.
+ */
 const [smallBatch, smallestBatch] = [8, 4];
 
 /**
- * The numbers to train with. Few rows get smaller batches and more passes, until there are enough steps; small batches get lower
- * rates, by the root of their size, because their gradients are noisier (Malladi et al., arXiv 2205.10287).
+ * Returns the settings to train with. Small datasets get smaller batches and more epochs, until there are enough steps. Learning rates are
+ * scaled down with the square root of the batch size, because small batches have noisier gradients (Malladi et al., arXiv 2205.10287).
  */
 export function trainingRecipe(
   given: TrainingNumbers,
@@ -66,11 +68,11 @@ export function trainingRecipe(
   };
   if (isLong && isOpen('epochs')) epochs = 1;
   halveTo(smallBatch);
-  // Long answers are not read again before smaller batches have been tried.
+  // Generative tasks try the smallest batches before adding epochs.
   if (!writes(task) && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
   if (writes(task)) addPasses();
-  // A person's own batches go with the rates that they always had.
+  // If the user chose the batch size, the learning rates are not scaled.
   const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch(task))) : 1;
   return {
     batch,

@@ -1,17 +1,20 @@
-// The one loop that trains and journals: for a run, a hospital's round and the server of a split model. A trainer that is made
-// from the last snapshot in the journal goes on with the same bits, so a crash costs work, never another result.
+// The training loop with journalling that runs, hospitals' rounds and the server of a split model all use. A trainer that is restored from
+// the journal's last snapshot continues bit for bit, so a crash costs time but never changes the result.
 
 import type { Trainer, TrainerSnapshot, TrainingStep } from './trainer.ts';
 
 export type TimedStep = TrainingStep & { readonly seconds: number };
 
-/** After a step: on, on once it is journalled, or journalled and no further. */
+/** What to do after a step: continue, write a snapshot and continue, or write a snapshot and stop. */
 export type Next = 'continue' | 'journal' | 'stop';
 
-/** Sleep and a log-off leave a program about two seconds, less than a step on letters takes: so long steps are saved beforehand. */
+/**
+ * The longest time between snapshots. Sleep or log-off leaves a program about two seconds, less than one step on long documents, so
+ * progress must be saved in advance.
+ */
 const mostUnsavedMs = 10_000;
 
-/** Says after each step whether it is journalled: every so many are, and sooner ones where they take long. */
+/** Returns a function that says whether to write a snapshot after a step: every `every` steps, or sooner if they take long. */
 export function journalPace(every: number, nowMs = (): number => performance.now()): (step: number) => boolean {
   let savedMs: number | null = null;
   return (step) => {
@@ -28,7 +31,11 @@ export type TrainingJournal = {
   readonly write: (snapshot: TrainerSnapshot, next: Next) => Promise<unknown>;
 };
 
-/** @param tell Comes before the journal: a crash in between has a step told twice, never not at all. Its time is not the step's. */
+/**
+ * Trains to the end or until stopped, writing snapshots to the journal.
+ * @param tell Reports a step. It runs before the snapshot is written, so a crash in between reports a step twice instead of never. Its time
+ * is not counted in the step's.
+ */
 export async function* trainResumably<Event>(
   trainer: Trainer,
   journal: TrainingJournal,

@@ -1,6 +1,6 @@
-// What a published model for token classification (BertForTokenClassification and its like) says of the words of a text: its
-// encoder's last hidden states through its own linear head. Words are read one by one, as these models were trained; a word has the
-// label of its first piece.
+// Labels the words of a text with a published token classification model, such as BertForTokenClassification, by applying its linear head
+// to the encoder's last hidden states. Words are tokenised one by one, as in these models' training, and each gets the label of its first
+// token.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,18 +20,18 @@ type LabelledWord = { readonly start: number; readonly end: number; readonly lab
 
 const configSchema = z.object({ id2label: z.record(z.string().regex(/^\d+$/), z.string()) });
 
-/** Pieces that are read at once, [CLS] and [SEP] among them: attention grows with their square. */
+/** The maximum number of tokens in one sequence, including [CLS] and [SEP]. The cost of attention grows with its square. */
 const longestPart = 192;
 const partsAtOnce = 4;
 const wordPattern = /[\p{L}\p{M}\p{N}]+|[^\s\p{L}\p{M}\p{N}]/gu;
 
-/** The head's tensor. A file that leaves out the family's prefix has every name under it here. */
+/** Returns the name of a head tensor. If the weight file omits the family's prefix, all its tensors are listed under that prefix here. */
 function headName({ config, weights }: Checkpoint, part: 'weight' | 'bias'): string {
   const name = `classifier.${part}`;
   return weights.tensors.has(name) ? name : `${config.weightPrefix}${name}`;
 }
 
-/** The labels of a model's head, by number. @throws Failure model-unsupported for a model without one. */
+/** Returns the labels of the model's head, by index. @throws Failure model-unsupported if it has no token classification head. */
 export function tokenLabels(checkpoint: Checkpoint): readonly string[] {
   const weight = checkpoint.weights.tensors.get(headName(checkpoint, 'weight'));
   const json: unknown =
@@ -77,7 +77,7 @@ export class TokenLabeller {
     this.#bias = checkpoint.weights.read(headName(checkpoint, 'bias'));
   }
 
-  /** In order; words labelled "O" are left out. @throws Failure cancelled, engine-failed. */
+  /** Returns the labelled words in order, omitting those labelled "O". @throws Failure cancelled, engine-failed. */
   async label(text: string, signal?: AbortSignal): Promise<readonly LabelledWord[]> {
     const parts = this.#partsOf(text);
     const found: LabelledWord[] = [];

@@ -1,5 +1,5 @@
-// One training: seeded batches, gradients, clipping, AdamW, schedule, as an async generator of steps. All that
-// decides the next step is in the snapshot, so a run that continues from one ends with the same bits.
+// The trainer: an async generator of steps with seeded batches, gradient clipping, AdamW and a learning-rate schedule. A snapshot holds all
+// state that affects the next step, so a run that resumes from one ends with a bit-identical result.
 
 import { addProximalGradient } from '../aggregation/fedprox.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -18,37 +18,37 @@ import { tensorRates } from './optimizer/tensor-rates.ts';
 
 export type TrainerOptions = {
   readonly seed: number;
-  /** Which stream of random numbers this training draws from: hospitals have different ones. */
+  /** The stream of random numbers to use. Each hospital has a different one. */
   readonly stream: number;
   readonly epochs: number;
-  /** Epochs that were trained before, in earlier rounds: the data order and the dropout go on from there. */
+  /** The number of epochs trained in earlier rounds. The data order and dropout continue from there. */
   readonly firstEpoch: number;
   readonly batchSize: number;
-  /** Texts in one call of the engine; gradients of a batch's parts are added up. */
+  /** The number of texts in one engine call. Gradients are accumulated over a batch's micro-batches. */
   readonly microBatchSize: number;
   readonly learningRate: number;
   readonly headLearningRate: number;
   readonly weightDecay: number;
   readonly maxGradientNorm: number;
-  /** Over the steps of all rounds. */
+  /** The learning-rate schedule over the steps of all rounds. */
   readonly schedule: Schedule;
   readonly roundRules?: RoundRules;
-  /** Steps and their batches are then drawn person by person, and noise hides each of them. */
+  /** If given, the trainer uses DP-SGD: each batch is a Poisson sample of people, whose gradients are clipped and summed with noise. */
   readonly privacy?: DpSgdOptions;
 };
 
-/** What combining asks of a hospital's training beside its own loss. */
+/** The changes that an aggregation rule makes to a hospital's local training. */
 export type RoundRules = {
-  /** FedProx: held near the values that the round began with. */
+  /** The FedProx term, which keeps the parameters close to those that the round started from. */
   readonly proximal?: { readonly start: Float32Array; readonly strength: number };
-  /** Whether a tensor stays as it is. */
+  /** Returns true if a tensor is frozen in this round. */
   readonly isHeld?: (name: string) => boolean;
-  /** Added to the logits, by label (aggregation/label-mix.ts). */
+  /** The offset to add to each label's logit (aggregation/label-mix.ts). */
   readonly labelOffsets?: Float32Array;
 };
 
 export type TrainingStep = {
-  /** Counts from 1 within this trainer. */
+  /** The step, counted from 1 within this trainer. */
   readonly step: number;
   readonly steps: number;
   readonly loss: number;
@@ -57,7 +57,7 @@ export type TrainingStep = {
   readonly tokens: number;
 };
 
-/** Everything a trainer needs to go on. The arrays are the trainer's own: copy or write them before the next step. */
+/** Everything that a trainer needs to resume. The arrays share memory with the trainer, so copy or write them before the next step. */
 export type TrainerSnapshot = {
   readonly step: number;
   readonly lossSum: number;
@@ -66,7 +66,10 @@ export type TrainerSnapshot = {
   readonly secondMoment: Float32Array;
 };
 
-/** The loss is no longer a number: the steps were too long, or, at the first, the model's own weights are none. */
+/**
+ * Thrown if the loss or the gradient is not finite. The learning rate was too high or, if this is the first step, the model's weights are
+ * damaged.
+ */
 export class Diverged extends Failure {
   readonly step: number;
   constructor(step: number) {
@@ -91,7 +94,7 @@ export class Trainer {
   readonly #personal: DpSgdGradients | null;
   #lossSum = 0;
 
-  /** Starts from `initial` parameters, or goes on from a snapshot of a trainer with the same texts and options. */
+  /** Starts from `initial` parameters, or resumes from the snapshot of a trainer with the same texts and options. */
   constructor(
     session: ModelSession,
     texts: readonly EncodedText[],
@@ -152,7 +155,7 @@ export class Trainer {
       }));
   }
 
-  /** As #batch, of people who are drawn for this step. */
+  /** Works like `#batch`, but computes the DP-SGD gradient of the people sampled for this step. */
   async #people(personal: DpSgdGradients, step: number, signal?: AbortSignal) {
     const { stream, firstEpoch } = this.#options;
     const result = await personal.of(this.#session, `${stream} ${firstEpoch} ${step}`, this.parameters, signal);
@@ -161,7 +164,7 @@ export class Trainer {
     return result;
   }
 
-  /** Gradients of a whole batch in #sum; returns its loss and tokens. */
+  /** Computes the gradients of a whole batch into `#sum`, and returns its loss and token count. */
   async #batch(
     texts: readonly EncodedText[],
     step: number,
@@ -194,7 +197,7 @@ export class Trainer {
     return this.#options.roundRules?.isHeld?.(name) ?? false;
   }
 
-  /** On the gradients of a whole batch, before they are clipped. */
+  /** Applies the round's rules to the gradients of a whole batch, before they are clipped by their global norm. */
   #keepRules(): void {
     const proximal = this.#options.roundRules?.proximal;
     if (proximal) addProximalGradient(this.#sum, this.parameters, proximal.start, proximal.strength);
@@ -203,8 +206,8 @@ export class Trainer {
   }
 
   /**
-   * Yields after each optimiser step; a snapshot taken then continues with the next.
-   * @throws Failure cancelled, or engine-failed when the loss is no longer a number.
+   * Yields after each optimiser step. A snapshot taken at that point resumes with the next step.
+   * @throws Failure cancelled, or engine-failed if the loss or the gradient is not finite.
    */
   async *run(signal?: AbortSignal): AsyncGenerator<TrainingStep, void, undefined> {
     const { seed, stream, batchSize, firstEpoch, schedule, learningRate, maxGradientNorm } = this.#options;

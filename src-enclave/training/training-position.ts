@@ -1,4 +1,4 @@
-// Where the training of one round stands, as bytes: everything that decides its next step.
+// Serialises the progress of one round's training, with all state that affects its next step.
 
 import { z } from 'zod';
 import { expectDefined } from '../base/expect.ts';
@@ -9,7 +9,7 @@ import type { TrainerSnapshot } from './trainer.ts';
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const roundSchema = z.object({
   round: z.int().positive(),
-  /** Of the adapter that the round starts from, and of everything it is trained on. */
+  /** The hashes of the adapter that the round starts from, and of everything that it is trained on. */
   base: hash,
   inputs: hash,
 });

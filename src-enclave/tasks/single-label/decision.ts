@@ -1,6 +1,6 @@
-// From logits to probabilities and a label, and how that is fitted on held-out rows: temperature scaling (Guo et al., arXiv 1706.04599),
-// for a rare finding Platt scaling (Platt 1999, with his softened targets) and the threshold of the best F1. Pure, and the same bits
-// for the same rows. Never fit it on rows that the model was trained on, nor on the test rows.
+// Turns logits into probabilities and a label, and fits that mapping on validation rows. It uses temperature scaling (Guo et al., arXiv
+// 1706.04599) or, for a rare finding, Platt scaling with smoothed targets (Platt 1999) and the threshold with the best F1. The functions
+// are pure and deterministic. Never fit on rows that the model was trained on, or on the test set.
 
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import { sumBy } from '../../base/sums.ts';
@@ -16,14 +16,14 @@ import { binaryAuroc, predictedClass } from '../../training/evaluation/metrics.t
 
 export type Decided = { readonly probabilities: Float64Array; readonly label: number };
 
-/** A held-out row: how much the finding's logit exceeds the other, and whether it is a case. */
+/** A validation row: the finding's logit minus the other logit, and whether the row is a positive. */
 type Scored = { readonly score: number; readonly isCase: boolean };
 
-/** Fewer rows, or fewer cases of a finding, say nothing about its probabilities. */
+/** The minimum numbers of rows, and of rows in each of two classes, that are needed to calibrate the probabilities. */
 const fewestRows = 10;
 const fewestCases = 2;
 const largestScale = 100;
-/** Of a normal prior on the logarithm of the scale: few rows move it little. */
+/** The precision of a Gaussian prior on the logarithm of the scale. It keeps the scale near 1 if there are few rows. */
 const priorPrecision = 0.5;
 const thresholdsTried = 400;
 
@@ -37,7 +37,7 @@ export function softmax(logits: ArrayLike<number>): Float64Array {
   return exponentials.map((x) => x / total);
 }
 
-/** What a model says to one text. Without a decision: the softmax, and the likeliest label. */
+/** Returns the probabilities and the predicted label for one text. Without a decision, these are the softmax and the most likely label. */
 export function decide(logits: ArrayLike<number>, decision: Decision | null): Decided {
   const { scale = 1, finding = null } = decision ?? {};
   const probabilities = softmax(
@@ -48,7 +48,7 @@ export function decide(logits: ArrayLike<number>, decision: Decision | null): De
   return { probabilities, label: isFound ? finding.label : 1 - finding.label };
 }
 
-/** Where a rising function passes zero, or the end of the range that is nearest to that. */
+/** Finds the root of an increasing function by bisection. If there is none in the range, it converges to the nearer end. */
 function rootOf(rising: (x: number) => number, from: number, to: number): number {
   let [low, high] = [from, to];
   for (let step = 0; step < 24; step++) {
@@ -59,13 +59,19 @@ function rootOf(rising: (x: number) => number, from: number, to: number): number
   return (low + high) / 2;
 }
 
-/** @param slope Of the summed cross-entropy, by the scale. */
+/**
+ * Returns the scale that minimises the loss plus the prior. @param slope The derivative of the summed cross-entropy with respect to the
+ * scale.
+ */
 function bestScale(slope: (scale: number) => number): number {
   const bound = Math.log(largestScale);
   return Math.exp(rootOf((log) => Math.exp(log) * slope(Math.exp(log)) + priorPrecision * log, -bound, bound));
 }
 
-/** The true label is wanted at (n + 1) / (n + 2), not at 1: rows that are all right do not make a model certain. */
+/**
+ * Fits the inverse temperature. The true label's target is (n + 1) / (n + 2) instead of 1, so a perfect validation score does not make the
+ * model certain.
+ */
 function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly number[]): number {
   const doubt = 1 / (truth.length + 2);
   return bestScale((scale) =>
@@ -93,9 +99,9 @@ function plattScaling(rows: readonly Scored[], cases: number): { readonly scale:
 }
 
 /**
- * The log-odds at which F1 is best, with each row blurred, the more the fewer cases there are: one row does not decide it, and between
- * cases and others that lie apart it is the middle of the gap.
- * @param rows With calibrated log-odds.
+ * Returns the log-odds threshold with the best F1. Each row is smoothed, more strongly if there are few positives, so no single row decides
+ * the threshold. If the classes are separable, it lies in the middle of the gap.
+ * @param rows Their scores are calibrated log-odds.
  */
 function bestCut(rows: readonly Scored[], cases: number): number {
   const width = 1 / Math.sqrt(cases);
@@ -105,14 +111,17 @@ function bestCut(rows: readonly Scored[], cases: number): number {
   for (let step = 0; step <= thresholdsTried; step++) {
     const cut = low + ((high - low) * step) / thresholdsTried;
     const wrong = sumBy(rows, ({ score, isCase }) => sigmoid((isCase ? cut - score : score - cut) / width));
-    // Errors for each case found: least where F1 is best, and not rounded away where that is nearly 1.
+    // Errors per true positive are lowest where F1 is highest, and keep their precision when F1 is close to 1.
     const errors = wrong / sumBy(rows, ({ score, isCase }) => (isCase ? sigmoid((score - cut) / width) : 0));
     if (errors < best.errors) best = { cut, errors };
   }
   return best.cut;
 }
 
-/** For each share of the cases, in hundredths, the threshold that finds them: halfway to the next row below, or the fitted one where that is lower in the same gap. */
+/**
+ * Returns a threshold for each sensitivity that can be reached, in whole percent. It lies halfway to the next lower score, or at the fitted
+ * threshold if that is lower and in the same gap.
+ */
 function operatingPoints(rows: readonly Scored[], cases: number, fitted: number): OperatingPoint[] {
   const sorted = rows.toSorted((a, b) => b.score - a.score);
   const points: OperatingPoint[] = [];
@@ -134,8 +143,9 @@ function operatingPoints(rows: readonly Scored[], cases: number, fitted: number)
 }
 
 /**
- * @param logits Of rows that the model did not learn from: validation rows, or out-of-fold logits.
- * @returns Null where the rows are too few to fit anything on, and for a model that writes.
+ * Fits the calibration and, for two classes, the threshold.
+ * @param logits The logits of rows that the model was not trained on: validation rows, or out-of-fold logits.
+ * @returns Null if there are too few rows or positives, if a logit is not finite, and for a generative model.
  */
 export function fitDecision(
   logits: readonly ArrayLike<number>[],
@@ -162,7 +172,7 @@ export function fitDecision(
     rows.map(({ score }) => score),
     rows.map(({ isCase }) => isCase),
   );
-  // Of a model that ranks no better than chance, the best F1 is that of raising the alarm for all.
+  // If the model ranks no better than chance, the best F1 comes from predicting every row as positive, so 0.5 is used instead.
   const threshold = isRare && (area ?? 0) > 0.5 ? sigmoid(bestCut(calibrated, cases)) : 0.5;
   const points = operatingPoints(calibrated, cases, threshold);
   return { ...common, scale, finding: { label, shift, threshold, fitted: threshold, cases, points } };

@@ -1,4 +1,4 @@
-// Accuracy, F1, calibration and the confusion matrix of a classifier.
+// Evaluates a single-label classifier: accuracy, F1, calibration and the confusion matrix.
 
 import { expectDefined } from '../../base/expect.ts';
 import { casesIn, withConfusion } from '../../protocol/results/case-figures.ts';
@@ -29,7 +29,7 @@ function findingIn(
   return { ...figures, ...findingCurves(rows, decision) };
 }
 
-/** One list of logits for each text. Throws RangeError without texts. */
+/** Computes the metrics from one list of logits per text. @throws RangeError if there are no texts. */
 export function judgeLogits(
   logits: readonly ArrayLike<number>[],
   texts: readonly EncodedText[],

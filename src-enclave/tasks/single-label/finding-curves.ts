@@ -1,12 +1,12 @@
-// What the probabilities of a finding show at every threshold: average precision, as scikit-learn's average_precision_score sums it,
-// the ROC and the precision-recall curve, and what each threshold that may be chosen gives on these rows.
+// Evaluates a binary classifier over all thresholds: average precision (as in scikit-learn's average_precision_score), the ROC and
+// precision-recall curves, and the results of each selectable threshold on these rows.
 
 import type { Decision, OperatingPoint } from '../../protocol/results/decision.ts';
 import type { CaseFigures } from '../../protocol/results/metrics.ts';
 
 type Row = { readonly probability: number; readonly isCase: boolean };
 
-/** One for each probability that occurs, the highest first. */
+/** Returns one operating point for each distinct probability, highest first. */
 function allPoints(rows: readonly Row[]): readonly OperatingPoint[] {
   const sorted = rows.toSorted((a, b) => b.probability - a.probability);
   let found = 0;
@@ -19,7 +19,7 @@ function allPoints(rows: readonly Row[]): readonly OperatingPoint[] {
 
 const precisionAt = ({ found, falseAlarms }: OperatingPoint): number => found / (found + falseAlarms);
 
-/** Rows of one probability lie on a straight line, as in the area under the curve. */
+/** Returns the true positives at a given number of false positives. Tied rows are interpolated linearly, as in the AUROC. */
 function foundAt(points: readonly OperatingPoint[], alarms: number): number {
   const last = points.findLastIndex(({ falseAlarms }) => falseAlarms <= alarms);
   const [from = { found: 0, falseAlarms: 0 }, to] = [points[last], points[last + 1]];

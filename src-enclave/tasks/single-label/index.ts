@@ -1,4 +1,4 @@
-// One class for a text or for two, by a softmax over one row of logits.
+// The single-label classification task: one class for a text or a pair of texts, chosen by a softmax over the logits.
 
 import { expectDefined } from '../../base/expect.ts';
 import { newClassifier } from '../../model/heads/published-classifier.ts';
@@ -12,7 +12,7 @@ import { singleLabelEvaluator } from './evaluator.ts';
 
 function passageOf(model: TrainedModel, read: ReadCase, windowLogits: Float32Array, label: number): DecidingPassage {
   const { text, pair, encoded, isTruncated } = read;
-  // Of one sequence that was cut, no part stands out, and the whole was not read.
+  // A text of one sequence is its own passage. If it was truncated, no passage is shown, because the model did not read all of it.
   if (encoded.windows === undefined) return { window: 0, text: isTruncated ? '' : (pair ?? text).trim() };
   const reader = { definition: model.session.definition, tokenizer: model.checkpoint.tokenizer(), reading: model };
   return decidingPassage(reader, { first: text, second: pair }, windowLogits, label);

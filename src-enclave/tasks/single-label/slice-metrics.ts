@@ -1,5 +1,4 @@
-// What people ask of answers beside how many are right: whether the model can be believed when it is sure, and whether it is as good
-// for each group.
+// Computes accuracy on subsets of the predictions: on those made with high confidence, and within each group of rows.
 
 import { smallestCell } from '../../protocol/datasets/dataset.ts';
 import type { Metrics } from '../../protocol/results/run-events.ts';
@@ -16,7 +15,10 @@ export function sureAnswers(answers: readonly Answered[]): Pick<Metrics, 'sure'>
   return { sure: { examples: sure.length, right: sure.filter(({ isRight }) => isRight).length, mean } };
 }
 
-/** Groups of few rows are left out: their numbers would tell of people. */
+/**
+ * Returns the correct predictions of each group. Small groups are omitted, because their numbers could reveal information about
+ * individuals.
+ */
 export function byGroup(answers: readonly Answered[]): Pick<Metrics, 'groups'> {
   const groups = new Map<string, { examples: number; right: number }>();
   for (const { group, isRight } of answers) {

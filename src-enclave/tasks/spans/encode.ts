@@ -1,5 +1,5 @@
-// A text and its spans as what a token classifier reads: windows of whole sentences, with a word's tag at its first token, as
-// transformers' examples for token classification have it. Tags are decoded over the whole text, so a span may cross windows.
+// Encodes a text and its entity spans for a token classifier. The text is split into windows of whole sentences, and each word's tag is put
+// on its first token, as in transformers' token classification examples. Tags are decoded over the whole text, so a span may cross windows.
 
 import type { Example } from '../../data/task-data.ts';
 import { noTag } from '../../model/objectives/token-tags.ts';
@@ -13,7 +13,9 @@ import { upTo } from '../../training/batching/cut-windows.ts';
 
 type Pieces = (word: string) => readonly number[];
 
-/** With a space before each word, as `is_split_into_words` has it for tokenizers of bytes. */
+/**
+ * Returns a caching tokeniser for single words. It puts a space before each word, as `is_split_into_words` does for byte-level tokenizers.
+ */
 export function piecesBy(tokenizer: TextTokenizer): Pieces {
   const known = new Map<string, readonly number[]>();
   return (word) => {
@@ -23,7 +25,7 @@ export function piecesBy(tokenizer: TextTokenizer): Pieces {
   };
 }
 
-/** Those that have a token: one for each tag that counts. */
+/** Returns the words that have at least one token, which are the words that get a tag. */
 export const taggedWords = (text: string, pieces: Pieces): readonly Stretch[] =>
   wordsIn(text).filter(({ start, end }) => pieces(text.slice(start, end)).length > 0);
 

@@ -1,5 +1,5 @@
-// Precision, recall and F1 of spans. Exact: the same words and label, as conlleval and seqeval count. Overlapping: the same label
-// and a word in common, where a span has one partner at most.
+// Computes the precision, recall and F1 of entity spans. An exact match has the same words and label, as in conlleval and seqeval. An
+// overlapping match has the same label and at least one word in common, and each span is matched at most once.
 
 import { countedTags, tagCount } from '../../model/objectives/token-tags.ts';
 import { unreadOf, type Evaluator } from '../../training/evaluation/evaluation.ts';
@@ -8,7 +8,7 @@ import { decodeTags, spansOf, type NumberedSpan } from './tags.ts';
 
 type Spans = readonly NumberedSpan[];
 
-/** Of spans of one label, in order. */
+/** Counts exact and overlapping matches. Both lists must be sorted and have spans of a single label. */
 function partners(wanted: Spans, given: Spans): { readonly exact: number; readonly overlapping: number } {
   const ends = new Map(wanted.map(({ start, end }) => [start, end]));
   let [next, overlapping] = [0, 0];

@@ -1,4 +1,5 @@
-// Spans by token classification: a linear head on each word's first token, as transformers' ForTokenClassification has it.
+// The entity recognition task, implemented as token classification: a linear head on each word's first token, as in transformers'
+// ForTokenClassification models.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -11,7 +12,7 @@ import { encodeSpans, piecesBy, taggedWords } from './encode.ts';
 import { spansEvaluator } from './evaluator.ts';
 import { decodeTags, spansOf } from './tags.ts';
 
-/** A span is as likely as the least likely of its tags. @param logits [words, tags] */
+/** Decodes the spans of a text. A span's probability is that of its least likely tag. @param logits Shape [words, tags]. */
 export function foundSpans(
   { labels, checkpoint }: Pick<TrainedModel, 'labels' | 'checkpoint'>,
   { text }: Pick<ReadCase, 'text'>,

@@ -1,16 +1,16 @@
-// Spans as one tag for each word, in the IOB2 scheme (Tjong Kim Sang and Veenstra 1999), and back. Tag 0 is O; label n has
-// 2n + 1 for the word that begins a span (B) and 2n + 2 for those inside it (I).
+// Converts between spans and one tag per word in the IOB2 scheme (Tjong Kim Sang and Veenstra 1999). Tag 0 is O. Label n has the tag 2n + 1
+// for the first word of a span (B), and 2n + 2 for its other words (I).
 
 import { softmax } from '../single-label/decision.ts';
 import type { Stretch } from '../../protocol/tasks/spans/words.ts';
 
-/** `start` and `end` count whatever the words count: characters, or words. `label` is a number among the labels. */
+/** A span whose `label` is an index into the labels. `start` and `end` are offsets in characters or in words, depending on the caller. */
 export type NumberedSpan = Stretch & { readonly label: number };
 
 const isInside = (tag: number): boolean => tag > 0 && tag % 2 === 0;
 const labelOf = (tag: number): number => (tag - 1) >> 1;
 
-/** A word belongs to the first span that touches it. @param spans In order, without overlaps. */
+/** Returns each word's tag. A word belongs to the first span that overlaps it. @param spans They must be sorted and must not overlap. */
 export function tagsOf(words: readonly Stretch[], spans: readonly NumberedSpan[]): readonly number[] {
   let [next, begun] = [0, -1];
   return words.map(({ start, end }) => {
@@ -23,7 +23,10 @@ export function tagsOf(words: readonly Stretch[], spans: readonly NumberedSpan[]
   });
 }
 
-/** Counted in words. An I that follows nothing of its label begins a span, as in conlleval and seqeval. */
+/**
+ * Returns the spans, with offsets in words. An I tag that does not continue a span of its label starts a new one, as in conlleval and
+ * seqeval.
+ */
 export function spansOf(tags: readonly number[]): readonly NumberedSpan[] {
   const spans: { start: number; end: number; label: number }[] = [];
   for (const [word, tag] of tags.entries()) {
@@ -36,8 +39,8 @@ export function spansOf(tags: readonly number[]): readonly NumberedSpan[] {
 }
 
 /**
- * The likeliest tags among those in which every I continues a span of its label (Viterbi), and the probability of each.
- * @param logits [words, classes]
+ * Returns the most likely tag sequence in which every I continues a span of its label (Viterbi decoding), and each tag's probability.
+ * @param logits Shape [words, classes].
  */
 export function decodeTags(
   logits: Float32Array,

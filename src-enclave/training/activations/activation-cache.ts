@@ -1,4 +1,4 @@
-// Hidden states behind layers that stay as they are: computed once for each text, and kept in memory for every pass over it.
+// Caches the hidden states that the frozen lower layers produce. They are computed once for each text and kept in memory for all epochs.
 
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
@@ -13,21 +13,22 @@ import { ModelSession } from '../model-session.ts';
 import { bytesPerToken, decodeStates, encodeStates, type StateFormat } from './state-bytes.ts';
 import { windowsOf } from '../batching/windows.ts';
 
-/** For more than this, all layers are computed each time. */
+/** The cache's size limit. If the states would need more, nothing is cached and all layers are computed every time. */
 const mostBytes = 5e8;
 const together = 16;
 
-/** Long texts are held in half the memory. */
+/** The states of long texts are stored in float16, which halves their memory. */
 const formatOf = ({ within, windows }: EncodedText): StateFormat => ((within ?? windows) ? 'fp16' : 'fp32');
 
 /**
- * What a text's states are must not depend on which texts were asked for before it, so that a run that goes on has the same bits: texts
- * of one grid length are computed together, where every row is by itself.
+ * Computes hidden states on demand and caches them. A text's states must not depend on which texts were requested earlier, so that a
+ * resumed run is bit-identical. Only texts of the same padded length are therefore batched together, since their rows do not affect each
+ * other.
  */
 class KeptStates implements CutStates {
   readonly cut: number;
   readonly #front: ModelSession;
-  /** Each with those of its part and its length: they are wanted soon after it. */
+  /** Maps each text that is not cached yet to the others of the same part and padded length, which will be needed soon after it. */
   readonly #missing = new Map<EncodedText, Set<EncodedText>>();
   readonly #known = new WeakMap<EncodedText, Uint8Array>();
 
@@ -60,7 +61,7 @@ class KeptStates implements CutStates {
     await this.#forget(texts);
   }
 
-  /** Once nothing is missing, nobody needs the lower layers. */
+  /** Marks texts as cached. Once all are, the session of the lower layers is released. */
   async #forget(texts: readonly EncodedText[]): Promise<void> {
     const wereMissing = texts.filter((text) => this.#missing.delete(text));
     if (wereMissing.length > 0 && this.#missing.size === 0) await this.#front.dispose();
@@ -68,8 +69,8 @@ class KeptStates implements CutStates {
 }
 
 /**
- * A session for a model whose first `kept` layers stay as they are (0: none), and nothing in front of them is trained.
- * @param parts All that it is going to be asked about, together what is asked for together.
+ * Opens a session for a model whose first `kept` layers (possibly 0) are frozen, with nothing trainable before them.
+ * @param parts All texts that the session will be used on, grouped into sets that are requested together.
  */
 export function openSession(
   definition: ModelDefinition,
@@ -86,7 +87,7 @@ export function openSession(
   return new ModelSession(definition, executor, new KeptStates(new ModelSession(definition, executor), kept, parts));
 }
 
-/** A session's executor as it is lent to those who open a session with the same `kept` layers, on some of the same `parts`. */
+/** Wraps a session's executor for other sessions to borrow. They must use the same `kept` layers and a subset of the same `parts`. */
 export function executorToLend(
   { definition, states }: ModelSession,
   executor: Executor,
@@ -94,7 +95,7 @@ export function executorToLend(
   parts: readonly (readonly EncodedText[])[],
 ): Executor {
   if (kept === 0) return executor;
-  // All texts together may be too many to keep where a borrower's are not: then only those are that are asked for.
+  // The lender may have too many texts to cache although a borrower does not. In that case, only the requested texts are cached.
   const lent = states?.read ? states : new KeptStates(new ModelSession(definition, executor), kept, []);
   return withStates(executor, lent, parts.flat().flatMap(windowsOf), definition.config.hiddenSize);
 }

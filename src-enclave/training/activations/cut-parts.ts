@@ -1,5 +1,5 @@
-// The front half's work: hidden states of many texts in parts that are sent and kept one by one. With them goes what the back
-// half needs of a text besides: its length, its label, the tokens of an answer; never its words.
+// The hospital's side of a split model: it computes hidden states in parts that are sent and stored one at a time. Each part also carries
+// what the server needs to know about a text: its length, its labels and the tokens of its response, but never its input tokens.
 
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
@@ -12,29 +12,29 @@ import type { ModelSession } from '../model-session.ts';
 import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
 import { addNoise, bytesPerToken, encodeStates, type StateFormat } from './state-bytes.ts';
 
-/** A part ends with the text that reaches this. */
+/** A part ends with the text that brings it to this size. */
 const partBytes = 1 << 22;
 
 export const partAboutSchema = z.strictObject({
   width: z.int().positive(),
   format: splitSchema.shape.format,
-  /** Held-out texts are measured on, never trained on. */
+  /** True if the texts are only evaluated on, and never trained on. */
   isHeldOut: z.boolean().default(false),
   texts: z.array(cutTextSchema),
 });
 export type PartAbout = z.infer<typeof partAboutSchema>;
 
 export type CutLimits = {
-  /** Of a hidden state. */
+  /** The size of a hidden state. */
   readonly width: number;
-  /** Of one text. */
+  /** The maximum number of tokens in one text. */
   readonly maxTokens: number;
-  /** Of one sequence; absent where no text has windows. */
+  /** The maximum number of tokens in one window. Absent if texts are not split into windows. */
   readonly window?: number | undefined;
-  /** Ids that the tokens of an answer may have, and classes that there are; 0 where the model has none. */
+  /** The vocabulary size for response tokens, and the number of classes. Each is 0 if the model has no such output. */
   readonly vocabulary: number;
   readonly classes: number;
-  /** What is learned, where it is not one class or a completion. */
+  /** The kind of target, if it is neither a single class nor a completion. */
   readonly learns?: 'labels' | 'tokens' | undefined;
 };
 
@@ -48,14 +48,14 @@ export function cutLimits(
   return { width: config.hiddenSize, maxTokens, window, vocabulary, classes, learns };
 }
 
-/** What no part, and nothing else that a hospital says in a split study, is longer than. */
+/** Returns an upper bound on the size of a part, and of any other message from a hospital in a split study. */
 export function mostPartBytes({ width, maxTokens }: CutLimits): number {
-  // A value takes a byte at least, and what is said of a text beside its states fewer than 128 bytes a token.
+  // Each value takes at least one byte, and a text's metadata takes fewer than 128 bytes per token.
   const tokens = Math.ceil(partBytes / width) + maxTokens;
   return partBytes + maxTokens * bytesPerToken('fp32', width) + 128 * tokens;
 }
 
-/** Whether a model can compute with these texts: a hospital may say anything of them. */
+/** Returns true if the texts' metadata is within the model's limits. It comes from a hospital and cannot be trusted. */
 export function areWithin(
   texts: readonly CutText[],
   { maxTokens, window, vocabulary, classes, learns }: CutLimits,
@@ -72,22 +72,25 @@ export function areWithin(
 }
 
 export type CutOptions = {
-  /** Layers in front. */
+  /** The number of layers before the cut. */
   readonly cut: number;
   readonly format: StateFormat;
-  /** Deviation of Gaussian noise as a share of each row's own; 0 for none. */
+  /** The standard deviation of the Gaussian noise, as a fraction of each row's own standard deviation. 0 adds no noise. */
   readonly noise: number;
   readonly batchSize: number;
-  /** Under DP-SGD, where whoever trains must know which texts are one person's: `numberPeople` of all that are sent. */
+  /**
+   * The result of `numberPeople` for all texts that are sent. It is given under DP-SGD, where the trainer must know which texts belong to
+   * the same person.
+   */
   readonly people?: ReadonlyMap<string | undefined, number> | undefined;
 };
 
-/** A number says whose texts belong together, and nothing else of a person. */
+/** Assigns each person a sequential number, which reveals only which texts belong together. */
 export function numberPeople(texts: readonly EncodedText[]): ReadonlyMap<string | undefined, number> {
   return new Map([...new Set(texts.flatMap(({ person }) => person ?? []))].map((person, number) => [person, number]));
 }
 
-/** Where each part begins and ends, [from, to). */
+/** Returns the index range [from, to) of the texts in each part. */
 export function planParts(
   texts: readonly EncodedText[],
   width: number,
@@ -108,7 +111,7 @@ export function bytesOfStates(texts: readonly EncodedText[], width: number, form
   return texts.reduce((sum, { ids }) => sum + ids.length, 0) * bytesPerToken(format, width);
 }
 
-/** Computes one part: what is said of its texts, and the bytes of each one's states. */
+/** Computes one part: the metadata of its texts, and each text's encoded hidden states. */
 export async function computePart(
   session: ModelSession,
   texts: readonly EncodedText[],
@@ -119,7 +122,7 @@ export async function computePart(
   const { config } = session.definition;
   const width = config.hiddenSize;
   const records = new Map<EncodedText, Uint8Array>();
-  // Like lengths together: less padding.
+  // Batch texts of similar length, to reduce padding.
   const sorted = texts.toSorted((left, right) => left.ids.length - right.ids.length);
   for (let start = 0; start < sorted.length; start += batchSize) {
     const batch = sorted.slice(start, start + batchSize);
@@ -138,7 +141,7 @@ export async function computePart(
   return { about, records: texts.map((text) => expectDefined(records.get(text), 'record')) };
 }
 
-/** What the later layers are told of a text. */
+/** Returns the metadata of a text that the layers after the cut receive. */
 export function withoutWords(text: EncodedText): CutText {
   const { ids, target, windows } = text;
   const answer = target.kind === 'completion' ? Array.from(ids).slice(target.start) : [];
@@ -147,7 +150,10 @@ export function withoutWords(text: EncodedText): CutText {
   return { tokens: ids.length, label: classOf(text), answer, ...several, ...(windows && { windows: [...windows] }) };
 }
 
-/** Such texts as a model takes them: where there were words, there are zeros. @param sender Whose numbers their people have. */
+/**
+ * Rebuilds model inputs from the metadata, with zeros in place of the input tokens.
+ * @param sender The sender's name, which keeps its person numbers distinct from those of other senders.
+ */
 export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly EncodedText[] {
   return texts.map(({ tokens, label, labels, answer, tags, windows, person }) => {
     const words = Array.from({ length: tokens - answer.length }, () => 0);

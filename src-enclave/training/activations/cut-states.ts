@@ -1,4 +1,4 @@
-// Hidden states behind a cut, which stand for the words of texts, and how a batch of them gets into a program.
+// Defines the hidden states at a cut, which replace a text's tokens as input to the later layers, and feeds batches of them to a program.
 
 import type { CompiledProgram, RunInputs, RunOutputs } from '../../engine/executor.ts';
 import { sharedFloats } from '../../engine/parameter-layout.ts';
@@ -7,11 +7,13 @@ import type { EncodedText } from '../batching/encode.ts';
 
 export type CutStates = {
   readonly cut: number;
-  /** Of one text, or of one of its windows: [tokens, hidden]. */
+  /** Returns the states of a text or of one of its windows, with the shape [tokens, hidden]. */
   readonly read: (text: EncodedText) => Promise<Float32Array>;
 };
 
-/** For states that are kept text by text. Windows of a text are asked for one after another: the last text is held. */
+/**
+ * Adapts a reader of whole texts so that it also reads windows. A text's windows are requested consecutively, so the last text is cached.
+ */
 export function readingWindows(readText: CutStates['read'], hiddenSize: number): CutStates['read'] {
   let last: { readonly text: EncodedText; readonly states: Float32Array } | null = null;
   return async (text) => {
@@ -23,14 +25,17 @@ export function readingWindows(readText: CutStates['read'], hiddenSize: number):
   };
 }
 
-/** They are with whoever lends the engine (lent-states.ts), who is told by `textCountInput` how many rows of a batch are texts. */
+/**
+ * States that are held by the executor's lender (shared-activations.ts). The input `textCountInput` tells it how many rows of a batch are
+ * real texts.
+ */
 export type BorrowedStates = { readonly cut: number; readonly read: null };
 export const textCountInput = 'textCount';
 
 export class StateBatches {
   readonly #read: CutStates['read'] | null;
   readonly #hiddenSize: number;
-  /** While no run reads them. Fresh memory for each batch would have V8 collect garbage all the time. */
+  /** Buffers that are not in use. Allocating one for each batch would keep V8's garbage collector busy. */
   readonly #free: Float32Array[] = [];
 
   constructor({ read }: CutStates | BorrowedStates, hiddenSize: number) {

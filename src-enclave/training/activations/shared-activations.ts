@@ -1,5 +1,5 @@
-// Who lends an engine keeps the hidden states too. The run of a simulation needs those of every text anyway, for hospitals alone: so
-// they are computed once, and no batch of them crosses between processes.
+// Lets the process that lends an executor also cache the hidden states. A simulation needs the states of every text anyway for its
+// local-only comparison, so they are computed once and never sent between processes.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Executor, RunInputs } from '../../engine/executor.ts';
@@ -9,7 +9,7 @@ import { classTarget } from '../../model/objectives/objective.ts';
 
 const wordsOf = ({ ids, typeIds }: EncodedText): string => `${[...ids].join()} ${[...typeIds].join()}`;
 
-/** Of a batch's inputs, without its label. */
+/** Reconstructs one text from a batch's inputs, with a placeholder label. */
 function textAt(inputs: RunInputs['inputs'], row: number, tokens: number): EncodedText {
   const ofRow = (name: string): readonly number[] => [
     ...expectDefined(inputs.get(name), name).subarray(row * tokens, (row + 1) * tokens),
@@ -18,7 +18,10 @@ function textAt(inputs: RunInputs['inputs'], row: number, tokens: number): Encod
   return { ids: ofRow('ids').slice(0, length), typeIds: ofRow('typeIds').slice(0, length), target: classTarget(0) };
 }
 
-/** The executor, for sessions that leave their states to it. @param texts As `states` knows them; others are computed each time. */
+/**
+ * Wraps an executor so that it supplies the hidden states for sessions that borrow them.
+ * @param texts The text objects that `states` is keyed by. The states of any other text are computed every time.
+ */
 export function withStates(
   executor: Executor,
   states: CutStates,

@@ -1,5 +1,5 @@
-// Using a model whose layers are on two computers: the hospital reads a text with those in front of the cut, the server goes on
-// from the hidden states with those behind it, and the answer comes back. What travels between them is the caller's.
+// Inference with a split model. The hospital runs the layers before the cut, and the server runs the remaining layers on the hidden states
+// and returns the prediction. The caller provides the transport.
 
 import { expectDefined } from '../../base/expect.ts';
 import { createInTurn } from '../../base/in-turn.ts';
@@ -27,7 +27,10 @@ function asHidden(values: Float32Array, width: number): NamedTensors {
   return new Map([['hidden', named(values, [values.length / width, width])]]);
 }
 
-/** At the hospital. @param parameters What the front layers were trained with: the values that the study began with. */
+/**
+ * Returns the hospital's side of a split model.
+ * @param parameters The values that the front layers had during training, which are the study's initial values.
+ */
 export function frontModel(
   session: ModelSession,
   executor: Executor,
@@ -75,7 +78,7 @@ type Writing = {
   left: number;
 };
 
-/** In the server that keeps the model. One question at a time; each hospital has one answer under way. */
+/** The server's side of a split model. It handles one request at a time, and each hospital can have one generation in progress. */
 export class BackModel {
   readonly #definition: ModelDefinition;
   readonly #parameters: Float32Array;
@@ -102,7 +105,7 @@ export class BackModel {
     this.#generator = new TextGenerator(definition, executor, { from: cut, to: definition.config.layers });
   }
 
-  /** @throws ChannelError message-unexpected for a question that the model cannot take, or other hidden states than it says. */
+  /** @throws ChannelError message-unexpected if the request exceeds the model's limits, or its hidden states do not match its metadata. */
   async answer(hospital: string, question: SplitQuestion, tensors: NamedTensors | null): Promise<SplitAnswer> {
     const hidden = tensors?.get('hidden')?.values ?? new Float32Array();
     return await this.#inTurn(async () => {
@@ -147,7 +150,7 @@ export class BackModel {
     hidden: Float32Array,
   ): Promise<SplitAnswer> {
     const { config, virtualTokens } = this.#definition;
-    // Keys and values are kept for no more tokens than one text of full length has.
+    // Limit the key-value cache to the size that one text of the model's maximum length needs.
     const longest = virtualTokens + Math.max(options.promptTokens, ...lengths);
     const tokens = Math.min(longest + options.maxNewTokens, config.maxPositions);
     const isRoom =

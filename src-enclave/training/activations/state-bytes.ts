@@ -1,5 +1,5 @@
-// Hidden states as the bytes that are sent and kept: rows of float32, half precision, or one byte a value with a scale for
-// each row. Noise, where it is asked for, is added before.
+// Serialises hidden states for sending and storage, as float32, float16, or int8 with a scale for each row. Optional noise is added before
+// encoding.
 
 import { randomFillSync } from 'node:crypto';
 import type { z } from 'zod';
@@ -13,7 +13,7 @@ export function bytesPerToken(format: StateFormat, width: number): number {
   return format === 'fp32' ? 4 * width : format === 'fp16' ? 2 * width : 4 + width;
 }
 
-/** @param states [tokens, width] */
+/** @param states Shape [tokens, width]. */
 export function encodeStates(states: Float32Array, width: number, format: StateFormat): Uint8Array {
   switch (format) {
     case 'fp32':
@@ -40,7 +40,7 @@ export function encodeStates(states: Float32Array, width: number, format: StateF
   }
 }
 
-/** [tokens, width]. @throws RangeError for bytes that are no whole rows. */
+/** Returns states of shape [tokens, width]. @throws RangeError if the bytes are not a whole number of rows. */
 export function decodeStates(bytes: Uint8Array, width: number, format: StateFormat): Float32Array {
   const tokens = bytes.length / bytesPerToken(format, width);
   if (!Number.isSafeInteger(tokens)) throw new RangeError(`${bytes.length} bytes are no rows of ${width} values`);
@@ -53,7 +53,7 @@ export function decodeStates(bytes: Uint8Array, width: number, format: StateForm
       for (let index = 0; index < width; index++) states[token * width + index] = scale * view.getInt8(at + 4 + index);
     }
   } else if (format === 'fp16') {
-    // A copy: the bytes may begin at an odd place.
+    // Copy the bytes, because they may start at an odd offset.
     widenFloat16(new Uint16Array(new Uint8Array(bytes).buffer), bitsOf(states));
   } else {
     bytesOf(states).set(bytes);
@@ -62,8 +62,8 @@ export function decodeStates(bytes: Uint8Array, width: number, format: StateForm
 }
 
 /**
- * Adds Gaussian noise, in place: its deviation is `share` of the deviation of each row. Drawn from the system's random
- * source: whoever knew a seed could take it away again.
+ * Adds Gaussian noise in place, with a standard deviation of `share` times that of each row. It uses the system's secure generator, because
+ * anyone who knew a seed could subtract the noise.
  */
 export function addNoise(states: Float32Array, width: number, share: number): void {
   if (share === 0) return;

@@ -1,12 +1,12 @@
-// Which words of a text decided its answer: integrated gradients (Sundararajan, Taly and Yan 2017, arXiv 1703.01365) between the
-// same text with every word blanked and the text itself. What the words bring adds up to how far the answer moved ahead.
+// Attributes a prediction to the tokens of a text with integrated gradients (Sundararajan, Taly and Yan 2017, arXiv 1703.01365). The
+// baseline is the same text with every word blanked. The attributions add up to the change in the predicted label's logit margin.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { ModelSession } from '../model-session.ts';
 
-/** Points on the way from the blanked text to the text. */
+/** The number of integration points on the path from the blanked text to the real one. */
 const steps = 24;
 
 const blanks = ['[MASK]', '<mask>', '[PAD]', '<pad>', '[UNK]', '<unk>'] as const;
@@ -17,15 +17,15 @@ function blanked(text: EncodedText, tokenizer: TextTokenizer, padTokenId: number
   return { ...text, ids: Array.from(text.ids, (id) => (special.has(id) ? id : blank)) };
 }
 
-/** The answer's lead over the likeliest other one. */
+/** Returns the weights that turn logits into the top label's margin over the runner-up. */
 export function contrastOf(logits: Float32Array): Float32Array {
   const order = [...logits.keys()].toSorted((a, b) => (logits[b] ?? 0) - (logits[a] ?? 0));
   return Float32Array.from(logits, (_, answer) => (answer === order[0] ? 1 : answer === order[1] ? -1 : 0));
 }
 
 /**
- * What each token of a text brought its answer, in logits of lead over the likeliest other one: positive for, negative
- * against. Null where the adapter stands between the words and the model.
+ * Returns each token's contribution to the logit margin that `contrast` defines. Positive values support the prediction, and negative ones
+ * oppose it. Returns null for a prompt-tuning adapter, which sits between the tokens and the model.
  */
 export async function tokenShares(
   session: ModelSession,

@@ -1,5 +1,5 @@
-// The passage of a text that speaks most for a label: its window with the largest lead, from the logits that the text's own were pooled
-// from, and from its words where the head counts them.
+// Finds the passage of a text that most supports a label: the window with the largest logit margin. It uses the per-window logits before
+// pooling, plus those of the word-count model if there is one.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Example } from '../../data/task-data.ts';
@@ -16,10 +16,10 @@ type Reader = {
   readonly reading: EncodeOptions;
 };
 
-/** `window`: its place among `windowsOf` the text. `text` is patient data. */
+/** `window` is an index into `windowsOf` the text. `text` is patient data. */
 export type DecidingPassage = { readonly window: number; readonly text: string };
 
-/** @param windowLogits Of this text, as `ModelSession.predict` gives them. A text of one window is its own passage. */
+/** A text with one window is its own passage. @param windowLogits This text's per-window logits from `ModelSession.predict`. */
 export function decidingPassage(
   { definition: { config, words }, tokenizer, reading }: Reader,
   texts: Pick<Example, 'first' | 'second'>,
@@ -29,7 +29,8 @@ export function decidingPassage(
   const { windows } = cutIntoWindows(texts, tokenizer, config, reading);
   const classes = windowLogits.length / windows.length;
   const leads = windows.map(({ source }, place) => {
-    // A passage's TF-IDF has the length 1; within the whole text, the root of its share.
+    // A passage's own TF-IDF vector has norm 1, but within the whole text its norm is about the square root of its share, so it is scaled
+    // down.
     const ofWords = words && wordLogits(words, [source]);
     const logits = Array.from(
       windowLogits.subarray(place * classes, (place + 1) * classes),

@@ -1,10 +1,10 @@
-// Which tokens of an encoded text are which of its words, as they were written.
+// Aligns the tokens of an encoded text with the words of the original text.
 
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 
 type TextWord = {
   readonly text: string;
-  /** Positions in the encoded text, [from, to). */
+  /** The word's token positions in the encoded text, [from, to). */
   readonly from: number;
   readonly to: number;
 };
@@ -12,7 +12,7 @@ type TextWord = {
 /** Scripts that write words without spaces between them. */
 const unspaced = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}\p{Script=Khmer}\p{Script=Lao}]/u;
 
-/** Each word with the space in front of it, which many tokenizers write into its first token. */
+/** Splits a text into words. Each keeps its leading space, which many tokenizers include in a word's first token. */
 function splitWords(text: string): readonly string[] {
   return (text.match(/\s*\S+/g) ?? []).flatMap((part) =>
     unspaced.test(part)
@@ -53,7 +53,7 @@ function wordsOfRun(
   return from === end ? words : pieces(ids, [start, end], tokenizer);
 }
 
-/** Where words cannot be told apart, the tokens stand for themselves. */
+/** Treats each token as a word. This is the fallback if tokens cannot be aligned with words. */
 function pieces(
   ids: readonly number[],
   [start, end]: readonly [number, number],
@@ -64,14 +64,14 @@ function pieces(
     .map((id, index) => ({ text: tokenizer.decode([id]).trim(), from: start + index, to: start + index + 1 }));
 }
 
-/** The words of each text that stands in `ids`, in their order; of one that was cut, those that are there. */
+/** Returns the words of each text that is encoded in `ids`, in order. For a truncated text, only the remaining words are returned. */
 export function wordsIn(
   texts: readonly string[],
   ids: readonly number[],
   tokenizer: TextTokenizer,
 ): readonly (readonly TextWord[])[] {
   const runs = plainRuns(ids, new Set(tokenizer.specialIds));
-  // Two texts in one run are read as one.
+  // If no special token separates the two texts, they were encoded as one.
   const written = runs.length === texts.length ? texts : [texts.join('\n')];
   if (runs.length !== written.length) return runs.map((run) => pieces(ids, run, tokenizer));
   return runs.map((run, index) => wordsOfRun(written[index] ?? '', ids, run, tokenizer));

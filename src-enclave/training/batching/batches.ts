@@ -1,5 +1,6 @@
-// Which examples go into which batch. Training: shuffled, sorted by length in windows of 8 batches so that little is
-// padding, batch order shuffled. Evaluation: sorted by length. Pure: lengths in, indices out, randomness injected.
+// Assigns examples to batches. For training, examples are shuffled, sorted by length within groups of 8 batches to reduce padding, and the
+// batches are shuffled again. For evaluation they are only sorted by length. The functions are pure, and the caller supplies the
+// randomness.
 
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 import type { Random } from '../../base/random.ts';
@@ -7,8 +8,8 @@ import type { Random } from '../../base/random.ts';
 const batchesPerWindow = 8;
 
 /**
- * One epoch: every index of `lengths` once, in batches of `batchSize`; one of them may be smaller.
- * Give each epoch its own stream, as in `createRandom(seed, 'batches', epoch)`.
+ * Plans one epoch, in which every index of `lengths` occurs once, in batches of `batchSize`. One batch may be smaller. Give each epoch its
+ * own random stream, as in `createRandom(seed, 'batches', epoch)`.
  */
 export function planEpoch(lengths: readonly number[], batchSize: number, random: Random): number[][] {
   expectPositiveInteger(batchSize, 'batchSize');
@@ -19,7 +20,7 @@ export function planEpoch(lengths: readonly number[], batchSize: number, random:
   return random.shuffle(batches);
 }
 
-/** Every index once, the shortest first, in batches of `batchSize`; the last may be smaller. */
+/** Returns every index once, shortest first, in batches of `batchSize`. The last batch may be smaller. */
 export function planEvaluation(lengths: readonly number[], batchSize: number): number[][] {
   expectPositiveInteger(batchSize, 'batchSize');
   return chunk(
@@ -31,7 +32,7 @@ export function planEvaluation(lengths: readonly number[], batchSize: number): n
   );
 }
 
-// Stable: examples of equal length keep their order.
+// The sort is stable, so examples of equal length keep their order.
 function sortByLength(indices: readonly number[], lengths: readonly number[]): number[] {
   const lengthOf = (index: number): number => expectDefined(lengths[index], 'length');
   return [...indices].sort((left, right) => lengthOf(left) - lengthOf(right));

@@ -1,5 +1,5 @@
-// A batch of encoded texts as the inputs of a program: padded to a bucket of shapes, so that few programs serve all
-// batches. Rows that only fill the bucket weigh nothing.
+// Collates encoded texts into the inputs of a program. Batches are padded to a few shapes (buckets), so that few compiled programs serve
+// all of them. Padding rows have zero weight in the loss.
 
 import { roundUp } from '../../base/round-up.ts';
 import { minBatchRows } from '../../engine/executor.ts';
@@ -7,7 +7,7 @@ import { classesOf, objectiveOf, type Bucket, type HeadConfig } from '../../mode
 import type { EncodedText } from './encode.ts';
 
 export type BatchShape = {
-  /** Most rows of a bucket; smaller batches get smaller ones. */
+  /** The maximum number of rows in a bucket. Smaller batches get smaller buckets. */
   readonly batchSize: number;
   readonly virtualTokens: number;
   readonly padTokenId: number;
@@ -17,30 +17,30 @@ export type BatchShape = {
 export type BatchInputs = {
   readonly bucket: Bucket;
   readonly inputs: ReadonlyMap<string, Float32Array | Int32Array>;
-  /** Real tokens, without padding. */
+  /** The number of real tokens, without padding. */
   readonly tokens: number;
-  /** Labelled rows that count. */
+  /** The number of labelled rows that count towards the loss. */
   readonly labelled: number;
 };
 
-/** Coarse, so that few programs are made: nearly all that a longer grid adds is packed away. */
+/** Lengths are padded to a multiple of this. A coarse step keeps the number of programs low, and packing removes nearly all of its cost. */
 const tokenStep = 32;
 const rowStep = 4;
 
-/** Positions that a text of so many tokens gets in a batch by itself. */
+/** Returns the padded length of a text with this many tokens, if it is alone in its batch. */
 export const gridLength = (tokens: number): number => roundUp(tokens, tokenStep);
 
 /**
- * There are eight sizes between a power of two and the next. The smallest is `minBatchRows`, so that a short text is computed in the
- * same arithmetic whether or not other texts share its batch.
+ * Rounds a token count up to a packed size. There are eight sizes between one power of two and the next. The smallest is `minBatchRows`, so
+ * that a short text is computed with the same arithmetic whether or not other texts share its batch.
  */
 function packedSize(real: number): number {
   return Math.max(minBatchRows, roundUp(real + 1, Math.max(16, 2 ** Math.floor(Math.log2(real + 1)) / 8)));
 }
 
 /**
- * Where real positions lie without padding and where they lie in the grid, as packRows takes them; null where there is no padding.
- * Also where it saves nothing: a program without it would need a session of its own, and the memory of one.
+ * Returns the index maps between packed rows and the padded grid, as `packRows` takes them, or null if there is no padding. Packing is used
+ * even if it saves nothing, because an unpacked program would need its own session and memory.
  */
 function packing(lengths: readonly number[], batch: number, tokens: number) {
   const real = lengths.reduce((sum, length) => sum + length, 0);
@@ -59,8 +59,8 @@ function packing(lengths: readonly number[], batch: number, tokens: number) {
 }
 
 /**
- * Inputs for ModelDefinition.program. `divisor` is what the summed loss is divided by: the labelled rows of the whole
- * optimiser step, of which this batch may be a part.
+ * Returns the inputs for `ModelDefinition.program`. The summed loss is divided by `divisor`, the number of labelled rows in the whole
+ * optimiser step, of which this batch may be only a part.
  */
 export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, divisor: number): BatchInputs {
   const { batchSize, virtualTokens, head } = shape;
@@ -74,10 +74,10 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
   const positions = new Int32Array(batch * tokens);
   for (let row = 0; row < batch; row++) {
     const text = texts[row];
-    // A filling row sees one token, so that no mean is taken over nothing.
+    // A padding row attends to one token, so that no mean is taken over an empty set.
     const length = text?.ids.length ?? 1;
     mask.fill(1, row * tokens, row * tokens + length);
-    // Padding repeats the last position: the bucket may be longer than the model has positions.
+    // Padding repeats the last position, because the bucket may be longer than the model's position limit.
     for (let i = 0; i < tokens; i++) positions[row * tokens + i] = virtualTokens + Math.min(i, length - 1);
     if (!text) continue;
     ids.set(text.ids, row * tokens);
@@ -112,7 +112,7 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
   };
 }
 
-/** Rows that the loss of these texts is a mean over. */
+/** Returns the number of rows that the loss of these texts is averaged over. */
 export function labelledCount(texts: readonly EncodedText[], head: HeadConfig): number {
   const { count } = objectiveOf(head);
   return texts.reduce((sum, text) => sum + count(text), 0);

@@ -1,5 +1,5 @@
-// The input shape of a text that gets a label: one sequence where it fits into a window, else several, each with the model's special
-// tokens. The shorter text of a pair stands in each window beside a passage of the longer one.
+// Splits a text for classification into windows, each with the model's special tokens. A text that fits stays one sequence. For a pair,
+// each window holds the shorter text together with one passage of the longer one.
 
 import { sumOf } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
@@ -12,10 +12,10 @@ import { passagesOf, type Passage } from './passages.ts';
 
 type Texts = Pick<Example, 'first' | 'second'>;
 
-/** `source` says which words it has: of the text that is read in passages. */
+/** `source` is the part of the original text that the window covers. For a pair, it comes from the text that is split into passages. */
 export type Window = Pick<EncodedPair, 'ids' | 'typeIds'> & { readonly source: string };
 
-/** All windows of an example, in its order, and how many tokens `maxTokens` leaves unread. */
+/** Returns the windows of an example in order, and the number of tokens that `maxTokens` cuts off. */
 export function cutIntoWindows(
   texts: Texts,
   tokenizer: TextTokenizer,
@@ -40,7 +40,7 @@ export function cutIntoWindows(
   };
   const windows =
     second === null
-      ? // Half a window is two or three sentences: one that decides is not lost in their mean.
+      ? // Passages are half a window long (two or three sentences), so that a decisive sentence is not lost in their mean.
         passagesOf(first, tokenize, Math.floor(window / 2) - specials).map((passage) =>
           join(passage, null, first.slice(passage.start, passage.end)),
         )
@@ -48,7 +48,10 @@ export function cutIntoWindows(
   return upTo(maxTokens, windows, specials);
 }
 
-/** Where both texts are long, each passage of the longer meets the one at the same place in the shorter. */
+/**
+ * Pairs the passages of two texts. If both are long, each passage of the longer is paired with the one at the same relative position in the
+ * shorter.
+ */
 function pairedPassages(
   {
     first,
@@ -71,7 +74,7 @@ function pairedPassages(
   });
 }
 
-/** The windows that end within `maxTokens`, and the first in any case. */
+/** Keeps the windows that fit within `maxTokens` in total, and always the first. It also counts the tokens that are dropped. */
 export function upTo<Some extends Pick<Window, 'ids'>>(maxTokens: number, all: readonly Some[], specials: number) {
   let tokens = 0;
   const windows = all.filter(({ ids }, place) => (tokens += ids.length) <= maxTokens || place === 0);

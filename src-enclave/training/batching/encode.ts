@@ -1,5 +1,5 @@
-// Examples as token ids, which is what a model reads; each task encodes its own (src-enclave/tasks). Texts that are too long are cut
-// and counted. Ids are patient data: they stay in this process.
+// Defines encoded texts, the token ids that a model reads, and helpers that the tasks' encoders share (src-enclave/tasks). Texts that are
+// too long are truncated and counted. Token ids are patient data and must stay in this process.
 
 import { createHash, type Hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -18,28 +18,31 @@ export type EncodedText = {
   readonly ids: TokenIds;
   readonly typeIds: TokenIds;
   readonly target: Target;
-  /** Of a text in several windows: how many of the ids each has (./windows.ts). */
+  /** The number of ids in each window, if the text has several (./windows.ts). */
   readonly windows?: readonly number[];
-  /** Of a window: its text, and at which of that one's ids it begins. */
+  /** Set on a window: the text that it belongs to, and its offset in that text's ids. */
   readonly within?: { readonly text: EncodedText; readonly start: number };
-  /** The whole text, or both texts of a pair, for the word models. It is absent for generated text and behind a cut. */
+  /**
+   * The whole text, or both texts of a pair, for the word-count models. It is absent for generative tasks and on the server's side of a
+   * split model.
+   */
   readonly source?: readonly string[];
-  /** Tokens that were cut off; absent where it was read whole. */
+  /** The number of tokens that were truncated. Absent if there were none. */
   readonly unread?: number;
-  /** Whose text it is, where that is known. */
+  /** The person whom the text is about, if known. */
   readonly person?: string;
-  /** Of its example. */
+  /** The group of the example, for per-group metrics. */
   readonly group?: string;
 };
 
-/** As they come from the tokenizer; whoever keeps many of them packs them (./token-pool.ts). */
+/** An encoded text with plain arrays, as the tokenizer returns them. Callers that keep many texts pack them (./token-pool.ts). */
 export type FreshText = EncodedText & { readonly ids: readonly number[]; readonly typeIds: readonly number[] };
 
 export type EncodeOptions = Reading & { readonly task: Task };
 
-/** A text that is to be read whole has more tokens than one may have. */
+/** Thrown if a text must be read in full but exceeds the token limit. */
 export class TextTooLong extends Failure {
-  /** @param row From 0, among the rows of its file. */
+  /** @param row The index of the row in its file, counted from 0. */
   constructor(row: number, maxTokens: number) {
     super(
       'data-invalid',
@@ -48,7 +51,7 @@ export class TextTooLong extends Failure {
   }
 }
 
-/** In windows where it is long, with its words. @throws Failure data-invalid. */
+/** Encodes an example for classification, in several windows if it is long, and keeps its source text. @throws Failure data-invalid. */
 export function encodeLabelled(
   example: Example,
   tokenizer: TextTokenizer,
@@ -68,7 +71,7 @@ export function encodeLabelled(
   };
 }
 
-/** Fingerprint of what is trained on: texts, their labels and their order. */
+/** Returns a fingerprint of the training data: the texts' tokens, their labels and their order. */
 export async function textsSha256(texts: readonly EncodedText[]): Promise<string> {
   const hash = createHash('sha256');
   await fingerprintTexts(hash, texts);

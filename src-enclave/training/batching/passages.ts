@@ -1,12 +1,14 @@
-// A long text as passages that each fit into a window. They end where a sentence ends, else a line, else a word: a negation stays with
-// what it negates. Nothing is left out and nothing is read twice. docs/adapter-format.md has the same in Python.
+// Splits a long text into passages that each fit into a window, without gaps or overlap. It prefers to break at the end of a sentence, then
+// of a line, then of a word, so that a negation stays with what it negates. docs/adapter-format.md has the same algorithm in Python.
 
-/** `start` and `end` count UTF-16 units of the text. */
+/** `start` and `end` are offsets into the text in UTF-16 code units. */
 export type Passage = { readonly start: number; readonly end: number; readonly ids: readonly number[] };
 
 type Tokenize = (text: string) => readonly number[];
 
-/** Before the space that follows: tokenizers of bytes count it to the next word. */
+/**
+ * The boundaries, in order of preference. Each lies before any following space, because byte-level tokenizers attach that to the next word.
+ */
 const boundaries = [/(?<=[.!?])(?=\s)|(?<=[。！？])|(?<=\S)(?=[^\S\n]*\n[^\S\n]*\n)/g, /(?=\n)/g, /(?<=\S)(?=\s)/g];
 
 function* pieces(text: string, from: number, tokenize: Tokenize, room: number, level: number): Generator<Passage> {
@@ -29,7 +31,7 @@ function* pieces(text: string, from: number, tokenize: Tokenize, room: number, l
   }
 }
 
-/** In the order of the text, each of at most `room` tokens; one without tokens for a text that has none. */
+/** Returns the passages in order, each with at most `room` tokens. A text without tokens gives one empty passage. */
 export function passagesOf(text: string, tokenize: Tokenize, room: number): readonly Passage[] {
   const passages: Passage[] = [];
   let open: Passage = { start: 0, end: 0, ids: [] };

@@ -1,6 +1,6 @@
-// How much memory a step needs for its texts, and from that how long a text may be and how many go through the model at once.
-// Reckoned from the configuration and the computer's whole memory, never from what is free just now: a run that goes on divides its
-// batches as it began, and computers with enough memory come to the same bits.
+// Estimates the memory that a step needs, and derives the maximum text length and micro-batch size from it. The estimate uses the model's
+// configuration and the computer's total memory, never the memory that is currently free. A resumed run therefore splits its batches in the
+// same way, and all computers with enough memory get bit-identical results.
 
 import { memoryBytes } from '../../base/memory.ts';
 import type { ModelConfig } from '../../model/config.ts';
@@ -10,15 +10,15 @@ import { planEvaluation } from './batches.ts';
 import type { EncodedText } from './encode.ts';
 import { addScaled } from './window-steps.ts';
 
-/** What int16 leaves of WebAssembly's 4 GB beside the largest model that it takes. */
+/** The memory limit of a step: what remains of WebAssembly's 4 GB after the int16 weights of the largest model that it can load. */
 export const mostStepBytes = 2.4e9;
-/** Node, the engine and the tokenizer. */
+/** The memory taken by Node, the engine and the tokenizer. */
 export const programBytes = 0.4e9;
 
-/** Of the tokens of a long text, so many are taken to be learned. */
+/** The number of tokens of a long text that the loss is assumed to be computed on. */
 const answerTokens = 256;
 
-/** That a token is multiplied with on its way through the layers. */
+/** Returns the number of weights that a token is multiplied by on its way through the layers. */
 export function layerWeights(config: ModelConfig): number {
   const { layers, hiddenSize, intermediateSize, heads, keyValueHeads, headDim } = config;
   const widened = config.architecture === 'rotary' || config.architecture === 'modernbert' ? 3 : 2;
@@ -26,8 +26,9 @@ export function layerWeights(config: ModelConfig): number {
 }
 
 /**
- * Of one text under activation checkpointing: what is kept between the layers, one layer with its gradients, and the logits.
- * @param learned Tokens that the vocabulary's logits are computed for.
+ * Estimates the bytes that one text needs with activation checkpointing: the activations between layers, one layer with its gradients, and
+ * the logits.
+ * @param learned The number of tokens for which vocabulary logits are computed.
  */
 export function stepBytes(config: ModelConfig, tokens: number, learned = Math.min(tokens / 2, answerTokens)): number {
   const { layers, heads, hiddenSize, intermediateSize, vocabSize } = config;
@@ -35,14 +36,20 @@ export function stepBytes(config: ModelConfig, tokens: number, learned = Math.mi
   return Float32Array.BYTES_PER_ELEMENT * (layers * tokens * hiddenSize + layer + 3 * vocabSize * learned);
 }
 
-/** What a step may take on a computer: a quarter of its memory, and no more than the weights leave in the widest form that it holds. */
+/**
+ * Returns the memory budget of a step: at most `mostStepBytes`, a quarter of the computer's memory, and what the weights leave free in the
+ * highest precision that fits.
+ */
 export function stepRoom(config: ModelConfig, memory = memoryBytes()): number {
   const weights = layerWeights(config) + config.vocabSize * config.hiddenSize;
   const left = bytesPerParameter.map(([, bytes]) => memory - programBytes - bytes * weights);
   return Math.min(mostStepBytes, memory / 4, left.find((bytes) => bytes > 0) ?? 0);
 }
 
-/** The longest text that one step holds in so many bytes: a multiple of 128, and at least that. @param isAllLearned As plain text is. */
+/**
+ * Returns the longest text that one step can process in this many bytes, as a multiple of 128 tokens and at least 128.
+ * @param isAllLearned True if the loss covers every token, as for plain text.
+ */
 export function tokensWithin(config: ModelConfig, bytes: number, isAllLearned = false): number {
   let tokens = 128;
   while (stepBytes(config, tokens + 128, isAllLearned ? tokens + 128 : undefined) <= bytes) tokens += 128;
@@ -54,7 +61,7 @@ type Model = Pick<ModelDefinition, 'config' | 'head'>;
 export const longestOf = (texts: readonly EncodedText[]): number =>
   texts.reduce((most, { ids }) => Math.max(most, ids.length), 1);
 
-/** Of the text that needs most. Of a text in windows, those count. */
+/** Returns the bytes needed by the most demanding text. A text with windows is measured by its longest window. */
 export function largestBytes({ config, head }: Model, texts: readonly EncodedText[]): number {
   return texts.reduce((most, { ids, windows, target }) => {
     const tokens = windows === undefined ? ids.length : Math.max(...windows);
@@ -65,12 +72,12 @@ export function largestBytes({ config, head }: Model, texts: readonly EncodedTex
   }, 1);
 }
 
-/** How many texts like the largest of these go through the model together: at least one. */
+/** Returns how many texts like the largest of these fit into one micro-batch. The result is at least 1. */
 export function fittingTexts(model: Model, texts: readonly EncodedText[], room = stepRoom(model.config)): number {
   return Math.max(1, Math.floor(room / largestBytes(model, texts)));
 }
 
-/** As planEvaluation, each batch in as many parts as the memory asks for. */
+/** Works like `planEvaluation`, but splits each batch further if it would not fit into memory. */
 export function planByMemory(
   model: Model,
   texts: readonly EncodedText[],
@@ -93,7 +100,7 @@ export function planByMemory(
 
 export type StepResult = { readonly loss: number; readonly gradients: Float32Array; readonly tokens: number };
 
-/** Gradient accumulation: the sum of a step over parts of its texts. */
+/** Accumulates the loss and gradients of a step over micro-batches of `atOnce` texts. */
 export async function inParts(
   texts: readonly EncodedText[],
   atOnce: number,

@@ -1,4 +1,5 @@
-// Token ids of many texts in few buffers, at two bytes each for most models: an array of numbers takes eight.
+// Stores the token ids of many texts in a few shared buffers. For most models an id then takes two bytes, instead of eight in an array of
+// numbers.
 
 export type TokenIds = ArrayLike<number> & Iterable<number>;
 
@@ -8,7 +9,7 @@ export class TokenPool {
   readonly #create: (length: number) => Uint16Array | Int32Array;
   #block: Uint16Array | Int32Array;
   #used = 0;
-  /** Texts of one part have zeros for their types, whoever they are. */
+  /** A buffer of zeros that is shared by all texts whose token type ids are all zero. */
   #zeros: Uint16Array | Int32Array;
 
   constructor(vocabularySize: number) {

@@ -1,6 +1,7 @@
-// Texts in windows through a model that knows sequences only. Forward: all windows, whose logits are pooled for each text. Backward: a
-// second pass over those windows that the loss depends on, with its derivative by their logits (gradient caching: Gao et al. 2021,
-// arXiv 2101.06983). So memory is that of one batch of windows however long a text is, and time goes in line with its length.
+// Runs texts with several windows through a model that only handles single sequences. The forward pass computes all windows and pools their
+// logits for each text. The backward pass recomputes the windows that the loss depends on, given its derivative with respect to their
+// logits (gradient caching: Gao et al. 2021, arXiv 2101.06983). Memory is thus bounded by one batch of windows, and time is linear in the
+// text's length.
 
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
@@ -11,10 +12,12 @@ import { windowsOf } from './windows.ts';
 
 export const windowsAtOnce = 32;
 
-/** Of all slopes together: windows that have no more than this between them are not gone back through. */
+/**
+ * The backward pass skips the least important windows, as long as they hold no more than this share of the total absolute logit gradient.
+ */
 const negligible = 0.05;
 
-/** Those of one grid length together, where each row is by itself: what a window gives does not depend on which others are asked for. */
+/** Batches windows of the same padded length, so that a window's result does not depend on which other windows are requested. */
 function windowBatches(windows: readonly EncodedText[]): readonly (readonly EncodedText[])[] {
   return [...groupBy(windows, ({ ids }) => gridLength(ids.length)).values()].flatMap((alike) =>
     Array.from({ length: Math.ceil(alike.length / windowsAtOnce) }, (_, batch) =>
@@ -23,7 +26,7 @@ function windowBatches(windows: readonly EncodedText[]): readonly (readonly Enco
   );
 }
 
-/** For each text, what `compute` gives for its windows, one after the other. */
+/** Returns, for each text, the results of `compute` for its windows, concatenated in order. */
 export async function overWindows(
   texts: readonly EncodedText[],
   compute: (batch: readonly EncodedText[]) => Promise<readonly Float32Array[]>,
@@ -36,7 +39,7 @@ export async function overWindows(
 
 type Evaluated = { readonly batch: BatchInputs; readonly outputs: ReadonlyMap<string, Float32Array> };
 
-/** A loss for each token that counts, in the order of the texts; of a token head also its logits. */
+/** Returns the loss of each labelled token, in the order of the texts. For a token classification head it also returns the logits. */
 export async function predictTokens(
   texts: readonly EncodedText[],
   { classes, atOnce }: { readonly classes: number; readonly atOnce: number },
@@ -53,7 +56,7 @@ export async function predictTokens(
   return { logits: joined(logits), rowLosses, batch: { labelled: rowLosses.length }, windowLogits: [] };
 }
 
-/** The first rows of a matrix, each by itself. */
+/** Returns copies of the first `rows` rows of a matrix. */
 export function rowsIn(matrix: Float32Array, width: number, rows = matrix.length / width): readonly Float32Array[] {
   return Array.from({ length: rows }, (_, row) => matrix.slice(row * width, (row + 1) * width));
 }
@@ -68,12 +71,12 @@ export function joined(parts: readonly Float32Array[]): Float32Array {
   return all;
 }
 
-/** A model at given parameters. */
+/** A model with fixed parameter values. */
 export type WindowModel = {
   readonly classes: number;
-  /** [windows, classes] of each text. */
+  /** Returns each text's logits, with the shape [windows, classes]. */
   readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float32Array[]>;
-  /** Of the sum of a batch's logits times `slopes` [windows, classes]. */
+  /** Returns the parameter gradient of the sum of a batch's logits, weighted by `slopes` [windows, classes]. */
   readonly gradients: (batch: readonly EncodedText[], slopes: Float32Array) => Promise<Float32Array>;
 };
 
@@ -81,7 +84,7 @@ export function addScaled(sum: Float32Array, values: Float32Array, factor = 1): 
   for (let at = 0; at < sum.length; at++) sum[at] = (sum[at] ?? 0) + factor * (values[at] ?? 0);
 }
 
-/** Adds the gradient of these texts' losses, each times `weight`, to `sum`; returns that loss. */
+/** Adds the gradient of these texts' losses, each multiplied by `weight`, to `sum`. Returns the total weighted loss. */
 export async function addWindowGradients(
   model: WindowModel,
   texts: readonly EncodedText[],

@@ -1,4 +1,4 @@
-// The windows of an encoded text, as they go through the model.
+// Splits an encoded text into the windows that the model processes as separate sequences.
 
 import type { EncodedText } from './encode.ts';
 
@@ -9,7 +9,10 @@ const part = (ids: EncodedText['ids'], start: number, end: number): EncodedText[
     ? ids.subarray(start, end)
     : Array.from({ length: Math.max(0, Math.min(end, ids.length) - start) }, (_, at) => ids[start + at] ?? 0);
 
-/** What goes through the model: the text itself, or each of its windows. The same objects each time, so that they can be keys. */
+/**
+ * Returns the text's windows, or the text itself if it has only one. The same objects are returned on every call, so they can be used as
+ * map keys.
+ */
 export function windowsOf(text: EncodedText): readonly EncodedText[] {
   const { ids, typeIds, target, windows: lengths } = text;
   if (lengths === undefined) return [text];
@@ -30,7 +33,10 @@ export function windowsOf(text: EncodedText): readonly EncodedText[] {
 export const windowCount = (texts: readonly EncodedText[]): number =>
   texts.reduce((count, { windows }) => count + (windows?.length ?? 1), 0);
 
-/** True for letters rather than sentences: a pass over them costs several times as much, and teaches more. */
+/**
+ * Returns true if texts average two or more windows, as documents do. An epoch over them costs several times as much as over sentences, and
+ * teaches more.
+ */
 export const hasManyWindows = ({ rows, windows }: { readonly rows: number; readonly windows: number }): boolean =>
   windows >= 2 * Math.max(1, rows);
 

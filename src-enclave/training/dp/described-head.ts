@@ -1,6 +1,6 @@
-// The initial value of a linear head, computed from a description of each label. Under DP-SGD a few positives cannot outweigh the noise,
-// but a head that already responds to "pleural effusion" finds them. Only the descriptions and the fixed passages below are read, never
-// a patient's text, so this uses none of the privacy budget. The result is an ordinary head: docs/adapter-format.md.
+// Initialises a linear head from a description of each label. Under DP-SGD a few positives cannot outweigh the noise, but a head that
+// already responds to "pleural effusion" finds them. Only the descriptions and the fixed passages below are read, never a patient's text,
+// so this uses none of the privacy budget. The result is an ordinary head (docs/adapter-format.md).
 
 import { expectDefined } from '../../base/expect.ts';
 import { dot } from '../../base/sums.ts';

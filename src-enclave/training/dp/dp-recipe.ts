@@ -1,16 +1,18 @@
-// How long DP-SGD trains, and on how much of the people in a step, where nobody chose. It does not go by the number of people: the terms
-// of a study fix it, and the noise with it, before any hospital has joined. The noise of a step does not grow with its batch, so
-// batches are large and steps few. docs/privacy.md has what it reaches.
+// The default number of steps and sampling rate of DP-SGD. They do not depend on the number of people, because a study's terms fix them,
+// and so the noise, before any hospital has joined. A step's noise does not grow with its batch, so batches are large and steps are few.
+// docs/privacy.md has the results.
 
 import type { DpSchedule } from '../../protocol/dp/dp-plan.ts';
 
-/** Over the data, in all rounds together. A head's are cheap: it reads each text once. */
+/**
+ * Returns the default number of epochs over all rounds. Epochs are cheap if only the head is trained, because each text is encoded once.
+ */
 export const dpPasses = (isHeadOnly: boolean): number => (isHeadOnly ? 30 : 16);
 const enoughSteps = 120;
 const [leastRate, mostRate] = [1 / 16, 1 / 4];
 /**
- * An adapter's is below nearly all gradients, since Adam goes by direction alone. A head's leaves those of rows that it gets right
- * short: else the commonest label would outweigh the others for good.
+ * An adapter's clipping norm is below nearly all gradient norms, since Adam is insensitive to scale. A head's is higher, so that correctly
+ * classified rows keep their small gradients. Otherwise the most common label would always outweigh the others.
  */
 const clipNorms = { head: 1, adapter: 0.1 } as const;
 
@@ -19,7 +21,7 @@ const stepsFor = (passes: number, sampleRate: number, rounds: number): number =>
 
 type ToTrain = {
   readonly isHeadOnly: boolean;
-  /** In all rounds together. */
+  /** The number of epochs over all rounds. */
   readonly passes: number;
   readonly rounds: number;
 };
@@ -30,16 +32,19 @@ export function dpRecipe({ isHeadOnly, passes, rounds }: ToTrain): DpSchedule {
   return { sampleRate, steps: stepsFor(passes, sampleRate, rounds), clipNorm };
 }
 
-/** As options and terms have it. */
+/** The relevant settings, as the options and the terms store them. */
 type Chosen = {
   readonly dpSgd?: DpSchedule | undefined;
   readonly batch: number;
-  /** Of one round. */
+  /** The number of epochs in one round. */
   readonly epochs: number;
   readonly hasSmallerBatches?: boolean | undefined;
 };
 
-/** The recipe's where there is one. Else it follows from the batch: a person chose that, or the run is of an earlier version. */
+/**
+ * Returns the recipe's DP-SGD schedule if it has one. Otherwise it is derived from the batch size, which happens if the user set that or an
+ * earlier release started the run.
+ */
 export function scheduleOf(
   { dpSgd, batch, epochs, hasSmallerBatches }: Chosen,
   people: number,

@@ -1,6 +1,5 @@
-// One step of training in which no person counts for more than a bounded part, under noise that hides it (Abadi et al. 2016,
-// arXiv 1607.00133). Who takes part is drawn anew for each step, each person independently of the others: the accountants of
-// src-enclave/privacy count on it.
+// Computes the gradient of one DP-SGD step (Abadi et al. 2016, arXiv 1607.00133): each person's gradient is clipped, and Gaussian noise is
+// added to the sum. People are sampled independently for each step (Poisson sampling), as the accountants in src-enclave/privacy assume.
 
 import { expectDefined } from '../../base/expect.ts';
 import { sha256Hex } from '../../base/digest.ts';
@@ -15,37 +14,37 @@ import type { ModelSession } from '../model-session.ts';
 type Sampling = {
   readonly sampleRate: number;
   readonly clipNorm: number;
-  /** Secret, see noise.ts. */
+  /** The secret key for sampling and noise (privacy/noise.ts). */
   readonly key: Uint8Array;
 };
 
 export type DpSgdOptions = Sampling & {
-  /** Deviation of the noise as a multiple of `clipNorm`. */
+  /** The noise's standard deviation as a multiple of `clipNorm`. */
   readonly noiseMultiplier: number;
   readonly steps: number;
 };
 
-/** Nothing in it has noise. */
+/** The result before noise is added. None of its fields is differentially private. */
 type ClippedSum = {
-  /** Valid until the next call. */
+  /** The sum of the clipped gradients. The buffer is valid until the next call. */
   readonly sum: Float32Array;
   readonly people: number;
-  /** Summed over people. */
+  /** The loss, summed over people. */
   readonly loss: number;
   readonly tokens: number;
 };
 
 type StepGradients = { readonly gradients: Float32Array; readonly loss: number; readonly tokens: number };
 
-/** The texts of each. */
+/** The texts of each person. */
 type People = readonly (readonly EncodedText[])[];
 
 const textsAtOnce = 16;
 
-/** Of each person in one step; more would make the step long, and change little. */
+/** The maximum number of texts per person in one step. More would slow the step down and change little. */
 const mostTexts = 4;
 
-/** Places of texts by person; a text without one is a person by itself. */
+/** Groups the indices of the texts by person. A text without a person counts as a person of its own. */
 export function textsByPerson(texts: readonly Pick<EncodedText, 'person'>[]): readonly (readonly number[])[] {
   const people = new Map<string | number, number[]>();
   for (const [place, { person }] of texts.entries()) {
@@ -57,7 +56,7 @@ export function textsByPerson(texts: readonly Pick<EncodedText, 'person'>[]): re
   return [...people.values()];
 }
 
-/** Groups of people whose texts fit into one call of the engine, those with short texts together. */
+/** Groups people so that each group's texts fit into one engine call. People with texts of similar length are grouped together. */
 function groupsOf(people: People, atOnce: (texts: readonly EncodedText[]) => number): readonly People[] {
   const groups: (readonly EncodedText[])[][] = [];
   let taken = Infinity;
@@ -73,8 +72,8 @@ function groupsOf(people: People, atOnce: (texts: readonly EncodedText[]) => num
 }
 
 /**
- * The sum of clipped gradients over a Poisson sample of people: one person more changes it by at most `clipNorm`. So there is no
- * dropout, whose masks go by a text's place in its batch.
+ * Computes the sum of clipped gradients over a Poisson sample of people. Adding one person changes it by at most `clipNorm`. Dropout is
+ * disabled to keep this bound, because its masks depend on a text's position in the batch.
  */
 export class ClippedSums {
   readonly #texts: readonly EncodedText[];
@@ -93,7 +92,7 @@ export class ClippedSums {
     return this.#sampling.sampleRate * this.#people.length;
   }
 
-  /** @param name Of this step among all that are drawn with the key. */
+  /** @param name Identifies this step among all steps that are sampled with the same key. */
   async of(session: ModelSession, name: string, parameters: Float32Array, signal?: AbortSignal): Promise<ClippedSum> {
     if (this.#sum.length !== parameters.length) this.#sum = new Float32Array(parameters.length);
     const sum = this.#sum.fill(0);
@@ -104,7 +103,10 @@ export class ClippedSums {
     return { sum, people: chosen.length, loss, tokens: chosen.flat().reduce((all, { ids }) => all + ids.length, 0) };
   }
 
-  /** Each text is read once, and all of them at the first step: how long a step takes then says nothing of who was drawn. */
+  /**
+   * Adds the gradients of a linear probe. All texts are encoded once, at the first step, so that encoding time does not reveal who was
+   * sampled.
+   */
   async #addOfHead(session: ModelSession, people: People, parameters: Float32Array, signal?: AbortSignal) {
     if (this.#frozen?.session !== session) this.#frozen = new FrozenModel(session, parameters);
     await this.#frozen.read(this.#texts, { signal });
@@ -147,7 +149,7 @@ export class ClippedSums {
   }
 }
 
-/** Of whoever adds all the noise alone. */
+/** Computes DP-SGD gradients for a single party that adds all the noise itself. */
 export class DpSgdGradients {
   readonly #sums: ClippedSums;
   readonly #privacy: DpSgdOptions;
@@ -157,11 +159,15 @@ export class DpSgdGradients {
     this.#privacy = privacy;
   }
 
-  /** The noisy mean gradient at these parameters, valid until the next call; the loss is the mean over who took part, without noise. */
+  /**
+   * Returns the noisy mean gradient at these parameters, valid until the next call. The loss is the mean over the sampled people, and has
+   * no noise.
+   */
   async of(...asked: Parameters<ClippedSums['of']>): Promise<StepGradients> {
     const { key, noiseMultiplier, clipNorm } = this.#privacy;
     const { sum, people, loss, tokens } = await this.#sums.of(...asked);
-    // Another sum gets other noise, whatever made it another: the difference of two answers then tells nothing.
+    // The noise is seeded by the sum. If a repeated step gives a different sum, it gets independent noise, so subtracting the two results
+    // does not cancel it.
     const { normal } = secretDraws(key, `noise ${asked[1]} ${sha256Hex(bytesOf(sum))}`);
     addNoise(sum, { deviation: noiseMultiplier * clipNorm, people: this.#sums.expectedPeople }, normal);
     return { gradients: sum, loss: people === 0 ? 0 : loss / people, tokens };

@@ -1,15 +1,15 @@
-// Membership inference: how well somebody who has a model and a text can tell whether the model learned from it. The attacker knows the
-// scores of half of the texts with the answer, and is tried on the other half.
+// Evaluates a membership inference attack, in which someone with the model and a text guesses whether the model was trained on that text.
+// The attacker chooses a threshold on half of the texts, whose membership is known, and is tested on the other half.
 
 import { binaryAuroc } from '../evaluation/metrics.ts';
 
 export type AttackResult = {
-  /** Of guesses between a text that was learned and one that was not: 0.5 is a coin's. */
+  /** The attack's balanced accuracy. Random guessing achieves 0.5. */
   readonly right: number;
-  /** Standard error of `right`. */
+  /** The standard error of `right`. */
   readonly error: number;
   readonly auroc: number;
-  /** Share of learned texts that are found where one in a hundred others is taken for one. */
+  /** The true-positive rate at a false-positive rate of 1%. */
   readonly found: number;
 };
 
@@ -18,7 +18,10 @@ const everySecond = (values: readonly number[], rest: 0 | 1): readonly number[] 
 const above = (values: readonly number[], threshold: number): number =>
   values.filter((value) => value > threshold).length / values.length;
 
-/** @param learned Scores of texts that were learned, higher where the attacker is surer; `others` of texts that were not. */
+/**
+ * Evaluates an attack's scores, which are higher if it is more confident of membership. `learned` has the scores of training texts, and
+ * `others` those of texts that were not trained on.
+ */
 export function judgeAttack(learned: readonly number[], others: readonly number[]): AttackResult {
   const [known, knownOthers] = [everySecond(learned, 0), everySecond(others, 0)];
   const [asked, askedOthers] = [everySecond(learned, 1), everySecond(others, 1)];
@@ -34,7 +37,7 @@ export function judgeAttack(learned: readonly number[], others: readonly number[
   return {
     right: (hits + 1 - alarms) / 2,
     error: Math.max(
-      // Of a coin: shares of 0 and 1 would have none.
+      // Use at least the standard error of random guessing, because observed rates of 0 or 1 would give an error of zero.
       0.5 / Math.sqrt(asked.length + askedOthers.length),
       Math.sqrt(variance(hits, asked.length) + variance(alarms, askedOthers.length)) / 2,
     ),

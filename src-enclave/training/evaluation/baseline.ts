@@ -1,4 +1,5 @@
-// The baseline of a result: TF-IDF of words and logistic regression, with a threshold of its own, on the model's test rows.
+// The word-count baseline that a result is compared with: TF-IDF and logistic regression with its own threshold, evaluated on the model's
+// test set.
 
 import { briefly, casesIn } from '../../protocol/results/case-figures.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
@@ -20,7 +21,7 @@ type Rows = {
   readonly baseline?: Baseline | null | undefined;
 };
 
-/** The model's metrics with those of the word-count model, as that was judged on the same rows. */
+/** Adds the baseline's metrics, and a paired comparison on the same rows, to the model's metrics. */
 export function besideWords(
   { metrics, said }: Tested,
   words: Judgement,

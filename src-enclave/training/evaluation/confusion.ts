@@ -1,10 +1,9 @@
-// Counts of true against predicted labels, and the figures that follow from them alone.
-// Conventions are scikit-learn's with zero_division 0.
+// The confusion matrix and the metrics that follow from it alone. The conventions are those of scikit-learn with zero_division=0.
 
 import { dot, sumOf } from '../../base/sums.ts';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 
-/** `counts[truth][predicted]`. */
+/** A confusion matrix, indexed as `counts[truth][predicted]`. */
 export type ConfusionCounts = readonly (readonly number[])[];
 
 /** Throws RangeError when a label is not an integer below `classes`, or the lists differ in length. */
@@ -27,13 +26,13 @@ export function countConfusion(
   return counts;
 }
 
-/** Share of rows on the diagonal; 0 without rows. */
+/** Returns the share of rows on the diagonal, or 0 if there are no rows. */
 export function accuracy(counts: ConfusionCounts): number {
   const { total, correct } = marginsOf(counts);
   return total === 0 ? 0 : correct / total;
 }
 
-/** F1 of each class: 2 TP / (2 TP + FP + FN), 0 where that is undefined. */
+/** Returns the F1 of each class: 2 TP / (2 TP + FP + FN), or 0 if that is undefined. */
 export function f1ByClass(counts: ConfusionCounts): number[] {
   const { truths, guesses } = marginsOf(counts);
   return counts.map((row, label) => {
@@ -42,19 +41,19 @@ export function f1ByClass(counts: ConfusionCounts): number[] {
   });
 }
 
-/** Mean F1 of all classes, those that occur nowhere counting 0: scikit-learn's when it is given the labels. */
+/** Returns the mean F1 of all classes, counting 0 for a class that never occurs. This matches scikit-learn when it is given `labels`. */
 export function macroF1(counts: ConfusionCounts): number {
   return sumOf(f1ByClass(counts)) / counts.length;
 }
 
-/** Mean F1 of the classes that occur in the truth or in the predictions, as people expect it; 0 without rows. */
+/** Returns the mean F1 of the classes that occur in the true or predicted labels, or 0 if there are no rows. */
 export function macroF1OfOccurring(counts: ConfusionCounts): number {
   const { truths, guesses } = marginsOf(counts);
   const occurring = f1ByClass(counts).filter((_, label) => at(truths, label) + at(guesses, label) > 0);
   return sumOf(occurring) / Math.max(1, occurring.length);
 }
 
-/** Matthews correlation coefficient for any number of classes (Gorodkin 2004); 0 where undefined. */
+/** Returns the multi-class Matthews correlation coefficient (Gorodkin 2004), or 0 if it is undefined. */
 export function matthewsCorrelation(counts: ConfusionCounts): number {
   const { truths, guesses, total, correct } = marginsOf(counts);
   const spread = Math.sqrt((total ** 2 - dot(guesses, guesses)) * (total ** 2 - dot(truths, truths)));

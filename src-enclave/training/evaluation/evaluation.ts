@@ -1,4 +1,4 @@
-// How good a model is on held-out rows: it is run on them here, and the evaluator of its task makes metrics of that.
+// Evaluates a model on a validation or test set. It runs the model on the texts, and the task's evaluator turns the logits into metrics.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -15,10 +15,10 @@ import { classesOf, type HeadConfig } from '../../model/model-definition.ts';
 
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 
-/** The class that a text was given; where it may have several labels, how those that it was given match. */
+/** The prediction for one text: the predicted class or, if a text can have several labels or spans, the counts of matches. */
 export type Said = number | Matches;
 
-/** With the logits, the probabilities and the label given of each text, in their order; none where text is generated. */
+/** An evaluation with the logits, probabilities and prediction of each text, in order. These lists are empty for generative tasks. */
 export type Judgement = Evaluation & {
   readonly logits: readonly ArrayLike<number>[];
   readonly probabilities: readonly Float64Array[];
@@ -27,12 +27,13 @@ export type Judgement = Evaluation & {
 
 type Logits = readonly ArrayLike<number>[];
 
-/** How a task with these labels is measured. */
+/** Computes the metrics and the calibration of a task with these labels. */
 export type Evaluator = {
   readonly labels: readonly string[];
   /**
-   * @param logits Of each text; empty ones where text is written.
-   * @param loss The mean, where a model has told it.
+   * Computes the metrics from the model's output.
+   * @param logits The logits of each text. They are empty for generative tasks.
+   * @param loss The mean loss, if the model has computed it.
    */
   readonly judge: (
     logits: Logits,
@@ -40,11 +41,11 @@ export type Evaluator = {
     decision: Decision | null,
     loss?: number,
   ) => Judgement;
-  /** Calibration and thresholds, from rows that the model did not learn from. Null where there is nothing to fit. */
+  /** Fits the calibration and thresholds on rows that the model was not trained on. Returns null if there is nothing to fit. */
   readonly fitDecision: (logits: Logits, texts: readonly Targeted[]) => Decision | null;
 };
 
-/** At most so many, evenly spread. */
+/** Returns at most `limit` items, evenly spaced. */
 export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] {
   if (all.length <= limit) return all;
   return all.filter(
@@ -52,7 +53,7 @@ export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] 
   );
 }
 
-/** Of a batch: a text has a row for each that its loss counts; none where text is written. */
+/** Splits a batch's logits by text. A text has one row for each target that its loss counts. The results are empty for generative tasks. */
 export function logitsByText(
   logits: Float32Array,
   texts: readonly EncodedText[],
@@ -62,15 +63,15 @@ export function logitsByText(
   return texts.map((text) => logits.slice(end, (end += labelledCount([text], head) * classesOf(head))));
 }
 
-/** The share of tokens that were cut off; nothing where all were read. */
+/** Returns the share of tokens that were truncated, or an empty object if none were. */
 export function unreadOf(texts: readonly EncodedText[]): Pick<Metrics, 'unread'> {
   const unread = texts.reduce((sum, text) => sum + (text.unread ?? 0), 0);
   return unread === 0 ? {} : { unread: unread / texts.reduce((sum, { ids }) => sum + ids.length, unread) };
 }
 
 /**
- * Evaluates on all texts, in batches of `batchSize`; without curves.
- * @throws Failure data-empty without texts; cancelled.
+ * Evaluates the model on all texts in batches of `batchSize`, and returns the metrics without curves.
+ * @throws Failure data-empty if there are no texts; cancelled.
  */
 export async function evaluateModel(...given: Parameters<typeof judgeModel>): Promise<Evaluation> {
   const { metrics, confusion } = await judgeModel(...given);
@@ -78,10 +79,10 @@ export async function evaluateModel(...given: Parameters<typeof judgeModel>): Pr
 }
 
 /**
- * The same, with every answer.
- * @param onBatch Called after each batch: a sign of life.
- * @param decision Null: the softmax, and the likeliest label. The loss is that of the logits either way.
- * @throws Failure data-empty without texts; cancelled.
+ * Works like `evaluateModel`, but also returns the curves and every prediction.
+ * @param onBatch Called after each batch, as a heartbeat.
+ * @param decision If null, predictions are uncalibrated and use the default threshold. The loss always uses the raw logits.
+ * @throws Failure data-empty if there are no texts; cancelled.
  */
 export async function judgeModel(
   session: AnsweringModel,

@@ -1,4 +1,4 @@
-// Cross-validation: rows in folds that have each label alike, with all rows of a person in one.
+// Assigns rows to cross-validation folds. The folds are stratified by label, and all rows of a person are in the same fold.
 
 import { expectDefined } from '../../base/expect.ts';
 import { createRandom } from '../../base/random.ts';
@@ -9,7 +9,7 @@ import { classOf } from '../../model/objectives/objective.ts';
 
 type Dealt = Pick<EncodedText, 'target' | 'person'>;
 
-/** The fold of each text, from 0. */
+/** Returns the fold of each text, counted from 0. */
 export function foldsOf(texts: readonly Dealt[], folds: number, seed = 0): readonly number[] {
   const counts = countLabels(texts, texts.reduce((most, text) => Math.max(most, classOf(text)), 0) + 1);
   const rarest = (places: readonly number[]): number =>
@@ -27,7 +27,7 @@ export function foldsOf(texts: readonly Dealt[], folds: number, seed = 0): reado
 
 const innerFolds = 5;
 
-/** For each text, the logits of a model that was fitted without its fold. */
+/** Returns, for each text, the logits of a model that was fitted without its fold. */
 export async function outOfFold<Text extends Dealt>(
   texts: readonly Text[],
   fit: (rest: readonly Text[]) => Promise<(text: Text) => Float64Array>,

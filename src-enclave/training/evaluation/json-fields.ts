@@ -1,5 +1,5 @@
-// Answers that are wanted as JSON: how many are JSON at all, and the F1 of their values, field by field. Each entry of a list is a
-// value of its field; case, order and spaces at the ends do not count.
+// Scores generated text whose reference is JSON: the share that is valid JSON, and the F1 of the values in each field. Each entry of a list
+// counts as one value of its field. Case, order and surrounding spaces are ignored.
 
 import { groupBy } from '../../base/group-by.ts';
 import { isObject, listOf, parseJson } from '../../data/readers/json-value.ts';
@@ -11,7 +11,7 @@ type Value = { readonly field: string; readonly value: string };
 type Pair = { readonly written: string; readonly wanted: string };
 
 const mostFields = 30;
-/** A key that fewer answers have may be somebody's own, and is not named. */
+/** A field is reported only if at least this many references have it, because a rarer key may be specific to one person. */
 const fewestAnswers = 3;
 
 function valuesOf(value: unknown, field: string): readonly Value[] {
@@ -22,17 +22,17 @@ function valuesOf(value: unknown, field: string): readonly Value[] {
   return value === null || text === '' ? [] : [{ field, value: text }];
 }
 
-/** Of an object or a list, also within a Markdown fence; null for anything else. */
+/** Returns the values of a JSON object or array, which may be inside a Markdown fence. Returns null for any other text. */
 function valuesIn(text: string): readonly Value[] | null {
   const json = text.trim().replace(/^```(?:json)?([^]*)```$/u, '$1');
-  // The reader of files forgives NaN, which a program that takes the answer would not.
+  // `parseJson` tolerates NaN and Infinity, but a program that consumes the output would not.
   const parsed = /[:,[]\s*-?(?:NaN|Infinity)\s*[,}\]]/u.test(json) ? null : parseJson(json);
   return parsed?.kind === 'value' && typeof parsed.value === 'object' && parsed.value !== null
     ? valuesOf(parsed.value, '')
     : null;
 }
 
-/** Null where fewer than half of the expected answers are JSON. */
+/** Returns null if fewer than half of the references are JSON. */
 export function jsonScores(pairs: readonly Pair[]): JsonScores | null {
   const rows = pairs.flatMap(({ written, wanted }) => {
     const values = valuesIn(wanted);

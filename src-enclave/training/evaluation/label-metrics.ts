@@ -1,16 +1,17 @@
-// Precision, recall and F1 where a text may have several labels or spans. As scikit-learn's precision_recall_fscore_support with
-// zero_division=0; the macro mean is over the labels that were wanted or given, as for classes.
+// Precision, recall and F1 for tasks in which a text can have several labels or spans. They follow scikit-learn's
+// precision_recall_fscore_support with zero_division=0. As for classes, the macro average covers only labels that are true or predicted for
+// some text.
 
 import { sumBy } from '../../base/sums.ts';
 import { intervalOf, type Interval } from '../../protocol/results/certainty.ts';
 import type { LabelFigures } from '../../protocol/results/metrics.ts';
 
-/** Of one text: how many labels or spans were given, how many were wanted, and how many are both. */
+/** The numbers of labels or spans of one text that are predicted (`given`), true (`wanted`), and both (`right`). */
 export type Matches = { readonly right: number; readonly given: number; readonly wanted: number };
 
 export const share = (part: number, whole: number): number => (whole === 0 ? 0 : part / whole);
 
-/** @param weights How often each text counts. */
+/** @param weights How many times each text counts. The default is once. */
 export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>): number {
   const sum = (of: (text: Matches) => number): number => sumBy(texts, (text, at) => of(text) * (weights?.[at] ?? 1));
   return share(
@@ -20,9 +21,10 @@ export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>):
 }
 
 /**
- * Labels of one text go together, so texts are what is drawn: Wilson's interval for as many independent cases as give the variance
- * of this ratio (the delta method; Korn and Graubard 1998).
- * @param all Given and wanted. @param squares Over texts, of 2 · right − f1 · (given + wanted).
+ * Returns a confidence interval for micro-F1. The labels of one text are correlated, so texts are the sampling unit: it is Wilson's
+ * interval for the effective sample size that matches the ratio's variance (the delta method; Korn and Graubard 1998).
+ * @param all The number of predicted plus true labels.
+ * @param squares The sum over texts of (2 · right − f1 · (given + wanted))².
  */
 export function intervalOfF1(f1: number, all: number, squares: number): Interval {
   const examples = squares < 1e-9 ? all / 2 : Math.min(all / 2, (f1 * (1 - f1) * all ** 2) / squares);

@@ -1,5 +1,5 @@
-// How good predictions are: of classes, from their probabilities.
-// Conventions are scikit-learn's where it has the figure; they are written at each function.
+// Computes classification metrics from predicted probabilities. They follow scikit-learn where it has the metric, and each function states
+// its conventions.
 
 import { meanOf } from '../../base/sums.ts';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
@@ -10,7 +10,7 @@ type ClassificationMetrics = {
   readonly accuracy: number;
   readonly macroF1: number;
   readonly matthews: number;
-  /** Null where it is undefined: a class that has no row, or all of them. */
+  /** Null if it is undefined, because some class has no rows or has all of them. */
   readonly auroc: number | null;
   readonly expectedCalibrationError: number;
   readonly brier: number;
@@ -20,9 +20,9 @@ type ClassificationMetrics = {
 const calibrationBins = 15;
 
 /**
- * All figures of a classifier from `probabilities[row][class]` and the true labels.
- * `said` are the labels that were given, where a threshold makes them others than the likeliest.
- * Throws RangeError without rows, or when a row has not `classes` entries or a label is out of range.
+ * Computes all metrics of a classifier from `probabilities[row][class]` and the true labels. Pass the predicted labels as `said` if a
+ * threshold makes them differ from the most likely ones.
+ * @throws RangeError if there are no rows, a row does not have `classes` entries, or a label is out of range.
  */
 export function classificationMetrics(
   probabilities: readonly ArrayLike<number>[],
@@ -45,14 +45,14 @@ export function classificationMetrics(
   };
 }
 
-/** The class with the largest value; the lowest of equal ones. */
+/** Returns the class with the highest score. Ties go to the lowest index. */
 export function predictedClass(scores: ArrayLike<number>): number {
   let best = 0;
   for (let label = 1; label < scores.length; label++) if (at(scores, label) > at(scores, best)) best = label;
   return best;
 }
 
-/** Of the second class for two classes; else the mean over the classes, each against the rest. */
+/** Returns the AUROC of the second class if there are two, and otherwise the mean one-versus-rest AUROC. */
 function auroc(probabilities: readonly ArrayLike<number>[], truth: readonly number[], classes: number): number | null {
   const ofClass = (label: number): number | null =>
     binaryAuroc(
@@ -65,8 +65,8 @@ function auroc(probabilities: readonly ArrayLike<number>[], truth: readonly numb
 }
 
 /**
- * Area under the ROC curve: the chance that a positive row scores above a negative one, ties counting half (computed
- * from ranks, Mann-Whitney). Null when all rows are of one kind.
+ * Returns the area under the ROC curve: the probability that a positive row scores above a negative one, with ties counting half. It is
+ * computed from ranks (Mann-Whitney), and is null unless there are both positives and negatives.
  */
 export function binaryAuroc(scores: readonly number[], isPositive: readonly boolean[]): number | null {
   const rows = scores.map((score, index) => ({ score, isPositive: isPositive[index] === true }));
@@ -89,7 +89,10 @@ export function binaryAuroc(scores: readonly number[], isPositive: readonly bool
   return (rankSum - (positives * (positives + 1)) / 2) / (positives * negatives);
 }
 
-/** Top-label calibration error over 15 equal bins (low, high], weighted by their rows (Guo et al., arXiv 1706.04599). */
+/**
+ * Returns the top-label calibration error over 15 equal-width bins (low, high], weighted by their row counts (Guo et al., arXiv
+ * 1706.04599).
+ */
 export function expectedCalibrationError(
   probabilities: readonly ArrayLike<number>[],
   truth: readonly number[],
@@ -108,12 +111,12 @@ export function expectedCalibrationError(
   return gaps.reduce((sum, gap) => sum + gap, 0) / truth.length;
 }
 
-// The edges as numpy.linspace has them: a multiple of the rounded width, and 1 exactly.
+// The edges match numpy.linspace: each is a multiple of the rounded width, and the last is exactly 1.
 function upperEdge(bin: number): number {
   return bin === calibrationBins - 1 ? 1 : (bin + 1) * (1 / calibrationBins);
 }
 
-/** Squared distance to the one-hot truth: sum over classes, mean over rows (0 to 2). */
+/** Returns the squared distance to the one-hot label, summed over classes and averaged over rows. It ranges from 0 to 2. */
 function brierScore(probabilities: readonly ArrayLike<number>[], truth: readonly number[]): number {
   return meanOf(
     probabilities.map((row, index) =>

@@ -1,10 +1,13 @@
-// The numbers of a text, in digits or in English or German words: a dialogue says "seventy six" where its summary has 76.
+// Finds the numbers in a text, written in digits or in English or German words. A dialogue may say "seventy six" where its summary has 76.
 
 export type NumberFound = {
   readonly value: number;
   readonly start: number;
   readonly end: number;
-  /** False for what may be no number: "one" of "no one", the 2 that numbers a line, the 100 of "a hundred and two". */
+  /**
+   * False if this may not be a number in its own right: "one" in "no one", the 2 that numbers a list item, or the 100 in "a hundred and
+   * two".
+   */
   readonly isCounted: boolean;
 };
 
@@ -29,7 +32,7 @@ const values: ReadonlyMap<string, number> = new Map([
   ...germanOnes.map(([one, ones]) => [`${one}hundert`, 100 * ones] as const),
   ...byPlace('eins eine einen einem einer', 1, 0),
 ]);
-/** They support a number, and are not counted as one. */
+/** Words such as "second" or "twice". They can support a number in another text, but are not counted as numbers themselves. */
 const hints: ReadonlyMap<string, number> = new Map([
   ...byPlace('first second third fourth fifth sixth seventh eighth ninth tenth', 1),
   ...byPlace('once twice', 1),
@@ -37,7 +40,7 @@ const hints: ReadonlyMap<string, number> = new Map([
   ...byPlace('half halb halbe', 0.5, 0),
 ]);
 
-/** 1,000 and 1.000 may be a thousand or one: both are given, and a thousand counts. */
+/** Finds numbers in digits. 1,000 and 1.000 may mean a thousand or one, so both readings are returned, and only the thousand is counted. */
 function inDigits(text: string): readonly NumberFound[] {
   return [...text.matchAll(/(?<![\p{L}\d])(?:[1-9]\d{0,2}(?:[.,]\d{3})+(?!\d)|\d+(?:[.,]\d+)?)/gu)].flatMap(
     ({ 0: digits, index: start }) => {
@@ -56,7 +59,10 @@ function inDigits(text: string): readonly NumberFound[] {
   );
 }
 
-/** What `before` and a further word make together: "twenty" "five", "two" "hundred", "nineteen" "eighty"; null where they are two. */
+/**
+ * Combines a number with the next number word, as in "twenty five", "two hundred" or "nineteen eighty". Returns null if they are separate
+ * numbers.
+ */
 function joined(before: number, next: number): number | null {
   if (next === 100 || next === 1000) return before < next ? before * next : null;
   if (before >= 20 && before % 10 === 0 && next < 10) return before + next;

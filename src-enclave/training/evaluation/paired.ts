@@ -1,5 +1,6 @@
-// Two models on the same rows, by the figure that the first is judged by. Accuracies differ by Newcombe's interval for pairs, F1 by a
-// paired percentile bootstrap over rows (Koehn, EMNLP 2004), whose draws are seeded: the same answers give the same interval.
+// Compares two models on the same rows by the first model's main metric. The confidence interval of a difference in accuracy is Newcombe's
+// paired interval, and that of F1 is a paired percentile bootstrap over rows (Koehn, EMNLP 2004). The bootstrap is seeded, so the same
+// predictions give the same interval.
 
 import { isDeepStrictEqual } from 'node:util';
 import { createRandom } from '../../base/random.ts';
@@ -9,23 +10,28 @@ import type { Metrics, Paired } from '../../protocol/results/metrics.ts';
 import type { Said } from './evaluation.ts';
 import { microF1, type Matches } from './label-metrics.ts';
 
-/** What the model that a result is about said to some rows. */
+/** The predictions of the main model on a set of rows, with the true labels. */
 export type Answers = {
   readonly labels: readonly string[];
   readonly truth: readonly number[];
   readonly said: readonly Said[];
-  /** Of that model: they decide the figure. */
+  /** The main model's metrics, which determine the metric to compare by. */
   readonly metrics: Metrics;
 };
 
 const resamples = 1000;
-/** With fewer rows that are answered differently no sign test reaches 5%, whatever a bootstrap finds. */
+/**
+ * If the models differ on fewer rows than this, no sign test can reach p < 0.05, so the interval includes 0 whatever the bootstrap finds.
+ */
 const fewestDiffering = 6;
 
 const classesIn = (said: readonly Said[]): readonly number[] => said.filter((one) => typeof one === 'number');
 const matchesIn = (said: readonly Said[]): readonly Matches[] => said.filter((one) => typeof one !== 'number');
 
-/** F1 of one label, or with null the mean over those that occur; `weights` say how often each row counts. */
+/**
+ * Returns the F1 of the label `only` or, if that is null, the mean F1 of the labels that occur. `weights` says how many times each row
+ * counts.
+ */
 function f1Of({ labels, truth }: Answers, said: readonly number[], only: number | null, weights: Int32Array): number {
   const [right, both] = [new Float64Array(labels.length), new Float64Array(labels.length)];
   for (let row = 0; row < truth.length; row++) {
@@ -40,7 +46,7 @@ function f1Of({ labels, truth }: Answers, said: readonly number[], only: number 
   return scores.reduce((sum, score) => sum + score, 0) / Math.max(1, scores.length);
 }
 
-/** Rows on which only one of the two was right. */
+/** Counts the rows on which only the first model, or only the second, was right. */
 function onlyOne({ truth, said }: Answers, other: readonly Said[]): { onlyFirst: number; onlySecond: number } {
   const isRight = (one: Said | undefined, label: number): boolean =>
     typeof one === 'object' ? 2 * one.right === one.given + one.wanted : one === label;
@@ -49,7 +55,7 @@ function onlyOne({ truth, said }: Answers, other: readonly Said[]): { onlyFirst:
   return { onlyFirst: where(said, other), onlySecond: where(other, said) };
 }
 
-/** @param other The labels that the other model gave to the same rows. */
+/** @param other The other model's predictions on the same rows. */
 export function pairedWith(first: Answers, other: readonly Said[]): Paired {
   const { labels, truth, said, metrics } = first;
   const examples = truth.length;
@@ -84,7 +90,7 @@ export function pairedWith(first: Answers, other: readonly Said[]): Paired {
   return { measure, score, difference, low, high };
 }
 
-/** How a model that was trained alone differs from the shared one on the same rows; nothing where text is generated. */
+/** Compares a local-only model with the federated one on the same rows. Returns an empty object for generative tasks. */
 export function besideShared(own: readonly Said[], shared: Answers): Pick<Metrics, 'besideShared'> {
   if (own.length === 0 || own.length !== shared.said.length) return {};
   const { onlyFirst, onlySecond } = onlyOne(shared, own);

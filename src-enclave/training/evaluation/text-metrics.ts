@@ -1,29 +1,29 @@
-// How close a written answer is to the wanted ones: exact match as in SQuAD, ROUGE-1, -2 and -L as in
-// the rouge-score package without stemmer, but with the letters of all scripts. Pure functions of texts; nothing of them is kept.
+// Compares generated text with references: exact match as in SQuAD, and ROUGE-1, -2 and -L as in the rouge-score package, without stemming
+// but with letters of all scripts. The functions are pure and retain no text.
 
 import { expectPositiveInteger } from '../../base/expect.ts';
 
 export type PrecisionRecall = { readonly precision: number; readonly recall: number; readonly f1: number };
 
-/** 1 when the normalised prediction equals one of the normalised answers, else 0. */
+/** Returns 1 if the normalised prediction equals one of the normalised references, and otherwise 0. */
 export function exactMatch(prediction: string, answers: readonly string[]): number {
   return answers.some((answer) => normaliseAnswer(answer) === normaliseAnswer(prediction)) ? 1 : 0;
 }
 
-/** Lower case, without ASCII punctuation and the words a, an, the; single spaces. */
+/** Converts to lower case, removes ASCII punctuation and the words a, an and the, and collapses white space. */
 export function normaliseAnswer(text: string): string {
   const plain = text.toLowerCase().replaceAll(/[!-/:-@[-`{-~]/g, '');
   return splitWords(plain.replaceAll(/(?<![\p{L}\p{N}_])(?:a|an|the)(?![\p{L}\p{N}_])/gu, ' ')).join(' ');
 }
 
-/** Overlap of runs of `size` words (Lin 2004). */
+/** Scores the overlap of word n-grams of length `size` (Lin 2004). */
 export function rougeN(prediction: string, reference: string, size: number): PrecisionRecall {
   expectPositiveInteger(size, 'size');
   const [own, wanted] = [ngrams(rougeWords(prediction), size), ngrams(rougeWords(reference), size)];
   return scoreOverlap(overlap(own, wanted), own, wanted);
 }
 
-/** By the longest common subsequence of words. */
+/** Scores the longest common subsequence of words. */
 export function rougeL(prediction: string, reference: string): PrecisionRecall {
   const [own, wanted] = [rougeWords(prediction), rougeWords(reference)];
   return scoreOverlap(longestCommonSubsequence(own, wanted), own, wanted);
@@ -35,7 +35,10 @@ function scoreOverlap(common: number, own: readonly string[], wanted: readonly s
   return { precision, recall, f1: (2 * precision * recall) / (precision + recall) };
 }
 
-/** rouge-score knows a to z only: it breaks "Übelkeit" and sees nothing of Chinese, whose characters are words here. */
+/**
+ * Splits a text into words. rouge-score recognises only the letters a to z, so it breaks "Übelkeit" and ignores Chinese. Here, each Chinese
+ * or Japanese character counts as a word.
+ */
 function rougeWords(text: string): string[] {
   const apart = text.toLowerCase().replaceAll(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]/gu, ' $& ');
   return splitWords(apart.replaceAll(/[^\p{L}\p{M}\p{Nd}]+/gu, ' '));
@@ -49,7 +52,7 @@ function ngrams(words: readonly string[], size: number): string[] {
   return words.slice(size - 1).map((_, start) => words.slice(start, start + size).join(' '));
 }
 
-// Size of the intersection as multisets.
+// Returns the size of the multiset intersection.
 export function overlap(left: readonly string[], right: readonly string[]): number {
   const counts = new Map<string, number>();
   for (const item of right) counts.set(item, (counts.get(item) ?? 0) + 1);

@@ -1,5 +1,5 @@
-// Numbers, doses and names that an answer has and its input does not: where a summary begins to make things up. It compares words
-// and knows no medicine, so a sum or a brand name for a generic one counts too; wanted answers are therefore counted alike.
+// Finds numbers, doses and names in generated text that do not occur in its input, as a sign of hallucination. It only compares words, so a
+// computed total or a brand name for a generic drug is flagged too. The references are therefore counted in the same way, for comparison.
 
 import { findIdentifiers } from '../../data/identifiers/find-identifiers.ts';
 import { listsOf } from '../../data/identifiers/detectors/tagged.ts';
@@ -8,7 +8,7 @@ import { inList } from '../../data/identifiers/tagger/lexicon.ts';
 import type { Unsupported } from '../../protocol/results/written.ts';
 import { numbersIn } from './number-words.ts';
 
-/** Each spelling of a unit, by its short one. */
+/** Each unit's abbreviation, with a pattern for its spellings. */
 const units: readonly (readonly [string, RegExp])[] = [
   ['mg', /^(?:mgs?|m g|milligram(?:m|me|s)?)(?!\p{L})/iu],
   ['µg', /^(?:[µμu]g|mcg|mi[ck]rogram(?:m|me|s)?)(?!\p{L})/iu],
@@ -19,7 +19,7 @@ const units: readonly (readonly [string, RegExp])[] = [
   ['mEq', /^(?:meq|mval|milliequivalents?)(?!\p{L})/iu],
 ];
 
-/** With its unit, where it is a dose. */
+/** Returns the numbers in a text, each with its unit if it is a dose. */
 function amountsIn(text: string) {
   return numbersIn(text).map((number) => {
     const [gap = ''] = /^[ \u00A0-]?/u.exec(text.slice(number.end, number.end + 1)) ?? [];
@@ -37,7 +37,7 @@ function isMedicine(word: string): boolean {
   return isDrug(word) || (listsOf({ key: word }) & (inList.drug | inList.ordinary | inList.noun)) === inList.drug;
 }
 
-/** In the order of the answer. Names are those of people, places and medicines. */
+/** Returns the unsupported items in the order in which they occur. Names include those of people, places and medicines. */
 export function unsupportedIn(answer: string, input: string): readonly Unsupported[] {
   const given = amountsIn(input);
   const amounts = amountsIn(answer)

@@ -1,4 +1,5 @@
-// Written answers beside the expected ones, as figures. Loaded when there are any: finding names takes long to load.
+// Computes the metrics of generated text against references. Import this module only when it is needed, because name detection is slow to
+// load.
 
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import type { UnsupportedCounts, WrittenScores } from '../../protocol/results/written.ts';
@@ -6,7 +7,7 @@ import { jsonScores } from './json-fields.ts';
 import { exactMatch, rougeL, rougeN } from './text-metrics.ts';
 import { unsupportedIn } from './unsupported.ts';
 
-/** `input`: all that the model read, with its template. */
+/** A generated text (`written`) and its reference (`wanted`). `input` is the whole prompt, including the chat template. */
 export type Answered = { readonly input: string; readonly wanted: string; readonly written: string };
 
 function countUnsupported(rows: readonly Answered[], side: 'written' | 'wanted'): UnsupportedCounts {
@@ -34,7 +35,7 @@ function writtenScores(rows: readonly Answered[]): WrittenScores {
   };
 }
 
-/** @param before What the model wrote to the same rows before it was trained. */
+/** @param before The untrained model's output for the same rows, or null if there is none. */
 export function writtenMetrics(rows: readonly Answered[], before: readonly Answered[] | null): Partial<Metrics> {
   return {
     answers: rows.length,

@@ -1,17 +1,17 @@
-// Whether hospitals train together step by step or meet at the end of rounds, from what is known of their rows and their lines; and
-// why, for whoever did not choose. Steps learn what one place learns, whatever cases each hospital saw (docs/accuracy.md). They cost a
-// gradient and new values each, so that a very slow line or a very large adapter speaks for rounds.
+// Recommends synchronous training or training in rounds, with a reason, from the hospitals' label distributions and bandwidth. Synchronous
+// training matches centralised training however the labels are distributed (docs/accuracy.md). But every step transfers a gradient and new
+// weights, so a very slow connection or a very large adapter favours rounds.
 
 import { sumOf } from '../../base/sums.ts';
 import type { Together } from '../../protocol/results/run-events.ts';
 
 type Prospect = {
-  /** Rows of each hospital by label; null where nobody knows them yet. */
+  /** Each hospital's row counts by label, or null if they are not known yet. */
   readonly labelCounts: readonly (readonly number[])[] | null;
-  /** Of all rounds. */
+  /** The number of steps in all rounds. */
   readonly steps: number;
   readonly adapterBytes: number;
-  /** Of the slowest hospital, in each direction. */
+  /** The bandwidth of the slowest hospital in each direction. */
   readonly megabitsPerSecond: number;
 };
 
@@ -19,20 +19,26 @@ export type Proposal = {
   readonly together: Together;
   readonly reason: 'differ' | 'unknown' | 'alike' | 'slow-line';
   readonly steps: number;
-  /** What a hospital that takes part in every step sends and gets. */
+  /** The bytes that a hospital sends, and also receives, if it takes part in every step. */
   readonly bytesEachWay: number;
-  /** What all that takes on the line. */
+  /** The total time spent on the network. */
   readonly lineSeconds: number;
 };
 
-/** There and back, for each step. */
+/** The assumed round-trip latency of each step. */
 const roundTripSeconds = 0.1;
-/** Where labels are spread alike, averages of adapters learn nearly as much: steps must not keep people waiting. */
+/**
+ * The longest acceptable network time for synchronous training. It is shorter if the label distributions are similar, because FedAvg is
+ * then nearly as accurate.
+ */
 const patienceSeconds = { alike: 3600, differing: 86_400 } as const;
-/** Share of rows that would have to change hospitals for all to be alike. */
+/** Label distributions count as similar if `labelSkew` is below this value. */
 const alikeBelow = 0.1;
 
-/** From 0, where every hospital has the same mix of labels, to nearly 1, where each has its own. */
+/**
+ * Returns the share of rows that would have to move for all hospitals to have the same label distribution. It ranges from 0 to nearly 1,
+ * where each hospital has its own labels.
+ */
 export function labelSkew(labelCounts: readonly (readonly number[])[]): number {
   const all = sumOf(labelCounts.map(sumOf));
   if (all === 0) return 0;
@@ -46,7 +52,7 @@ export function labelSkew(labelCounts: readonly (readonly number[])[]): number {
 
 export function proposeTogether(prospect: Prospect): Proposal {
   const { labelCounts, steps, adapterBytes, megabitsPerSecond } = prospect;
-  // Values and gradients travel in halves.
+  // Weights and gradients are sent in half precision.
   const bytesEachWay = (steps * adapterBytes) / 2;
   const lineSeconds = (2 * bytesEachWay * 8) / (megabitsPerSecond * 1e6) + steps * roundTripSeconds;
   const isAlike = labelCounts !== null && labelSkew(labelCounts) < alikeBelow;

@@ -1,4 +1,4 @@
-// What the terms of a round ask of a hospital's training, beside its own loss.
+// Derives what the aggregation rule changes in a hospital's local training: the FedProx term, frozen LoRA factors and logit offsets.
 
 import { labelOffsets } from '../../aggregation/label-mix.ts';
 import { isHeldBack } from '../../aggregation/lora-factors.ts';
@@ -8,16 +8,16 @@ import type { RoundRules, TrainerOptions } from '../trainer.ts';
 import { countLabels } from '../collapse-detection.ts';
 
 type Round = {
-  /** From 1. */
+  /** The round, counted from 1. */
   readonly round: number;
-  /** What the round begins with, in the order of the layout. */
+  /** The parameters that the round starts from, in the order of the layout. */
   readonly start: Float32Array;
   readonly texts: readonly EncodedText[];
-  /** Of the hospitals of the round before, by label; null where that is not known. */
+  /** The total label counts of the hospitals in the previous round, or null if they are unknown. */
   readonly allLabels: readonly number[] | null;
 };
 
-/** How many of the texts have each of so many labels; empty where the terms do not ask for it. */
+/** Returns the label counts to send with a contribution, or an empty object if the terms do not use logit-adjusted losses. */
 export function toldLabels(
   aggregation: Aggregation,
   texts: readonly EncodedText[],
@@ -27,7 +27,7 @@ export function toldLabels(
   return { labels: countLabels(texts, classes) };
 }
 
-/** Empty where hospitals train as they would by themselves. */
+/** Returns the trainer's `roundRules` option, or an empty object if the aggregation rule does not change local training. */
 export function roundRules(
   aggregation: Aggregation,
   { round, start, texts, allLabels }: Round,
@@ -44,7 +44,7 @@ export function roundRules(
   return { roundRules: rules };
 }
 
-/** Whether hospitals train otherwise in rounds than by themselves. */
+/** Returns true if the aggregation rule changes local training. */
 function hasRoundRules(aggregation: Aggregation): boolean {
   if (aggregation === 'fedavg') return false;
   const { proximal, factors, adjustsLosses } = aggregation;

@@ -1,5 +1,5 @@
-// One hospital's part of a step that all take together: the mean gradient of one of its batches at given values. It remembers
-// nothing: the same question has the same answer, to the bit, whenever it is asked.
+// Computes one hospital's gradient for a step of synchronous training, on one of its batches at the given weights. The result does not
+// depend on earlier calls, so the same request always gives a bit-identical gradient.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
@@ -19,18 +19,21 @@ type Source = {
   readonly texts: readonly EncodedText[];
   readonly seed: number;
   readonly stream: number;
-  /** Where the head is fitted first: the model as it was before any step. Without it, no label weighs more than another. */
+  /** Returns the model before any training. It is given if the head is fitted first; without it, label weights and offsets are ignored. */
   readonly frozen?: (() => Promise<FrozenModel>) | undefined;
 };
 
 export type Sampling = Pick<DpSchedule, 'sampleRate' | 'clipNorm'> & {
-  /** Secret, see privacy/noise.ts. */
+  /** Returns the secret key for sampling and noise (privacy/noise.ts). */
   readonly key: () => Promise<Uint8Array>;
 };
 
-/** Under masks a hospital chooses its rows itself. */
+/** How a hospital selects the rows of a step under secure aggregation, where it chooses them itself. */
 export type Draw =
-  /** So many, from this place of passes in batches of about `pace`, shuffled as `order` says. */
+  /**
+   * Takes `count` rows from position `from` in the sequence of epochs. Each epoch is shuffled by `order` and arranged in batches of about
+   * `pace` rows.
+   */
   | {
       readonly kind: 'rows';
       readonly order: string;
@@ -38,7 +41,7 @@ export type Draw =
       readonly from: number;
       readonly count: number;
     }
-  /** Poisson sampling, in secret. */
+  /** Takes a secret Poisson sample of people, for DP-SGD. */
   | { readonly kind: 'people'; readonly name: string; readonly sampling: Sampling };
 
 type Question = {
@@ -51,15 +54,15 @@ type Question = {
 };
 
 type StepGradient = {
-  /** In the order of the model's layout; valid until the next call. */
+  /** The gradients in the order of the model's layout. The buffer is valid until the next call. */
   readonly gradients: Float32Array;
   readonly loss: number;
-  /** What loss and gradient are means over: rows, or the tokens of their answers. */
+  /** The number of items behind the loss and the gradient: rows, response tokens or, under DP-SGD, people. */
   readonly examples: number;
   readonly tokens: number;
 };
 
-/** All batches of one pass have the same size; the rows that are left over are others in each pass. */
+/** Returns the order of the rows in one epoch. All batches have the same size, and the leftover rows are drawn again for each epoch. */
 function planPass({ texts, seed, stream }: Source, order: string, batch: number, pass: number): readonly number[] {
   const random = createRandom(seed, order, stream, pass);
   const whole = Math.max(1, Math.floor(texts.length / batch)) * Math.min(batch, texts.length);
@@ -77,7 +80,10 @@ export class StepGradients {
     this.#source = source;
   }
 
-  /** Of batch number `part`, counted from 0 over all passes. @throws Failure engine-failed, cancelled. */
+  /**
+   * Computes the gradient of `draw`, or else of batch number `part`, counted from 0 over all epochs. @throws Failure engine-failed,
+   * cancelled.
+   */
   async of(
     session: ModelSession,
     { part, batch, labelWeights, labelOffsets, isHeadOnly, draw }: Question,
@@ -117,7 +123,7 @@ export class StepGradients {
     return { gradients, loss, examples, tokens };
   }
 
-  /** As a hospital answers the server's question, and what it tells of the step. Bears being asked again, as `of` does. */
+  /** Returns the response to the server's request, and statistics for local progress reports. Like `of`, it is safe to repeat. */
   async answer(session: ModelSession, question: Question & { readonly values: NamedTensors }, signal?: AbortSignal) {
     const { layout } = session.definition;
     const values = flatParameters(layout, question.values);

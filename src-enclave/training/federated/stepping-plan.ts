@@ -1,42 +1,42 @@
-// How long hospitals train together step by step, and how much of their rows is in a step: the recipe of whoever trains with one
-// optimiser, for the rows of all of them.
+// Plans the number of steps and the batch size of synchronous training. It applies the centralised recipe to the total row count of all
+// hospitals.
 
 import type { Task, TrainingNumber } from '../../protocol/results/run-events.ts';
 import { fewestRowsInSum } from '../../protocol/wire/masked-steps.ts';
 import { trainingRecipe, warmupFraction, withPasses } from '../recipe.ts';
 
-/** A gradient of one or two rows would give them away (docs/security.md). */
+/** The minimum batch of one hospital. A gradient of one or two rows would reveal them (docs/security.md). */
 export const leastRows = 4;
-/** Two hospitals take part at least. */
+/** At least two hospitals take part in each step. */
 const smallestBatch = 2 * leastRows;
 
 type ToTrain = {
   readonly task: Task;
-  /** Parts of the whole at whose ends the shared adapter is looked at. */
+  /** The number of rounds that the steps are divided into. The shared adapter is published after each. */
   readonly rounds: number;
-  /** Over all rounds. */
+  /** The number of epochs over all rounds. */
   readonly passes: number;
   readonly batch: number;
   readonly open: readonly TrainingNumber[];
-  /** As in a recipe; a server does not know. */
+  /** True if the texts are long, as in `trainingRecipe`. A server does not know this in advance. */
   readonly isLong?: boolean;
   readonly warmup?: number | undefined;
-  /** The server sees sums only. */
+  /** True if the study uses secure aggregation. */
   readonly isMasked?: boolean;
-  /** Of DP-SGD, in all rounds: they are as many whatever the rows. */
+  /** The number of DP-SGD steps in all rounds, which does not depend on the rows. Undefined without differential privacy. */
   readonly noisySteps?: number | undefined;
 };
 
-/** What a server knows after the linear stage. `rounds` are those that are left for steps. */
+/** What a server knows after the linear stage. `rounds` is the number of rounds that remain for fine-tuning. */
 export type AfterLinearStage = { readonly rounds: number; readonly isLong: boolean; readonly isUnsolved?: boolean };
 
 type StepLength = {
   readonly batch: number;
-  /** Over the rows of every hospital, in all rounds together. */
+  /** The number of epochs over every hospital's rows, in all rounds together. */
   readonly passes: number;
-  /** Of one round. */
+  /** The number of steps in one round. */
   readonly steps: number;
-  /** Of the learning rates that were given. */
+  /** The factor by which the given learning rates are multiplied. */
   readonly rateShare: number;
 };
 

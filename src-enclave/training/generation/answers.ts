@@ -1,4 +1,5 @@
-// Encoded questions to written answers, tokens to text as they come. Texts are record data: they go to the caller and nowhere else.
+// Generates text from encoded prompts, in batches or as a stream. The texts are patient data, so they are returned to the caller and go
+// nowhere else.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -20,14 +21,16 @@ export type Writer = {
 
 type Patience = { readonly signal?: AbortSignal | undefined; readonly onSign?: (() => void) | undefined };
 
-/** The most that the messages of a split study carry. */
+/** The longest prompt that the messages of a split study can carry. */
 const mostQuestionTokens = 8192;
-/** They share each pass over the weights. */
+/** The number of responses that are generated in one batch, sharing each pass over the weights. */
 export const answersTogether = 16;
-/** Plain text has no answer: after at most so many tokens of its first half, so many are to be continued. */
+/**
+ * Plain text has no reference response. The prompt is its first half, up to `after` tokens, and the model continues it for `tokens` tokens.
+ */
 const continuing = { after: 512, tokens: 64 };
 
-/** The most tokens that a model is asked with. Without gradients a text takes about a quarter of the memory. */
+/** Returns the maximum prompt length in tokens. Without gradients, a text needs about a quarter of the memory. */
 export function mostAskedTokens({ config, virtualTokens }: Pick<ModelDefinition, 'config' | 'virtualTokens'>): number {
   return Math.min(config.maxPositions - virtualTokens, tokensWithin(config, 4 * mostStepBytes), mostQuestionTokens);
 }
@@ -37,7 +40,7 @@ function stopIdsOf({ session, tokenizer }: Writer): ReadonlySet<number> {
   return new Set([...(endId === null ? [] : [endId]), ...session.definition.config.eosTokenIds]);
 }
 
-/** All before the last answer; of plain text all but the token that ends it. */
+/** Returns the tokens before the last response. For plain text, it returns all tokens except the end-of-text token. */
 function promptOf(writer: Writer, text: EncodedText): readonly number[] {
   const [all, answerStart] = [Array.from(text.ids), completionStart(text)];
   if (answerStart > 0) return all.slice(0, answerStart);
@@ -45,9 +48,9 @@ function promptOf(writer: Writer, text: EncodedText): readonly number[] {
 }
 
 /**
- * One answer as it is written; the pieces make the whole text.
- * @param asked Encoded whole.
- * @throws Failure data-invalid where the model's positions or the memory do not hold it and some answer; cancelled.
+ * Streams one response as it is generated. The pieces concatenate to the whole text.
+ * @param asked The prompt, encoded without truncation.
+ * @throws Failure data-invalid if the prompt leaves no room for a response in the model's positions or in memory; cancelled.
  */
 export async function* streamAnswer(
   writer: Writer,
@@ -71,14 +74,17 @@ export async function* streamAnswer(
     if (next === undefined || next === null) return;
     written.push(next);
     const text = writer.tokenizer.decode(written).trimStart();
-    // A character may take several tokens: until the last of them it reads as a replacement character.
+    // A character can span several tokens, and decodes as a replacement character until the last one arrives.
     if (text.endsWith('\uFFFD') || !text.startsWith(shown)) continue;
     if (text.length > shown.length) yield text.slice(shown.length);
     shown = text;
   }
 }
 
-/** Places of the texts that are written on together: as many as the memory holds keys and values of, which the engine has too. */
+/**
+ * Returns the indices of the texts in each generation batch. A batch is limited by the memory for its key-value cache, of which the engine
+ * holds a second copy.
+ */
 function batchesOf({ definition, isCut }: AnsweringModel, texts: readonly EncodedText[], mostTokens: number) {
   if (isCut) return planByMemory(definition, texts, answersTogether);
   const { config, virtualTokens } = definition;
@@ -94,7 +100,7 @@ function batchesOf({ definition, isCut }: AnsweringModel, texts: readonly Encode
   });
 }
 
-/** The likeliest answers, as many at a time as the memory holds. */
+/** Generates responses by greedy decoding, in batches as large as the memory allows. */
 async function answersTo(
   writer: Writer,
   prompts: readonly (readonly number[])[],
@@ -124,7 +130,7 @@ async function answersTo(
   return answers;
 }
 
-/** The likeliest answers. One that was broken off at the limit ends in “…”. @throws Failure cancelled. */
+/** Generates responses by greedy decoding. One that was cut off at the token limit ends in “…”. @throws Failure cancelled. */
 export async function writeAnswers(
   writer: Writer,
   asked: readonly EncodedText[],
@@ -137,7 +143,7 @@ export async function writeAnswers(
   );
 }
 
-/** Lets the model write the last answer of each text anew. @throws Failure cancelled. */
+/** Regenerates the last response of each text, and returns it with its prompt and reference. @throws Failure cancelled. */
 export async function answerAnew(
   writer: Writer,
   texts: readonly EncodedText[],
@@ -151,7 +157,7 @@ export async function answerAnew(
     return { prompt: Array.from(ids).slice(0, start), wanted: Array.from(ids).slice(start, end) };
   });
   const isPlain = texts.every((text) => completionStart(text) === 0);
-  // One of twice the length of the longest that is wanted is wrong however it goes on.
+  // Stop at twice the length of the longest reference, because a longer response is wrong however it continues.
   const room = isPlain ? continuing.tokens : rows.reduce((most, { wanted }) => Math.max(most, 2 * wanted.length), 32);
   const prompts = rows.map(({ prompt }) => prompt);
   const answers = await answersTo(writer, prompts, room, patience);

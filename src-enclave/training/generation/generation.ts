@@ -1,4 +1,4 @@
-// Writing text with a decoder, token by token.
+// Generates text with a decoder, one token at a time.
 
 import { throwIfCancelled } from '../../base/failure.ts';
 import { createRandom } from '../../base/random.ts';
@@ -15,15 +15,15 @@ type GenerationOptions = TextSizes & {
   readonly seed: number;
 };
 
-/** The next token of every text, null for one that has ended; null when all have. */
+/** The next token of each text, with null for a text that has ended. The whole value is null once all have ended. */
 export type NextTokens = readonly (number | null)[] | null;
 
-/** From what the layers gave of one step to the next tokens. */
+/** Chooses the next tokens from the layers' output for one step. */
 export type ChooseNext = (output: Float32Array, signal?: AbortSignal) => NextTokens | Promise<NextTokens>;
 
 const keptPrograms = 4;
 
-/** From logits [batch, vocabulary], of which the first `texts` rows count. */
+/** Returns a function that samples the next tokens from logits of shape [batch, vocabulary]. Only the first `texts` rows are used. */
 export function chooseFromLogits(
   texts: number,
   vocabulary: number,
@@ -47,7 +47,7 @@ export class TextGenerator {
   readonly #layers: LayerRange;
   readonly #programs: KeptPrograms;
 
-  /** @param layers Those on one side of a cut; all where they are left out. */
+  /** @param layers The layers on one side of a cut. The default is all layers. */
   constructor(
     definition: ModelDefinition,
     executor: Executor,
@@ -64,9 +64,9 @@ export class TextGenerator {
   }
 
   /**
-   * Yields the next token of every prompt until all have ended: null for one that has. Prompts are token ids, with room
-   * for at least one more token among the model's positions.
-   * @param choose Where these layers are in front of a cut: what the other side makes of hidden rows.
+   * Yields the next token of every prompt until all have ended, with null for one that has. Prompts are token ids, and must leave room for
+   * at least one more token in the model's positions.
+   * @param choose If these layers are before a cut, this sends their hidden states to the other side and returns its tokens.
    * @throws Failure cancelled.
    */
   async *generate(

@@ -1,5 +1,5 @@
-// Keys and values of the tokens that a decoder has read, one array a layer, in the shape that stepProgram takes: filled in
-// place, so that a step copies one token and no more.
+// A decoder's key-value cache, with arrays for each layer in the shape that `stepProgram` takes. It is filled in place, so each step copies
+// only one token's keys and values.
 
 import { randomUUID } from 'node:crypto';
 import { expectDefined } from '../../base/expect.ts';
@@ -10,7 +10,7 @@ import type { LayerRange } from '../../model/generation-programs.ts';
 
 export class KeyValueCache {
   readonly capacity: number;
-  /** `pastKey.K` and `pastValue.K` of layer K, [batch, kv heads, capacity, head size]. */
+  /** The inputs `pastKey.K` and `pastValue.K` of each layer K, with the shape [batch, kv heads, capacity, head size]. */
   readonly inputs: ReadonlyMap<string, Float32Array>;
   readonly #shape: KeyValueShape;
   readonly #batch: number;
@@ -33,8 +33,9 @@ export class KeyValueCache {
   }
 
   /**
-   * Takes over `key.K` and `value.K`, [rows, kv heads, tokens, head size], from a place of each row's own on.
-   * @param first The row of the batch that is their first. Rows beyond the batch are left out.
+   * Copies the outputs `key.K` and `value.K`, of shape [rows, kv heads, tokens, head size], into the cache. Each row is written from the
+   * position that `placeOf` returns.
+   * @param first The batch row that the outputs' first row belongs to. Rows beyond the batch are ignored.
    */
   store(
     outputs: ReadonlyMap<string, Float32Array>,

@@ -1,12 +1,12 @@
-// The next token from its logits: the likeliest one, or one drawn at a temperature from the likeliest few (nucleus
-// sampling, Holtzman et al. 2020). Pure; randomness is handed in.
+// Chooses the next token from its logits, greedily or by nucleus sampling with a temperature (Holtzman et al. 2020). The caller supplies
+// the randomness.
 
 import type { Random } from '../../base/random.ts';
 
 export type Sampling = {
-  /** 0 takes the likeliest token always. */
+  /** The sampling temperature. 0 always takes the most likely token. */
   readonly temperature: number;
-  /** Draws from the fewest tokens whose probabilities reach this sum; 1 draws from all. */
+  /** Sampling is limited to the smallest set of tokens whose probabilities reach this sum. 1 includes all tokens. */
   readonly topP: number;
 };
 
@@ -19,7 +19,7 @@ export function chooseToken(logits: Float32Array, { temperature, topP }: Samplin
   const largest = logits[best] ?? 0;
   const weights = new Float64Array(logits).map((logit) => Math.exp((logit - largest) / temperature));
   const total = weights.reduce((sum, weight) => sum + weight, 0);
-  // Whatever is rarer than this could not even together make up what the nucleus leaves out.
+  // Tokens below this weight cannot be in the nucleus, because together they weigh less than the mass that it excludes.
   const rarest = ((1 - topP) * total) / logits.length;
   const candidates: { readonly id: number; readonly weight: number }[] = [];
   for (const [id, weight] of weights.entries()) if (weight >= rarest) candidates.push({ id, weight });

@@ -1,6 +1,6 @@
-// A batch of texts that a decoder reads: prompts at once, then one token each at a time. Keys and values of what was read stay
-// in a cache of fixed size, so that each step costs one token and one compiled program serves a whole answer. The layers may be
-// those on one side of a cut alone; the other side has a batch like it.
+// Runs a decoder on a batch of texts: first on the whole prompts, then on one token per text at a time. The key-value cache has a fixed
+// size, so each step processes one token and one compiled program serves the whole response. In a split model, each side of the cut has its
+// own such batch.
 
 import { expectDefined } from '../../base/expect.ts';
 import { roundUp } from '../../base/round-up.ts';
@@ -9,15 +9,15 @@ import { promptProgram, stepProgram, type LayerRange } from '../../model/generat
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { KeyValueCache } from './key-value-cache.ts';
 
-/** What sizes a batch: both sides of a cut must come to the same. */
+/** The sizes that determine a batch's shape. Both sides of a cut must use the same values. */
 export type TextSizes = {
   readonly maxNewTokens: number;
-  /** Least sizes of the programs, so that several batches share them. */
+  /** The minimum batch size and prompt length of the programs, so that several batches can share them. */
   readonly batch?: number | undefined;
   readonly promptTokens?: number | undefined;
 };
 
-/** Layers of a model with the values of its trained parameters. */
+/** A range of a model's layers, with the values of its trained parameters. */
 type ReadingModel = {
   readonly definition: ModelDefinition;
   readonly layers: LayerRange;
@@ -27,22 +27,25 @@ type ReadingModel = {
 
 const promptStep = 16;
 const cacheStep = 64;
-/** Tokens of prompts that are read together: with more, products are no faster. */
+/** The number of prompt tokens that are processed at once. Larger matrix products are no faster. */
 const tokensTogether = 1024;
 
 export class TextBatch {
-  /** The most tokens that each text can go on by. */
+  /** The maximum number of tokens that can be generated for each text. */
   readonly limit: number;
-  /** [batch, tokens] of the prompts, padding included. */
+  /** The shape [batch, tokens] of the prompts, including padding. */
   readonly shape: readonly [batch: number, tokens: number];
   readonly #model: ReadingModel;
   readonly #prompts: readonly (readonly number[])[];
   readonly #lengths: number[];
   readonly #cache: KeyValueCache;
-  /** Virtual tokens of a prompt are kept like words; a prefix's keys and values come with the adapter. */
+  /**
+   * The number of cache positions before the text. Prompt tuning's virtual tokens are cached like real ones, whereas a prefix's keys and
+   * values come from the adapter.
+   */
   readonly #before: number;
 
-  /** @param prompts Token ids; behind a cut only their lengths count. */
+  /** @param prompts Token ids. After a cut, only their lengths are used. */
   constructor(model: ReadingModel, prompts: readonly (readonly number[])[], sizes: TextSizes) {
     const { config, virtualTokens, adapterConfig, keyValue } = model.definition;
     const batch = Math.max(prompts.length, sizes.batch ?? 1);
@@ -58,13 +61,13 @@ export class TextBatch {
   }
 
   /**
-   * Reads the prompts. Gives the logits [batch, vocabulary] of the next tokens; in front of a cut the hidden rows
-   * [batch·tokens, hidden], which the other side takes.
+   * Processes the prompts, and returns the next-token logits [batch, vocabulary]. Before a cut, it instead returns the hidden states
+   * [batch·tokens, hidden] for the other side.
    */
   async read(hidden: Float32Array | null, signal?: AbortSignal): Promise<Float32Array> {
     const { definition, layers } = this.#model;
     const [batch, tokens] = this.shape;
-    // Across a cut all go in one message.
+    // In a split model, all prompts cross the cut in one message.
     const isCut = layers.to - layers.from < definition.config.layers;
     const together = Math.ceil(batch / Math.ceil(batch / Math.max(1, Math.floor(tokensTogether / tokens))));
     if (isCut || together === batch) return await this.#readSome(0, batch, hidden, signal);
@@ -107,7 +110,7 @@ export class TextBatch {
     return result(outputs);
   }
 
-  /** Goes on by one token a text; null for one that has ended. Gives what `read` gives, with one row a text. */
+  /** Processes one more token for each text, with null for a text that has ended. Returns the same as `read`, with one row per text. */
   async goOn(
     next: readonly (number | null)[],
     hidden: Float32Array | null,

@@ -1,4 +1,5 @@
-// A classifier's head on vectors that were computed beforehand. A head is one array: weights [classes, width], then the bias.
+// Computes the logits and gradients of a linear head on precomputed vectors. A head is one array: the weights [classes, width], then the
+// bias.
 
 import { pooledCrossEntropy } from '../../model/heads/window-pooling.ts';
 import { classOf, type Targeted } from '../../model/objectives/objective.ts';
@@ -12,7 +13,7 @@ export function windowLogits({ width, classes }: HeadShape, vectors: Float32Arra
     const vector = Math.floor(at / classes) * width;
     const weights = (at % classes) * width;
     if ((at % classes) + 4 <= classes) {
-      // Four sums do not wait for each other.
+      // Compute four classes at once, because the processor can run independent sums in parallel.
       let [a, b, c, d] = [0, 0, 0, 0];
       for (let i = 0, weight = weights; i < width; i++, weight++) {
         const value = vectors[vector + i] ?? 0;
@@ -51,7 +52,7 @@ export function addLossGradient(
       const slope = slopes[at] ?? 0;
       const bias = width * classes + (at % classes);
       gradient[bias] = (gradient[bias] ?? 0) + slope;
-      // After pooling, most windows have next to no slope.
+      // After pooling, most windows have a negligible gradient and can be skipped.
       if (Math.abs(slope) < 1e-5) continue;
       const vector = Math.floor(at / classes) * width;
       const own = (at % classes) * width;

@@ -1,4 +1,4 @@
-// The head that the server of a split model starts from. That server has hidden states and no words, so it fits the head alone.
+// Fits the head that the server of a split model starts from. That server has only hidden states, not text, so it fits no word-count model.
 
 import type { EncodedText } from '../batching/encode.ts';
 import { headOf } from '../linear/fit-linear.ts';

@@ -1,5 +1,5 @@
-// A model as training finds it, with everything but its head frozen: each text is read once, and a head over what that gave is fitted
-// or asked in no time (linear probing before fine-tuning: Kumar et al. 2022, arXiv 2202.10054).
+// The initial model with everything but its head frozen. Each text is encoded once, after which a head can be fitted or evaluated on the
+// cached vectors very quickly (linear probing before fine-tuning: Kumar et al. 2022, arXiv 2202.10054).
 
 import { expectDefined } from '../../base/expect.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
@@ -11,7 +11,7 @@ import type { Encoder, ProgressOptions } from '../linear/site.ts';
 import type { ModelSession } from '../model-session.ts';
 import { addLossGradient, windowLogits, type HeadShape } from './dense-head.ts';
 
-/** A new linear layer with a bias, over one vector for each window. */
+/** Returns true if the head is a new linear layer with a bias, applied to one vector per window. */
 export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean {
   return (
     head.kind === 'classification' &&
@@ -22,12 +22,12 @@ export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean 
   );
 }
 
-/** Such a head is all that is trained. */
+/** Returns true if a linear head is the only trained part of the model. */
 export function isLinearProbe(definition: ModelDefinition): boolean {
   return hasLinearHead(definition) && definition.parameters.length === definition.headParameterNames.size;
 }
 
-/** A copy of a head, with this added to its bias. */
+/** Returns a copy of a head with `by` added to its bias. */
 export function shifted(head: Float64Array, by: ArrayLike<number>): Float64Array {
   const bias = head.length - by.length;
   return head.map((value, at) => (at < bias ? value : value + (by[at - bias] ?? 0)));
@@ -42,13 +42,17 @@ export class FrozenModel {
   readonly initial: Float32Array;
   readonly features: HeadShape;
   readonly labelSpace: LabelSpace;
-  /** This model as the linear stage reads it. */
+  /** The interface through which the linear stage uses this model. */
   readonly encoder: Encoder;
   readonly #vectors = new WeakMap<EncodedText, Float32Array>();
-  /** The vectors under the last fine-tuned adapter that was asked about. */
+  /** The cached vectors of the most recently requested fine-tuned adapter. */
   #tuned: Reading | null = null;
 
-  /** @param session Of a model that `hasLinearHead`. @param initial What training begins with. */
+  /**
+   * Wraps a session.
+   * @param session Its model must satisfy `hasLinearHead`.
+   * @param initial The parameters that training starts from.
+   */
   constructor(session: ModelSession, initial: Float32Array) {
     const { head, config } = session.definition;
     if (head.kind !== 'classification' || !hasLinearHead(session.definition)) throw new TypeError('no linear head');
@@ -70,7 +74,7 @@ export class FrozenModel {
     return this.#vectors.has(text);
   }
 
-  /** @throws Failure cancelled, engine-failed. */
+  /** Encodes and caches the texts that are not cached yet. @throws Failure cancelled, engine-failed. */
   async read(texts: readonly EncodedText[], progress: ProgressOptions = {}): Promise<void> {
     await this.#read({ parameters: this.initial, vectors: this.#vectors }, texts, progress);
   }
@@ -86,7 +90,7 @@ export class FrozenModel {
   }
 
   /**
-   * Returns the logits of texts under any parameters. A text is read again only if more than the head has changed.
+   * Returns the logits of texts under any parameters. A text is encoded again only if more than the head has changed.
    * @throws Failure cancelled, engine-failed.
    */
   async logitsAt(
@@ -107,7 +111,7 @@ export class FrozenModel {
     });
   }
 
-  /** Of a text that was read. */
+  /** Returns the cached vectors of a text. `read` must have been called for it. */
   vectorsOf(text: EncodedText): Float32Array {
     return expectDefined(this.#vectors.get(text), 'vectors');
   }
@@ -120,7 +124,7 @@ export class FrozenModel {
     return Float64Array.from(parameters.subarray(this.#headStart));
   }
 
-  /** A copy of `parameters`, with this head. */
+  /** Returns a copy of `parameters` with this head. */
   withHead(head: Float64Array, parameters = this.initial): Float32Array {
     const all = parameters.slice();
     all.set(head, this.#headStart);
@@ -128,8 +132,8 @@ export class FrozenModel {
   }
 
   /**
-   * The mean loss of texts that were read, each weighed by its label, and its gradient: zeros for all but the head.
-   * @param offsets Added to the logits.
+   * Returns the class-weighted mean loss of cached texts and its gradient, which is zero outside the head.
+   * @param offsets They are added to the logits.
    */
   headStep(texts: readonly EncodedText[], weights: readonly number[], offsets: Float32Array, parameters: Float32Array) {
     const head = shifted(this.headOf(parameters), offsets);
@@ -140,7 +144,7 @@ export class FrozenModel {
     return { loss, gradients: this.withHead(mean, new Float32Array(parameters.length)) };
   }
 
-  /** Adds to `sum` the head's mean gradient over each group of texts that were read, clipped; returns the sum of their mean losses. */
+  /** For each group of cached texts, clips the head's mean gradient and adds it to `sum`. Returns the sum of the groups' mean losses. */
   addClippedGradients(
     groups: readonly (readonly EncodedText[])[],
     clipNorm: number,

@@ -1,6 +1,6 @@
-// How a classifier is trained when all its rows are at one site: the linear stage is fitted on texts that were read once, the adapter is
-// fine-tuned from its head, and the validation set decides which of the two is kept. The same rows give the same bits, so a resumed run
-// fits the linear stage again.
+// Trains a classifier whose rows are all at one site. The linear stage is fitted on texts that are encoded once, the adapter is fine-tuned
+// from its head, and the validation set decides which of the two is kept. The linear stage is deterministic, so a resumed run simply fits
+// it again.
 
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
@@ -18,19 +18,19 @@ import type { FrozenModel } from './frozen-model.ts';
 export type Learned = {
   readonly parameters: Float32Array;
   readonly words: WordHead | null;
-  /** It was fitted on rows that the model did not learn from. */
+  /** The calibration and thresholds, fitted on rows that the model was not trained on. */
   readonly decision: Decision | null;
   /** The TF-IDF baseline of the same training rows, or null if no words were counted. */
   readonly baseline: Baseline | null;
   /** True if more than the head was trained and kept. */
   readonly isTuned: boolean;
-  /** Returns the logits of texts, before the decision. */
+  /** Returns the logits of texts, before calibration. */
   readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float64Array[]>;
 };
 
 /**
- * Trains adapter and head from `start`. `labelOffsets` are added to the logits in the loss.
- * @param isExtended True if the texts get more passes than were planned; `withPasses` says how many.
+ * Trains the adapter and the head from `start`. `labelOffsets` are added to the logits in the loss.
+ * @param isExtended True if training gets more epochs than planned. `withPasses` says how many.
  */
 export type Tune<Event> = (
   texts: readonly EncodedText[],
@@ -43,14 +43,14 @@ export type ToLearn<Event> = ProgressOptions & {
   readonly frozen: FrozenModel;
   readonly evaluator: Evaluator;
   readonly train: readonly EncodedText[];
-  /** If there are none, an eighth of the training rows stands in while the adapter is tried. */
+  /** The validation set. If it is empty, an eighth of the training rows is used to evaluate the adapter. */
   readonly validation: readonly EncodedText[];
   readonly countsWords: boolean;
-  /** Null if the head is all there is to train. */
+  /** Fine-tunes the adapter. Null if only the head is trained. */
   readonly tune: Tune<Event> | null;
-  /** The user chose how long to fine-tune, so it is done even if the linear stage leaves nothing to gain. */
+  /** True if the user configured fine-tuning, so it runs even if the linear stage leaves nothing to gain. */
   readonly isTuningAsked: boolean;
-  /** Nobody chose the passes, so long texts may get more of them. */
+  /** True if the user did not set the number of epochs, so long texts may get more. */
   readonly canExtend: boolean;
   /** Called with the linear model as soon as it exists. `isFinal` is true if no fine-tuning follows. */
   readonly onLinear?: ((model: Learned, isFinal: boolean) => AsyncGenerator<Event, void, void>) | undefined;
@@ -58,7 +58,7 @@ export type ToLearn<Event> = ProgressOptions & {
 
 const standInFolds = 8;
 
-/** Gives a complete model the form in which runs evaluate and save it. */
+/** Converts a complete model to the form in which runs evaluate and save it. */
 export function asLearned(
   frozen: FrozenModel,
   { adapter, words, decision, baseline }: KeptModel['model'] & Pick<Learned, 'baseline'>,

@@ -1,4 +1,4 @@
-// How hospitals that train together step by step fit the head first (federation/head-steps.ts).
+// Plans the head-only steps with which synchronous training fits the head first (federation/head-steps.ts).
 
 import { expectDefined } from '../../base/expect.ts';
 import type { HeadSteps } from '../../protocol/results/run-events.ts';
@@ -7,13 +7,22 @@ import { classTarget } from '../../model/objectives/objective.ts';
 import { classesOf, targetKindOf } from '../../model/model-definition.ts';
 
 const steps = 60;
-/** Adam moves every weight by about its rate, and so a logit by the rate times the L1 norm of a vector: by this much. */
+/**
+ * The target change of a logit in one step. Adam moves each weight by about its learning rate, and so a logit by that rate times the
+ * input's L1 norm.
+ */
 const logitsInStep = 2.5;
-/** How far vectors lie from their mean, for the penalty: it goes with their norm, so inversely with the rate. */
+/**
+ * Estimates the vectors' spread around their mean, for the L2 penalty. The spread is proportional to their norm, so its product with the
+ * learning rate is constant.
+ */
 const spreadTimesRate = 0.08;
 const sampleTokens = 16;
 
-/** The rate is measured on tokens that are nobody's text, and rounded so that every computer finds the same. */
+/**
+ * Returns the plan. The learning rate is measured on synthetic tokens, not patient data, and rounded so that every computer gets the same
+ * value.
+ */
 export async function planHeadSteps(session: ModelSession, initial: Float32Array): Promise<HeadSteps> {
   const { config, head, headParameterNames, virtualTokens } = session.definition;
   const length = Math.min(sampleTokens, config.maxPositions - virtualTokens);
@@ -22,7 +31,7 @@ export async function planHeadSteps(session: ModelSession, initial: Float32Array
   const norm = expectDefined(vector, 'vector').reduce((sum, value) => sum + Math.abs(value), 0);
   const rate = Math.min(0.1, 2 ** Math.round(Math.log2(logitsInStep / norm)));
   const [penalty, tensors] = [(spreadTimesRate / rate) ** 2, [...headParameterNames]];
-  // Each of several labels is a regression of its own; held-out rows of CodiEsp chose the factor.
+  // In a multi-label task each label is a separate regression. The factor was tuned on held-out rows of CodiEsp.
   if (targetKindOf(head) === 'labels') return { steps, rate, penalty: 2 * penalty, tensors, isUnweighed: true };
   return { steps, rate, penalty: penalty / classesOf(head), tensors };
 }

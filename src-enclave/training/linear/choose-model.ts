@@ -1,5 +1,5 @@
-// Decides on the validation rows of all sites whether a fine-tuned adapter replaces the model that is kept so far. The two are compared by
-// their calibrated loss, because the F1 of a few validation cases is mostly chance.
+// Decides on the validation rows of all sites whether a fine-tuned adapter replaces the best model so far. The two are compared by their
+// calibrated loss, because F1 on a few validation positives is mostly chance.
 
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
@@ -10,9 +10,11 @@ import { plus, priorOf, unblend, withHead, withScales, type KeptModel, type Line
 import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
 
-/** A fine-tuned adapter must beat the linear model by so many nats, because its blend is fitted on the rows that judge it. */
+/**
+ * A fine-tuned adapter must beat the linear model by this many nats, because its blend is fitted on the same rows that it is evaluated on.
+ */
 const costOfTuning = 1.5;
-/** With fewer cases in the validation set, a fine-tuned model keeps the threshold that cross-validation gave. */
+/** With fewer positives than this in the validation set, a fine-tuned model keeps the threshold from cross-validation. */
 const minCasesForThreshold = 20;
 
 function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
@@ -22,14 +24,16 @@ function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
   return { ...words, weight: times(words.weight), bias: times(words.bias), chars };
 }
 
-/** The validation set of a rare finding can calibrate a model, but a threshold that is fitted on it would follow single rows. */
+/**
+ * Keeps the earlier threshold if the validation set has few positives. Such a set can calibrate a model, but a threshold would overfit it.
+ */
 function withSteadyThreshold(decision: Decision | null, earlier: Decision | null): Decision | null {
   const [own, kept] = [decision?.finding, earlier?.finding];
   if (!decision || !own || own.cases >= minCasesForThreshold || own.label !== kept?.label) return decision;
   return { ...decision, finding: { ...own, threshold: kept.fitted, fitted: kept.fitted } };
 }
 
-/** The validation rows, scored by an adapter and by the words of the kept model. */
+/** Returns helpers for scoring the validation rows with an adapter and the kept model's word-count models. */
 function validationOf(task: LinearTask, { model: { words }, facts }: KeptModel) {
   const outputs = { classes: task.labels.length, isMultiLabel: task.isMultiLabel, positive: facts.positive };
   const { prior } = priorOf(outputs, facts.counts);
@@ -62,8 +66,8 @@ export function* canImprove(task: LinearTask, kept: KeptModel): Fit<boolean> {
 }
 
 /**
- * Blends a fine-tuned adapter with the words of the kept model, and returns whichever of the two models has the lower loss. Without
- * validation rows, the fine-tuned adapter takes the place of the head.
+ * Blends a fine-tuned adapter with the kept model's word-count models, and returns whichever of the two models has the lower loss. Without
+ * validation rows, the fine-tuned adapter always replaces the kept one.
  */
 export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
   const { model, facts } = kept;

@@ -10,7 +10,7 @@ import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts
 import { isSoftmax, outputCount, toClasses, type Outputs } from './outputs.ts';
 import { binCount, binWidth, sum, wideUnits, type Fit } from './sums.ts';
 
-/** Rows that the blended models did not learn from, and what sites need to score them. */
+/** Describes rows that the blended models were not trained on, and the tensors that sites need to score them. */
 export type HeldOut = {
   readonly outputs: Outputs;
   /** The label prior of each output. */
@@ -23,11 +23,11 @@ export type HeldOut = {
 /** Coefficients of the shape [parts + 1, outputs]: the weight of each part's logit, and an offset. */
 export type Blend = Float64Array;
 
-/** The centre of the Gaussian prior on a blend. A part whose weights are zero stays out of it. */
+/** The centre and precision of the Gaussian prior on a blend. A part whose weights are zero in `centre` stays out of the blend. */
 export type BlendPrior = { readonly centre: Blend; readonly precision: number };
 
 const maxEvaluations = 14;
-/** It bounds the memory that a wrong total of a histogram can make the server use. */
+/** Limits the memory that a corrupted histogram total can make the server allocate. */
 const maxLogits = 2 ** 23;
 /** The precision of the prior on how far one label's coefficients depart from those that all labels share. */
 const labelPrecision = 1;
@@ -45,15 +45,15 @@ function* ask(kind: 'blend' | 'histogram', heldOut: HeldOut, blends: readonly Bl
   );
 }
 
-/** Returns the summed cross-entropy of each blend, with its gradient by the coefficients. */
+/** Returns the summed cross-entropy of each blend, and its gradient with respect to the coefficients. */
 export function* evaluateBlends(heldOut: HeldOut, blends: readonly Blend[]): Fit<readonly Evaluation[]> {
   const next = reader((yield* ask('blend', heldOut, blends)).wide.map((total) => total / wideUnits));
   return blends.map(({ length }) => ({ value: next(1)[0] ?? 0, gradient: next(length) }));
 }
 
 /**
- * A point has one number for each part and one for the label prior, which all outputs share, and then a departure for each coefficient.
- * Weights are searched as logarithms, so that no part counts against its own labels. A softmax has no departures.
+ * Sets up the search for a blend. A search point has one shared number for each part and one for the label prior, followed by a deviation
+ * for each coefficient. Weights are searched as logarithms, so they cannot become negative. With a softmax, the deviations stay zero.
  */
 function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPrior) {
   const count = prior.length;
@@ -102,7 +102,10 @@ export function* fitBlends(heldOut: HeldOut, priors: readonly BlendPrior[]): Fit
   );
 }
 
-/** Returns rows that have these histograms. Labels are calibrated one by one, so it does not matter which of them share a row. */
+/**
+ * Reconstructs synthetic rows that have these histograms. Labels are calibrated independently, so it does not matter which of them share a
+ * row.
+ */
 function rowsOf(outputs: Outputs, histograms: Int32Array, rows: number) {
   const count = outputCount(outputs);
   const made = Array.from({ length: rows }, () => ({ logits: new Float64Array(count), labels: new Array<number>() }));
@@ -121,7 +124,10 @@ function rowsOf(outputs: Outputs, histograms: Int32Array, rows: number) {
   return [made.map(({ logits }) => toClasses(outputs, logits)), made.map(({ labels }) => targetOf(labels))] as const;
 }
 
-/** Returns a decision for the logits of each blend. A softmax needs none, because its blend has fitted the temperature. */
+/**
+ * Fits the calibration and thresholds for each blend's logits. A softmax gets the identity, because its blend has already fitted the
+ * temperature.
+ */
 export function* fitDecisions(
   heldOut: HeldOut,
   blends: readonly Blend[],

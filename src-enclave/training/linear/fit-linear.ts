@@ -23,13 +23,13 @@ export type CompleteModel = {
   readonly decision: Decision | null;
 };
 
-/** What is known about the model that is kept, as plain data that a server can store. */
+/** Facts about the best model so far, as plain data that a server can store. */
 export type KeptFacts = {
   readonly positive: number | null;
   readonly counts: RowCounts;
   /** For each output, the factor that calibrates the model's logit. */
   readonly scales: readonly number[];
-  /** The mean loss of a held-out row. */
+  /** The mean loss per held-out row. */
   readonly loss: number;
   /** True if more than the head was trained. */
   readonly isTuned: boolean;
@@ -47,11 +47,11 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> & {
   readonly headTensors: readonly string[];
 };
 
-/** A held-out loss above this share of the label prior's shows that a model has only memorised its rows. */
+/** A model has learned nothing that generalises if its held-out loss is at least this fraction of the label prior's. */
 const worthless = 0.95;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
-/** A task is unsolved if the linear model leaves more than this share of the label prior's loss. */
+/** A task is unsolved if the linear model's loss exceeds this fraction of the label prior's, and there are at least `minRows` rows. */
 const unsolved = { lossShare: 0.5, minRows: 200 };
 const minRowsForDecision = 10;
 
@@ -62,7 +62,7 @@ export function priorOf(outputs: Outputs, { labels, rows }: RowCounts) {
   return { prior: toOutputs(outputs, prior), loss };
 }
 
-/** Multiplies each output's column of a matrix [rows, outputs], and returns it by class. */
+/** Multiplies each column of a matrix [rows, outputs] by its factor, and converts the result to [rows, classes]. */
 const scaled = (outputs: Outputs, matrix: ArrayLike<number>, factors: ArrayLike<number>): Float32Array =>
   toClasses(
     outputs,
@@ -113,8 +113,8 @@ export const plus = (values: Float32Array, more: ArrayLike<number>): Float32Arra
   values.map((value, at) => value + (more[at] ?? 0));
 
 /**
- * A saved model has the weight 1 on the adapter's logits, because pooling over windows is not linear; the blend's scale goes into the
- * decision instead. Its logits hold `priorShare` of the label prior.
+ * Converts a blend to the form of a saved model. The adapter's logits keep the weight 1, because pooling over windows is not linear, and
+ * the blend's scale goes into the decision instead. The saved model's logits include `priorShare` of the label prior.
  */
 export function unblend({ outputs, prior }: HeldOut, blend: Blend) {
   const count = prior.length;
@@ -125,7 +125,7 @@ export function unblend({ outputs, prior }: HeldOut, blend: Blend) {
     scales: [...scales],
     factorsOf: (part: number) => relative(blend.subarray(part * count, (part + 1) * count)),
     shift: toClasses(outputs, relative(offsets)),
-    /** The saved model's logits, times `scales`. */
+    /** The blend that gives the saved model's logits, multiplied by `scales`. */
     calibrated: Float64Array.from([...blend.subarray(0, -count), ...offsets]),
   };
 }
@@ -167,7 +167,7 @@ export function* fitBaseline(task: Omit<LinearTask, 'headTensors'>): Fit<Baselin
 }
 
 export type LinearStage = KeptModel & {
-  /** Null if no words were counted. */
+  /** The TF-IDF baseline, or null if no words were counted. */
   readonly baseline: Baseline | null;
   /** The adapter that fine-tuning starts from: the model's own, unless its head has learned nothing. */
   readonly start: NamedTensors;

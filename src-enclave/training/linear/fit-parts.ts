@@ -11,7 +11,10 @@ import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
 import { folds, sum, wideUnits, type Fit } from './sums.ts';
 
-/** `penalty` multiplies half the squared weights, beside a loss that is summed over rows. Each evaluation is one sum. */
+/**
+ * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. Each evaluation costs one
+ * sum.
+ */
 export const settings = {
   head: { penalty: 0.3, maxEvaluations: 24 },
   words: { penalty: 0.05, maxEvaluations: 10 },
@@ -25,7 +28,9 @@ export type PartsOptions = LabelSpace & {
   readonly width: number;
   /** The names of the classes. With two classes they help to decide which one is the finding. */
   readonly labels?: readonly string[];
-  /** The number of people who must have a term. The default suits a model that is saved. */
+  /**
+   * The minimum number of people whose texts must contain a term for it to enter the vocabulary. The default suits a model that is saved.
+   */
   readonly minPeople?: number;
   readonly hasFolds: boolean;
 };
@@ -40,9 +45,9 @@ export type RowCounts = {
 
 export type FittedPart = {
   readonly name: LinearPart;
-  /** Null for the head. */
+  /** The part's vocabulary, or null for the head. */
   readonly vocabulary: KindVocabulary | null;
-  /** The model of all rows, with the shape [features + 1, outputs]. Its logits are those of balanced labels. */
+  /** The model fitted on all rows, with the shape [features + 1, outputs]. Its logits assume balanced labels. */
   readonly weights: Float32Array;
   /** What a site needs to score its rows out of fold. */
   readonly tensors: readonly (readonly [string, NamedTensor])[];
@@ -54,17 +59,20 @@ export type FittedParts = {
   readonly parts: readonly FittedPart[];
 };
 
-/** A model is searched on rescaled features. Sites see only its weights on the plain ones, and so need neither means nor ratios. */
+/**
+ * Models are optimised on rescaled features. Sites receive only the equivalent weights for the raw features, so they need neither the means
+ * nor the NB ratios.
+ */
 type Rescaling = {
   readonly toWeights: (point: Float64Array, model: number) => Float64Array;
-  /** Converts the gradient by the plain weights, in place. */
+  /** Converts a gradient with respect to the raw weights to the rescaled ones, in place. */
   readonly toGradient: (gradient: Float64Array, model: number) => Float64Array;
 };
 
 type Part = Rescaling &
   Pick<FittedPart, 'name' | 'vocabulary'> & { readonly width: number; readonly units: NamedTensor };
 
-/** Centres the vectors and gives them the length 1 on average, so that one penalty suits every encoder. */
+/** Centres the vectors and scales them to a root-mean-square norm of 1, so that one penalty suits every encoder. */
 function standardised(mean: Float64Array, spread: number, count: number): Rescaling {
   const bias = mean.length * count;
   return {
@@ -86,7 +94,7 @@ function standardised(mean: Float64Array, spread: number, count: number): Rescal
   };
 }
 
-/** Without ratios the features stay as they are. */
+/** Scales the features by their NB ratios. Without ratios, they are unchanged. */
 function weighted(ratios: readonly Float32Array[] | undefined): Rescaling {
   const scale = (values: Float64Array, model: number): Float64Array => {
     const own = ratios?.[model] ?? new Float32Array(0);
@@ -123,7 +131,8 @@ function* describeParts(options: PartsOptions, models: number) {
   const weighed = vocabularies.filter(({ kind }) => options.parts.includes(kind));
   const ratios = yield* fitRatios(weighed, outputs, { ...counts, models });
 
-  // No row adds more than its weight times its length to a gradient, and the weights add up to the number of rows.
+  // The fixed-point scale cannot overflow: a row adds at most its weight times its norm to a gradient, and the weights add up to the number
+  // of rows.
   const unitsFor = (length: number) => vectorOf(Float32Array.of(2 ** 30 / counts.rows / Math.max(1, length)));
   const parts = options.parts.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: unitsFor(Math.sqrt(meanSquare)), ...head };

@@ -6,12 +6,12 @@ import { termKinds, type TermKind, type Vocabulary } from '../../model/heads/wor
 import { outputCount, type Outputs } from './outputs.ts';
 import { binCount, bucketCount, folds, sum, termsInBucket, wideUnits, type Fit } from './sums.ts';
 
-/** The commonest terms are kept, up to these numbers of terms and of weights. */
+/** The most common terms are kept, up to these numbers of terms and of weights. */
 const limits = {
   words: { terms: 30_000, weights: 200_000 },
   chars: { terms: 40_000, weights: 600_000 },
 } as const;
-/** One sum looks into more buckets than there are terms, because rare terms that share a bucket add up. */
+/** One sum examines more buckets than the vocabulary has terms, because several rare terms can make a bucket look common. */
 const bucketsPerTerm = 1.5;
 
 const maxTerms = (kind: TermKind, outputs: number): number =>
@@ -33,24 +33,24 @@ export function maxSumBytes({ outputs, width, words }: { outputs: number; width:
 
 export type KindVocabulary = Vocabulary & {
   readonly kind: TermKind;
-  /** The same objects go with every question, so that they are sent once. */
+  /** The same tensor objects accompany every request, so that they are sent only once. */
   readonly tensors: readonly (readonly [string, NamedTensor])[];
 };
 
 type FoundTerm = { readonly disguised: number; readonly people: number };
 
-/** The search for the commonest terms of one kind. `buckets` are those that may still hold one, the fullest first. */
+/** The state of the search for the most common terms of one kind. `buckets` lists those that may still hold such a term, fullest first. */
 type TermSearch = {
   readonly kind: TermKind;
   readonly max: number;
-  /** The people in each bucket. */
+  /** For each bucket, the sum over its terms of the number of people who have the term. */
   readonly counts: Int32Array;
   min: number;
   buckets: number[];
   terms: FoundTerm[];
 };
 
-/** Raises the minimum until at most `max` terms are left, so that no tie is broken by a term's disguise. */
+/** Raises the minimum count until at most `max` terms remain, so that ties are never broken by a term's permuted id. */
 function keepCommonest(search: TermSearch): void {
   const firstLeftOut = search.terms.toSorted((a, b) => b.people - a.people)[search.max];
   if (firstLeftOut) search.min = firstLeftOut.people + 1;
@@ -58,7 +58,7 @@ function keepCommonest(search: TermSearch): void {
   search.buckets = search.buckets.filter((bucket) => (search.counts[bucket] ?? 0) >= search.min);
 }
 
-/** Cuts consecutive pieces off an array. */
+/** Returns a function that reads consecutive slices of an array. */
 export function reader<Values extends Int32Array | Float64Array>(values: Values): (length: number) => Values {
   let end = 0;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- subarray returns the type of its receiver
@@ -67,7 +67,7 @@ export function reader<Values extends Int32Array | Float64Array>(values: Values)
 
 type VocabularyOptions = { readonly people: number; readonly minPeople: number; readonly outputs: number };
 
-/** Looks into buckets until none is left that could hold a term of the vocabulary. The result does not depend on the disguise. */
+/** Examines buckets until none is left that could hold a vocabulary term. The result does not depend on the secret permutation. */
 function* findTerms(kinds: TermKind[], { minPeople, outputs }: VocabularyOptions): Fit<readonly TermSearch[]> {
   const next = reader((yield* sum({ kind: 'buckets', kinds }, [], { narrow: kinds.length * bucketCount })).narrow);
   const searches = kinds.map((kind) => {
@@ -125,10 +125,10 @@ export function* fitVocabularies(
 }
 
 /**
- * Returns the ratios [terms, outputs] of one model. Only terms that are commoner with a label count for it, and a row keeps the
- * length 1 on average.
- * @param counts Rows by [terms + 1, fold, outputs + 1]. The last term is in every row, and the last output counts all rows.
- * @param heldOut The fold that the model leaves out, or −1.
+ * Returns the log-count ratios [terms, outputs] of one model. Only terms that are more common with a label count for it, and the ratios are
+ * normalised so that a row's norm stays 1 on average.
+ * @param counts Row counts of shape [terms + 1, fold, outputs + 1]. The last term is in every row, and the last output counts all rows.
+ * @param heldOut The fold that the model leaves out, or −1 for none.
  */
 function ratiosOf(counts: Int32Array, meanSquares: Float64Array, outputs: number, heldOut: number): Float32Array {
   const width = meanSquares.length;

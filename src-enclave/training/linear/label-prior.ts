@@ -1,4 +1,4 @@
-// How common each label is, as the logits of a model that knows nothing else.
+// The label prior: the frequency of each label, expressed as the logits of a model that knows nothing else.
 
 import type { Targeted } from '../../model/objectives/objective.ts';
 import { countLabels, lossOfMix } from '../collapse-detection.ts';
@@ -24,10 +24,13 @@ export function mixOf(texts: readonly Targeted[], classes: number): LabelMix {
   return mixOfCounts(countLabels(texts, classes), texts.length, texts[0]?.target.kind === 'labels');
 }
 
-/** A model's logits hold this share of the prior. It then finds rare labels without giving up the common ones. */
+/** A model's logits include this fraction of the log prior. It then finds rare labels without sacrificing the common ones. */
 export const priorShare = 0.5;
 
-/** Returns what a loss adds to the logits so that a model learns that share (logit adjustment: Menon et al. 2021, arXiv 2007.07314). */
+/**
+ * Returns the offsets that the loss adds to the logits so that a model learns `priorShare` of the prior (logit adjustment: Menon et al.
+ * 2021, arXiv 2007.07314).
+ */
 export function priorOffsets(prior: ArrayLike<number>, loss: 'plain' | 'balanced'): Float32Array {
   return Float32Array.from(prior, (share) => ((loss === 'plain' ? 1 : 0) - priorShare) * share);
 }

@@ -12,7 +12,7 @@ const rememberedSteps = 6;
 /** The search ends when a step lowers the value by less than this share. */
 const minGain = 1e-4;
 
-/** The history is float32, because a fit holds that of eighteen large searches at once. */
+/** One entry of the history. It is stored in float32, because a fit holds the histories of eighteen large searches at once. */
 type Step = { readonly moved: Float32Array; readonly changed: Float32Array; readonly curvature: number };
 
 function addTimes(into: Float64Array, factor: number, values: ArrayLike<number>): Float64Array {
@@ -22,7 +22,7 @@ function addTimes(into: Float64Array, factor: number, values: ArrayLike<number>)
 
 const difference = (a: Float64Array, b: Float64Array): Float32Array => new Float32Array(addTimes(a.slice(), -1, b));
 
-/** Multiplies the gradient by the inverse Hessian, as far as the remembered steps know it. */
+/** Multiplies the gradient by the inverse Hessian, as approximated from the history (the two-loop recursion). */
 function newtonDirection(gradient: Float64Array, steps: readonly Step[]): Float64Array {
   const rest = gradient.slice();
   const factors = steps.toReversed().map(({ moved, changed, curvature }) => {
@@ -54,7 +54,7 @@ export function* minimise(start: Float64Array, maxEvaluations: number): Search {
     }
     const [moved, changed] = [difference(next.point, here.point), difference(next.gradient, here.gradient)];
     const curvature = dot(moved, changed);
-    // The loss of pooled windows is not convex everywhere.
+    // Skip steps without positive curvature, because the loss of pooled windows is not convex everywhere.
     if (curvature > 0) steps = [...steps.slice(1 - rememberedSteps), { moved, changed, curvature }];
     const gain = here.value - next.value;
     here = next;

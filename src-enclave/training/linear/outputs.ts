@@ -1,5 +1,5 @@
-// The logits of a linear model. With two classes it has one, for the finding, so that a single passage can speak for the finding and
-// no passage has to speak against it. Otherwise it has one for each label.
+// Defines the outputs of a linear model. A binary task has one logit, for the positive class, so that one passage can be evidence for a
+// finding without the other passages having to be evidence against it. Other tasks have one logit per label.
 
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import { classTarget, labelsOf, type Targeted } from '../../model/objectives/objective.ts';
@@ -7,7 +7,7 @@ import { oneClass } from '../../model/objectives/one-class.ts';
 
 export type LabelSpace = { readonly classes: number; readonly isMultiLabel: boolean };
 
-/** `positive` is the class that the single logit speaks for, or null if every label has a logit. */
+/** `positive` is the class that the single logit stands for, or null if every label has a logit. */
 export type Outputs = LabelSpace & { readonly positive: number | null };
 
 export const outputCount = ({ classes, positive }: Outputs): number => (positive === null ? classes : 1);

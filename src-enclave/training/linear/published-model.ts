@@ -1,5 +1,5 @@
-// A complete model as one set of tensors: the form in which a server stores and publishes it. The adapter keeps its own names. The word
-// head, the decision and the baseline travel under prefixes that no adapter uses.
+// Packs a complete model into one set of tensors, the form in which a server stores and publishes it. The adapter's tensors keep their
+// names. The word head, the decision and the baseline use prefixes that no adapter has.
 
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
@@ -21,7 +21,7 @@ const decisionName = 'decision';
 const carriedSchema = z.object({ decision: decisionSchema.nullable() });
 
 function entriesOf(prefix: string, { words, decision }: Omit<CompleteModel, 'adapter'>): [string, NamedTensor][] {
-  // One byte of JSON in each value.
+  // Each float32 value holds one byte of the JSON text.
   const bytes = vectorOf(Float32Array.from(Buffer.from(JSON.stringify({ decision }))));
   return withPrefix(prefix, new Map([...(words ? wordTensors(words) : []), [decisionName, bytes]]));
 }

@@ -1,5 +1,5 @@
-// The arithmetic of one row in the sums of the linear stage. A matrix of weights has the shape [features + 1, models × outputs]: its last
-// row is the bias, model 0 is fitted on all rows, and model m leaves out fold m − 1.
+// Computes each row's contribution to the sums of the linear stage. A weight matrix has the shape [features + 1, models × outputs], and its
+// last row is the bias. Model 0 is fitted on all rows, and model m leaves out fold m − 1.
 
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import { addProduct, type SparseRow } from '../../model/heads/word-head.ts';
@@ -10,7 +10,7 @@ export type SiteRow = { readonly targets: readonly number[]; readonly fold: numb
 
 export type PartWeights = { readonly matrix: Float32Array; readonly columns: number };
 
-/** Adding and subtracting it rounds a number below 2^51 to an integer, several times faster than Math.round. */
+/** Adding and then subtracting this constant rounds a number below 2^51 to an integer, several times faster than Math.round. */
 const rounder = 1.5 * 2 ** 52;
 
 /** Returns the logits of a text in all columns, pooled over its windows. The word models see a text as one window. */
@@ -36,9 +36,9 @@ function addOuterProduct({ places, values }: SparseRow, slopes: Float64Array, gr
 
 type GradientSums = {
   readonly labelWeights: Float32Array;
-  /** The gradient is counted in these units. */
+  /** The fixed-point scale: the gradient is multiplied by this before it is rounded. */
   readonly units: number;
-  /** One wide integer for each model. */
+  /** The summed loss of each model, as a wide integer. */
   readonly losses: Float64Array;
   readonly gradient: Float64Array;
 };
@@ -75,7 +75,7 @@ function blended(scores: Float64Array, coefficients: Float32Array, count: number
   return logits;
 }
 
-/** Returns the loss of a blend and then its gradient by the coefficients, as wide integers. */
+/** Returns the loss of a blend, followed by its gradient with respect to the coefficients, as wide integers. */
 export function blendSums(outputs: Outputs, rows: readonly ScoredRow[], coefficients: Float32Array): Float64Array {
   const count = outputCount(outputs);
   const sums = new Float64Array(1 + coefficients.length);

@@ -1,5 +1,6 @@
-// A site's part in choosing the vocabulary. Terms are counted in redacted text only. In a study they are disguised by a permutation whose
-// key the server lacks, so that the server cannot look up a rare word; only the terms of the final vocabulary are revealed to it.
+// A site's side of choosing the vocabulary. For any model that is saved or sent, terms are counted in redacted text only. In a study their
+// hashes are permuted with a key that the server does not have, so it cannot look up a rare word. Only the terms of the final vocabulary
+// are revealed to it.
 
 import { createCipheriv, createHmac } from 'node:crypto';
 import { countTerms, termBits, termKinds, type TermKind } from '../../model/heads/word-head.ts';
@@ -37,7 +38,7 @@ export class SiteTerms {
     this.#permutation = keyedPermutation(key);
   }
 
-  /** @param rows The texts of each row of one person. */
+  /** Counts each of one person's terms once. @param rows The texts of each of that person's rows. */
   addPerson(rows: readonly (readonly string[])[], kinds: readonly TermKind[] = termKinds): void {
     for (const kind of kinds) {
       const people = this.#people[kind];

@@ -1,5 +1,5 @@
-// One site's rows, as the linear stage sees them: the site answers each question with its part of the sum. An answer depends on the
-// question alone, so a question can be asked again after a crash. What is remembered between questions only saves time.
+// One site's rows in the linear stage. The site responds to each request with its contribution to the sum. A response depends only on the
+// request, so it can be repeated after a crash, and the caches only save time.
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
@@ -21,7 +21,7 @@ import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type S
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
-  /** Called regularly while long work goes on. */
+  /** A heartbeat that is called regularly during long work. */
   readonly onSign?: (() => void) | undefined;
 };
 
@@ -42,9 +42,9 @@ export type Encoder = {
 export type SiteOptions = LabelSpace & {
   readonly train: Texts;
   readonly validation?: Texts;
-  /** Left out if only word models are fitted. */
+  /** The frozen model. It is omitted if only word-count models are fitted. */
   readonly encoder?: Encoder;
-  /** The secret of all hospitals that disguises terms. A single site needs none. */
+  /** The hospitals' shared secret, which keys the permutation of terms. A single site needs none. */
   readonly termKey?: Uint8Array;
   /** Skips redaction. Only for models that are never saved or sent. */
   readonly keepsIdentifiers?: boolean;
@@ -54,9 +54,9 @@ type Scoring = Extract<LinearQuery, { scoredBy: unknown }>;
 
 const rowsBetweenPauses = 64;
 
-/** A row's fold follows from its person, or else from its tokens, so it is the same at whichever site the row is. */
+/** A row's fold is a hash of its person, or else of its tokens, so it does not depend on which site holds the row. */
 const foldOf = ({ person, ids }: EncodedText): number => crc32(person ?? Int32Array.from(ids)) % folds;
-/** A row of no known person counts as a person of its own. */
+/** Groups rows by person. A row without a known person counts as a person of its own. */
 const byPerson = (texts: Texts): readonly Texts[] => [...groupBy(texts, (text) => text.person ?? text).values()];
 const sourceOf = ({ source }: EncodedText): readonly string[] => expectDefined(source, 'source text');
 
@@ -95,6 +95,7 @@ export class LinearSite {
   }
 
   /**
+   * Returns this site's unmasked contribution to a sum.
    * @param takes Selects the validation rows that count, by their index.
    * @throws Failure message-invalid for tensors that do not fit the query; cancelled.
    */
@@ -141,7 +142,7 @@ export class LinearSite {
     const [sums, totals] = [new Float64Array(width), { windows: 0, squares: 0 }];
     for (const vectors of (await encoder?.vectors(train, this.#progress)) ?? []) {
       totals.windows += vectors.length / width;
-      // Squares are counted in whole units of a row, which keeps models with long vectors within range.
+      // Squared norms use the coarser scale of 256, so that the total stays in range for models with large vectors.
       totals.squares += Math.round(256 * vectors.reduce((total, value) => total + value * value, 0));
       for (let at = 0; at < vectors.length; at++) sums[at % width] = (sums[at % width] ?? 0) + toWide(vectors[at] ?? 0);
     }
@@ -164,7 +165,10 @@ export class LinearSite {
     });
   }
 
-  /** For each kind: the summed squares of each term's TF-IDF, and rows by [term, fold, outputs + 1], where the last entry counts all. */
+  /**
+   * Returns, for each kind, the summed squares of each term's TF-IDF, and row counts of shape [terms + 1, fold, outputs + 1]. The last
+   * output counts all rows.
+   */
   async #ratios({ kinds, positive }: Extract<LinearQuery, { kind: 'ratios' }>, tensors: NamedTensors): Promise<Sums> {
     const outputs = this.#outputs(positive);
     const size = outputCount(outputs) + 1;
@@ -295,7 +299,7 @@ export class LinearSite {
     return { classes, isMultiLabel, positive };
   }
 
-  /** Computes a value again only if one of its inputs is another object than last time. */
+  /** Caches a value, and computes it again only if one of its inputs is a different object than last time. */
   async #remembered<Value>(name: string, inputs: readonly unknown[], compute: () => Promise<Value>): Promise<Value> {
     const known = this.#cache.get(name);
     if (known?.inputs.length === inputs.length && known.inputs.every((input, at) => input === inputs[at]))
@@ -306,7 +310,7 @@ export class LinearSite {
     return value;
   }
 
-  /** Maps the items, and lets other work run in between. */
+  /** Maps the items, yielding to the event loop and checking for cancellation at intervals. */
   async #each<Item, Result>(items: readonly Item[], work: (item: Item, index: number) => Result): Promise<Result[]> {
     const results: Result[] = [];
     for (const [index, item] of items.entries()) {

@@ -1,5 +1,5 @@
-// The interface between the code that fits linear models and the rows that they are fitted on. A fit sees nothing but totals. Every row
-// is rounded to integers before it is added, so a total has the same bits however the rows are divided among sites.
+// The interface between the code that fits linear models and the sites that hold the rows. A fit sees only totals. Each row's contribution
+// is rounded to integers before it is added, so a total is bit-identical however the rows are divided among sites.
 
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import type { LinearQuery } from '../../protocol/wire/linear-sums.ts';
@@ -16,15 +16,15 @@ export type Fit<Result> = Generator<SumRequest, Result, Uint32Array>;
 export type Sums = { readonly wide?: readonly Integers[]; readonly narrow?: readonly Integers[] };
 type Integers = ArrayLike<number>;
 
-/** Real numbers travel as wide integers in these units. */
+/** The fixed-point scale at which real numbers are encoded as wide integers. */
 export const wideUnits = 2 ** 16;
 export const toWide = (value: number): number => Math.round(value * wideUnits);
 
-/** Training rows are divided into so many folds for cross-validation. */
+/** The number of cross-validation folds. */
 export const folds = 5;
 /** Terms are first counted in 2^19 buckets, each of which holds 32 of the 2^24 terms. */
 export const [bucketCount, termsInBucket] = [2 ** 19, 32];
-/** A histogram of logits has so many bins of this width, centred on zero. */
+/** The number and width of the bins in a histogram of logits, which is centred on zero. */
 export const [binCount, binWidth] = [384, 1 / 8];
 
 const lowWord = 2 ** 16;

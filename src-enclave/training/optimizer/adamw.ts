@@ -9,7 +9,7 @@ export type AdamWState = {
   readonly secondMoment: Float32Array;
 };
 
-/** A run of parameters [start, end) with its own rate and decoupled decay. */
+/** A range of parameters [start, end) with its own learning rate and decoupled weight decay. */
 export type AdamWSegment = {
   readonly start: number;
   readonly end: number;
@@ -18,7 +18,7 @@ export type AdamWSegment = {
 };
 
 type AdamWOptions = {
-  /** Ascending and disjoint. Parameters in no segment stay as they are. */
+  /** The segments must be ascending and disjoint. Parameters outside all segments are not updated. */
   readonly segments: readonly AdamWSegment[];
   readonly betas: readonly [number, number];
   readonly epsilon: number;
@@ -30,8 +30,8 @@ export function initAdamW(length: number): AdamWState {
 }
 
 /**
- * One step: changes `parameters` and `state`. All arrays have the same length.
- * Throws RangeError, before anything is changed, when lengths or segments do not fit.
+ * Takes one step, updating `parameters` and `state` in place. All arrays must have the same length.
+ * @throws RangeError, before anything is changed, if the lengths or segments are invalid.
  */
 export function updateAdamW(
   state: AdamWState,
@@ -96,7 +96,7 @@ function checkSegments(segments: readonly AdamWSegment[], length: number): void 
   }
 }
 
-// By multiplication only: the bits of Math.pow may differ between engines, and a resumed run must have the same.
+// Uses only multiplication, because the result of Math.pow may differ between JavaScript engines, and a resumed run must be bit-identical.
 function integerPower(base: number, exponent: number): number {
   let [power, square] = [1, base];
   for (let rest = exponent; rest > 0; rest = Math.floor(rest / 2)) {

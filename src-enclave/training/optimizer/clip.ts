@@ -1,6 +1,6 @@
-// Clipping by global norm, as torch.nn.utils.clip_grad_norm_ does it: keeps the direction, bounds the length.
+// Clips gradients by their global norm, as torch.nn.utils.clip_grad_norm_ does.
 
-/** L2 over all values. */
+/** Returns the L2 norm over all values. */
 export function gradientNorm(gradients: Float32Array): number {
   let sumOfSquares = 0;
   for (let i = 0; i < gradients.length; i++) sumOfSquares += (gradients[i] ?? 0) ** 2;
@@ -8,8 +8,8 @@ export function gradientNorm(gradients: Float32Array): number {
 }
 
 /**
- * Scales `gradients` in place so that their L2 norm is at most `maximumNorm`, and returns the norm they had.
- * A norm that is not finite is returned with the gradients as they were: the caller must not step on them.
+ * Scales `gradients` in place so that their L2 norm is at most `maximumNorm`, and returns their original norm. If that norm is not finite,
+ * the gradients are left unchanged, and the caller must not take a step with them.
  */
 export function clipByGlobalNorm(gradients: Float32Array, maximumNorm: number): number {
   if (!(maximumNorm > 0)) throw new RangeError(`maximumNorm must be positive, got ${maximumNorm}`);

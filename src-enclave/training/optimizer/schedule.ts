@@ -1,5 +1,5 @@
-// How the learning rate goes over the steps of a run: a factor of the peak rate by step, counted from 0.
-// Linear is transformers' get_linear_schedule_with_warmup: from 0 up to 1, then down to 0 at the last step's end.
+// Learning-rate schedules, which give a factor of the peak rate for each step, counted from 0. The linear schedule is transformers'
+// get_linear_schedule_with_warmup: it rises from 0 to 1, then falls to 0 at the end of the last step.
 
 import { expectFraction, expectPositiveInteger } from '../../base/expect.ts';
 
@@ -7,14 +7,14 @@ export type Schedule =
   | { readonly kind: 'constant' }
   | { readonly kind: 'linear'; readonly totalSteps: number; readonly warmupSteps: number };
 
-/** Linear over `totalSteps`, the first `warmupFraction` of them (rounded up) warming up. */
+/** Returns a linear schedule over `totalSteps`, whose first `warmupFraction` (rounded up) is the warm-up. */
 export function linearSchedule(totalSteps: number, warmupFraction: number): Schedule {
   expectPositiveInteger(totalSteps, 'totalSteps');
   expectFraction(warmupFraction, 'warmupFraction');
   return { kind: 'linear', totalSteps, warmupSteps: Math.ceil(totalSteps * warmupFraction) };
 }
 
-/** The factor, 0 to 1, for the step with this number, or at a place between two. With a warm-up, step 0 has factor 0. */
+/** Returns the factor, from 0 to 1, for a step, which may be fractional. With a warm-up, step 0 has the factor 0. */
 export function scheduleFactor(schedule: Schedule, step: number): number {
   if (!(step >= 0)) throw new RangeError(`step must be a number from 0, got ${step}`);
   if (schedule.kind === 'constant') return 1;

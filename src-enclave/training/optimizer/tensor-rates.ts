@@ -1,8 +1,8 @@
-// Which learning rate each trained tensor has, before the schedule.
+// Assigns each trained tensor its peak learning rate, before the schedule is applied.
 
 import type { ModelDefinition } from '../../model/model-definition.ts';
 
-/** Rows of the base move slower than an adapter beside them: their rate is this share of the adapter's. */
+/** Trained rows of the base model (SPF) use this fraction of the adapter's learning rate. */
 const sparseRateShare = 0.1;
 
 type Rates = { readonly learningRate: number; readonly headLearningRate: number };

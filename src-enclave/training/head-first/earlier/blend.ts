@@ -1,4 +1,4 @@
-// The blend of a model and its words in runs that began before the linear stage existed (see learn.ts).
+// Blends a model with its word-count model, for runs that began before the linear stage existed (see learn.ts).
 
 import { textLoss } from '../../../model/objectives/index.ts';
 import type { Targeted } from '../../../model/objectives/objective.ts';
@@ -6,10 +6,10 @@ import { minimum } from './logistic-regression.ts';
 
 export type HeldOut = Targeted & { readonly model: ArrayLike<number>; readonly words: ArrayLike<number> | null };
 
-/** The logits are `scale` · (the model's + `words` · those of the words) + `prior` · the label prior. */
+/** The blended logits are `scale` · (the model's logits + `words` · the word-count model's logits) + `prior` · the label prior. */
 export type Blend = { readonly scale: number; readonly words: number; readonly prior: number };
 
-/** Words are used only if they gain so many nats over all rows. */
+/** The word-count model is used only if it lowers the total loss by more than this many nats. */
 const costOfWords = 1;
 const precision = 0.2;
 
@@ -45,7 +45,7 @@ async function fitNumbers(rows: readonly HeldOut[], prior: Float64Array, hasWord
   return blendAt(await minimum(objective, new Float64Array(3)));
 }
 
-/** `plain` is the blend without words, and `best` has them if they help. */
+/** Fits the blends. `plain` omits the word-count model, and `best` includes it if it helps. */
 export async function fitBlend(rows: readonly HeldOut[], prior: Float64Array) {
   const plain = await fitNumbers(rows, prior, false);
   if (rows.some(({ words }) => words === null)) return { plain, best: plain };

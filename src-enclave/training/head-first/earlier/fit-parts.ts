@@ -1,4 +1,4 @@
-// The head and the word model of runs that began before the linear stage existed (see learn.ts).
+// Fits the head and the word-count model of runs that began before the linear stage existed (see learn.ts).
 
 import { expectDefined } from '../../../base/expect.ts';
 import { termCounts, tfIdf, wordsOf, type WordHead } from '../../../model/heads/word-head.ts';
@@ -11,7 +11,7 @@ import { fitLogistic } from './logistic-regression.ts';
 
 type Texts = readonly EncodedText[];
 
-/** Fits the head on vectors that are centred and have the length 1 on average. */
+/** Fits the head on vectors that are centred and scaled to a root-mean-square norm of 1. */
 export async function fitHead(frozen: FrozenModel, texts: Texts, progress: ProgressOptions) {
   const { width, classes } = frozen.features;
   const vectors = texts.map((text) => frozen.vectorsOf(text));
@@ -45,7 +45,7 @@ const [minPeople, maxPeople, maxTerms, maxWeights] = [2, 10_000, 100_000, 600_00
 
 const termsOf = (text: EncodedText | undefined) => termCounts(wordsOf(...expectDefined(text?.source, 'source text')));
 
-/** Fits a model of words and pairs of words. */
+/** Fits a TF-IDF model of word unigrams and bigrams. */
 export async function fitWords(texts: Texts, classes: number, progress: ProgressOptions) {
   const people = evenlySpread(textsByPerson(texts), maxPeople);
   const holders = new Map<number, number>();

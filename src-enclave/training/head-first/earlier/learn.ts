@@ -10,9 +10,9 @@ import type { Learned, ToLearn } from '../head-first.ts';
 import { fitBlend, lossOf, type Blend, type HeldOut } from './blend.ts';
 import { fitHead, fitWords } from './fit-parts.ts';
 
-/** A fine-tuned adapter must beat the head by so many nats. */
+/** A fine-tuned adapter is kept only if its validation loss is this many nats lower than the linear model's. */
 const margin = 3;
-/** A model has learned nothing if it leaves this share of the label prior's loss. */
+/** A model has learned nothing if its loss is at least this fraction of the label prior's loss. */
 const maxLossShare = 0.95;
 const minCases = 20;
 
