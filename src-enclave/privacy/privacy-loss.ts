@@ -158,8 +158,8 @@ function fittingWidth(phases: readonly NoisySteps[]): number {
 const counted = (phases: readonly NoisySteps[]): readonly NoisySteps[] => phases.filter(({ steps }) => steps > 0);
 
 /**
- * Steps without subsampling compose to a single Gaussian mechanism (gaussian.ts). Returns its ratio of sensitivity to noise, or null if any
- * phase is subsampled.
+ * Steps without subsampling compose to a single Gaussian mechanism (protocol/dp/gaussian-noise.ts). Returns its ratio of sensitivity to
+ * noise, or null if any phase is subsampled.
  */
 function signalOf(phases: readonly NoisySteps[]): number | null {
   if (phases.some(({ sampleRate }) => sampleRate < 1)) return null;

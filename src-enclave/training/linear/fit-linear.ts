@@ -13,7 +13,7 @@ import { mixOfCounts, priorShare } from './label-prior.ts';
 import { isSoftmax, toClasses, toOutputs, type Outputs } from './outputs.ts';
 import type { Fit } from './sums.ts';
 
-/** A word model by itself, with the decision for its logits. */
+/** A stand-alone word-count model, with the calibration and thresholds for its logits. */
 export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
 
 /** Everything that `predict` needs. The logits of `words` are added to the adapter's, and `decision` is fitted to that sum. */
