@@ -1,19 +1,19 @@
-// Which pieces of a memory are in use. What was given back is put together with free neighbours: batches differ in size, and
-// pieces kept by size would add up until the memory is full.
+// A best-fit allocator for a linear memory. Freed blocks are merged with their free neighbours: batches differ in size, so free lists kept
+// by size would grow until the memory is full.
 
 export type Block = { readonly address: number; readonly byteLength: number };
 
 export class BlockHeap {
-  /** By address; no two touch. */
+  /** The free blocks, sorted by address. No two are adjacent. */
   readonly #free: Block[] = [];
-  /** Nothing beyond was ever taken. */
+  /** The high-water mark: no address from here on has ever been allocated. */
   #end: number;
 
   constructor(start: number) {
     this.#end = start;
   }
 
-  /** The smallest free piece that is large enough, cut to size; else one that reaches beyond all others. */
+  /** Allocates from the smallest free block that is large enough, or extends the heap if there is none. */
   take(byteLength: number): Block {
     let best = -1;
     for (const [index, free] of this.#free.entries())
@@ -35,7 +35,7 @@ export class BlockHeap {
     return { address, byteLength };
   }
 
-  /** Once for each piece that was taken. */
+  /** Frees a block. Call it exactly once for each block that `take` returned. */
   give({ address, byteLength }: Block): void {
     const after = this.#free.findIndex((free) => free.address > address);
     const index = after === -1 ? this.#free.length : after;

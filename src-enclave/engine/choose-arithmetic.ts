@@ -1,5 +1,5 @@
-// Which integers are right on this computer and faster than float32, and which models bear 8 bits. The answers are kept, so that runs of
-// one computer agree.
+// Decides which integer arithmetics are correct and faster than float32 on this computer, and which models tolerate int8. The results are
+// cached so that all runs on one computer make the same choice.
 
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -7,20 +7,26 @@ import { integersSchema, type Integers } from '../protocol/results/run-events.ts
 import { tryIntegers, type IntegerProbe } from './integer-probe.ts';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 
-/** Less gained than this is not worth the rounding: beside float32, and for 8 bits beside 16, which round a hundred times finer. */
+/**
+ * A smaller speed-up is not worth the rounding error. Integers must take less than the first fraction of the float32 time. To rank above
+ * int16, which rounds a hundred times more finely, int8 must take less than the second fraction of the int16 time.
+ */
 const [largestShare, largestShareOfInt16] = [0.9, 0.75];
 /**
- * From the numbers of float32, as a share of their length. Rounding moves a product by 2 · 10⁻⁴ in 16 bits and by 1 to 2 % in 7, and the
- * probe has eight in a row. Sums that overflow are wrong by far more.
+ * The maximum relative distance from the float32 results. Rounding changes one matrix product by 2 · 10⁻⁴ with 16 bits and by 1 to 2% with
+ * 7 bits, and the probe chains eight products. Overflowing sums cause far larger errors.
  */
 const tolerances: Readonly<Record<Integers, number>> = { int16: 0.002, int8: 0.1 };
-/** Of a model's texts. A little more than the built-in model's, which learns as well in 7 bits. */
+/**
+ * The limit on how far int8 rounding may shift a model's output, relative to the distance between texts. It is slightly above the value for
+ * the built-in model, which trains just as well with 7 bits.
+ */
 const mostMoved = 0.15;
 
 const answerSchema = z.object({
-  /** By the version of V8, which compiles the kernels of int16: the app has another than the command line. */
+  /** The faster arithmetics, keyed by V8 version. V8 compiles the int16 kernels, and the app and the CLI use different versions. */
   faster: z.record(z.string(), z.array(integersSchema)),
-  /** By the hash of a model's weights. */
+  /** Whether each model tolerates int8, keyed by the hash of its weights. */
   bearsInt8: z.record(z.string(), z.boolean()).optional(),
 });
 
@@ -36,7 +42,10 @@ function ranked(probe: IntegerProbe): Integers[] {
   return order.filter((integers) => ratioOf(integers) < largestShare);
 }
 
-/** Null where they are still to be tried. Where none at all were faster, that is the processor's doing and holds for every V8. */
+/**
+ * Returns the cached ranking for this V8 version, or null if the probe has yet to run. An empty ranking is attributed to the CPU, so it
+ * applies to every V8 version.
+ */
 function knownHere(known: z.output<typeof answerSchema> | null): readonly Integers[] | null {
   const faster = known?.faster ?? {};
   return faster[process.versions.v8] ?? Object.values(faster).find(({ length }) => length === 0) ?? null;
@@ -46,7 +55,10 @@ export async function areIntegersTried(folder: string): Promise<boolean> {
   return knownHere(await keptAnswer(fileIn(folder), answerSchema)) !== null;
 }
 
-/** The better first: from the file that a folder keeps of it, or found out and kept there. `probe` stands in for the self-test. */
+/**
+ * Returns the integer arithmetics that are faster than float32, best first. The result is read from the cache in `folder`, or measured and
+ * stored there. Tests can replace the measurement with `probe`.
+ */
 export async function fasterIntegers(
   folder: string,
   probe: typeof tryIntegers = tryIntegers,
@@ -54,11 +66,11 @@ export async function fasterIntegers(
   const here = knownHere(await keptAnswer(fileIn(folder), answerSchema));
   if (here !== null) return here;
   const found = await probe().catch(() => null);
-  // Programs that begin together disturb each other's times, and may find different answers: the first holds.
+  // Processes that start at the same time disturb each other's timings and may get different results. The first stored result wins.
   const known = await keptAnswer(fileIn(folder), answerSchema);
   const meanwhile = knownHere(known);
   if (meanwhile !== null) return meanwhile;
-  // What was in the way may be gone next time.
+  // A failed probe is not cached, because the cause may be temporary.
   if (found === null) return [];
   const faster = ranked(found);
   await keepAnswer(fileIn(folder), { ...known, faster: { ...known?.faster, [process.versions.v8]: faster } });
@@ -66,8 +78,8 @@ export async function fasterIntegers(
 }
 
 /**
- * Kept with the computer's own answer.
- * @param moved How far rounding moves what the model makes of texts, in times of how far these are apart.
+ * Returns whether a model tolerates int8 rounding. The result is cached in the same file as this computer's ranking.
+ * @param moved Measures how far rounding shifts the model's outputs for some texts, relative to the distance between those outputs.
  */
 export async function bearsInt8(folder: string, modelSha256: string, moved: () => Promise<number>): Promise<boolean> {
   const known = await keptAnswer(fileIn(folder), answerSchema);

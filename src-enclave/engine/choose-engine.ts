@@ -1,6 +1,6 @@
-// Which engine computes: ONNX Runtime, on the GPU where that was found to be right and faster, else on the CPU;
-// TensorFlow.js where it cannot be loaded or computes wrongly. A person may name one, or ask for the first GPU that
-// computes right. It loads the engines: import it only where that is meant.
+// Chooses the engine: ONNX Runtime on the GPU if that was found to be correct and faster, otherwise on the CPU, and TensorFlow.js if ONNX
+// Runtime fails to load or gives wrong results. The user can also name an engine or ask for the first working GPU. Importing this module
+// loads the engines, so import it only where they are needed.
 
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -15,16 +15,16 @@ import { processorExecutor } from './processor-executor.ts';
 import { agreesWithReference, noWeights } from './self-test.ts';
 import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
 
-/** Tried in this order. */
+/** The engines that `auto` tries, in order. */
 const automatic = ['onnx', 'tfjs'] as const;
 type EngineKind = (typeof automatic)[number] | GpuProvider;
 
 export type Computing = { readonly engine: EngineKind; readonly arithmetic: Arithmetic };
 
-/** For what has to come out alike on every computer. */
+/** The setting for computations that must give the same result on every computer. */
 export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32' };
 
-/** On so many threads. */
+/** Creates the executor for an engine and arithmetic. GPU and int16 executors fall back to float32 on the CPU if they fail. */
 export function createExecutor({ engine, arithmetic }: Computing, weights: WeightSource, threads: number): Executor {
   if (engine === 'tfjs') return new TfjsExecutor(weights, { threads });
   const plain = (): Executor => new OnnxExecutor(weights, { threads });
@@ -33,7 +33,7 @@ export function createExecutor({ engine, arithmetic }: Computing, weights: Weigh
   return arithmetic === 'int16' ? new FallbackExecutor(executor, plain) : executor;
 }
 
-/** Whether an engine loads and passes the self-test; what it threw instead, if it did. */
+/** Returns whether an engine loads and passes the self-test, with the error if it threw one. */
 async function probe(kind: EngineKind): Promise<{ readonly isRight: boolean; readonly error?: unknown }> {
   try {
     const executor =
@@ -49,20 +49,20 @@ async function probe(kind: EngineKind): Promise<{ readonly isRight: boolean; rea
 export type ComputingChoice = {
   readonly engine: EngineKind | 'auto' | 'gpu';
   readonly arithmetic: Arithmetic | 'auto';
-  /** Folder of the model store, where is kept what suits this computer. */
+  /** The model store's folder, where the best choices for this computer are cached. */
   readonly storeRoot: string;
 };
 
 /**
- * The engine and the arithmetic that are named, or what suits this computer.
- * @param suiting What `auto` means on the CPU, which depends on the model.
+ * Resolves the requested engine and arithmetic, replacing `auto` with the best choice for this computer.
+ * @param suiting Returns the arithmetic that `auto` selects on the CPU, which depends on the model.
  * @throws Failure engine-failed, option-invalid.
  */
 export async function resolveComputing(
   { engine: asked, arithmetic, storeRoot }: ComputingChoice,
   suiting: () => Promise<Arithmetic> = async () => 'float32',
 ): Promise<Computing> {
-  // Whoever names an arithmetic means the CPU; so does a run that goes on as it began there.
+  // An explicit arithmetic implies the CPU. This also keeps a resumed run on the CPU if it started there.
   const graphics = asked === 'auto' && arithmetic === 'auto' ? await knownGpu(storeRoot) : null;
   if (graphics) return { engine: graphics, arithmetic: 'float32' };
   const engine = await resolveEngine(asked, storeRoot);
@@ -75,7 +75,10 @@ export async function resolveComputing(
   return { engine, arithmetic: 'float32' };
 }
 
-/** The named engine, with `auto` the chosen one, with `gpu` a GPU. @throws Failure engine-failed when none is right. */
+/**
+ * Resolves `auto` to the best CPU engine and `gpu` to a working GPU provider. A named engine is returned unchanged.
+ * @throws Failure engine-failed if no candidate passes the self-test.
+ */
 export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRoot: string): Promise<EngineKind> {
   if (choice === 'gpu') return await chooseGpu();
   return choice === 'auto' ? await chooseEngineOnce(storeRoot) : choice;
@@ -83,7 +86,10 @@ export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRo
 
 const answerSchema = z.object({ engine: z.literal(automatic[0]) });
 
-/** The first choice is tried once on a computer; another one is not kept, since what was in the way may be gone next time. */
+/**
+ * Calls `chooseEngine`, and caches the result for this computer if it is the preferred engine. A fallback is not cached, because the
+ * problem may be temporary.
+ */
 export async function chooseEngineOnce(storeRoot: string, test: typeof probe = probe): Promise<EngineKind> {
   const file = join(storeRoot, '.engine.json');
   const known = await keptAnswer(file, answerSchema);
@@ -93,7 +99,7 @@ export async function chooseEngineOnce(storeRoot: string, test: typeof probe = p
   return engine;
 }
 
-/** The first GPU that the runtime knows and that computes right. `test` stands in for the self-test. */
+/** Returns the first GPU provider that ONNX Runtime supports and that passes the self-test. Tests can replace the self-test with `test`. */
 export async function chooseGpu(test: typeof probe = probe): Promise<GpuProvider> {
   const { listSupportedBackends } = await import('onnxruntime-node');
   const known = new Set(listSupportedBackends().map(({ name }) => name));
@@ -105,8 +111,8 @@ export async function chooseGpu(test: typeof probe = probe): Promise<GpuProvider
 }
 
 /**
- * The first engine that computes right on this computer. `test` stands in for the self-test.
- * @throws Failure engine-failed when none does.
+ * Returns the first engine that passes the self-test on this computer. Tests can replace the self-test with `test`.
+ * @throws Failure engine-failed if none passes.
  */
 export async function chooseEngine(test: typeof probe = probe): Promise<EngineKind> {
   let error: unknown;

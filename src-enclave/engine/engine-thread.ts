@@ -1,4 +1,5 @@
-// The thread in which an executor computes, as its owner sees it: asked, and waited for. It keeps the process alive only while it has work.
+// A request-and-reply handle for the worker thread in which an executor computes. The thread keeps the process alive only while requests
+// are pending.
 
 import { expectDefined } from '../base/expect.ts';
 import { asError, Failure, throwIfCancelled } from '../base/failure.ts';
@@ -17,7 +18,7 @@ export class EngineThread<Request, Answer> {
   #nextId = 0;
   #fault: Error | null = null;
 
-  /** @param options For the thread, as its `workerData`. */
+  /** @param options Passed to the thread as its `workerData`. */
   constructor(file: URL, name: string, options: object) {
     this.#thread = startRuntimeThread(file, name, options);
     const { worker } = this.#thread;
@@ -42,7 +43,11 @@ export class EngineThread<Request, Answer> {
     this.#pending.clear();
   }
 
-  /** @param handedOver Is the thread's from then on. @throws Failure engine-failed, cancelled. */
+  /**
+   * Sends a request to the thread and waits for the reply.
+   * @param handedOver Buffers to transfer to the thread. The caller can no longer use them.
+   * @throws Failure engine-failed, cancelled.
+   */
   async ask(request: Request, signal?: AbortSignal, handedOver: readonly ArrayBuffer[] = []): Promise<Answer> {
     if (this.#fault) throw this.#fault;
     const id = this.#nextId++;
@@ -58,7 +63,7 @@ export class EngineThread<Request, Answer> {
     return await unlessCancelled(answer, signal);
   }
 
-  /** After what it was asked already. */
+  /** Stops the thread once the pending requests have finished. */
   async end(): Promise<void> {
     this.#fault ??= new Failure('cancelled', 'The engine was closed.');
     await Promise.allSettled(this.#inFlight);

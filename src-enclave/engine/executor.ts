@@ -1,5 +1,5 @@
-// What every executor of the tensor graph offers: compile a program once, run it many times. Weights are read through
-// the executor, so that several programs share one copy of them.
+// The interface of every tensor graph executor: a program is compiled once and run many times. Weights are read through the executor, so
+// that several programs share one copy of them.
 
 import { elementCount } from '../base/named-tensors.ts';
 import type { Graph, Tensor } from '../tensor/graph.ts';
@@ -9,39 +9,45 @@ import type { WeightGroups } from './weight-groups.ts';
 import type { ParameterLayout } from './parameter-layout.ts';
 
 export type WeightSource = {
-  /** Where the tensor lies in a file as plain float32, or null when it has to be read. */
+  /** Returns where the tensor is stored in a file as plain float32, or null if it must be loaded with `read`. */
   region(name: string): { readonly path: string; readonly offset: number; readonly byteLength: number } | null;
-  /** The tensor's values, over a SharedArrayBuffer so that worker threads need no copy. */
+  /** Returns the tensor's values, backed by a SharedArrayBuffer so that worker threads need no copy. */
   read(name: string): Float32Array;
-  /** The same in memory that is the caller's alone: for what is needed once, since V8 is in no hurry to free shared memory. */
+  /**
+   * Like `read`, but returns unshared memory that the caller owns. Use it for values needed only once, because V8 is slow to free shared
+   * memory.
+   */
   readonly readOwn?: (name: string) => Float32Array;
   /**
-   * The integers and scales of a matrix that is held as int8 rows, over shared memory; null for every other tensor. `read`
-   * gives the same matrix as float32.
+   * Returns the integers and scales, in shared memory, of a matrix stored as int8 rows, or null for any other tensor. `read` returns the
+   * same matrix as float32.
    */
   int8Rows(name: string): Int8Rows | null;
-  /** A matrix that is held in groups, in memory that is the caller's alone; absent where none is. */
+  /**
+   * Returns a group-quantised matrix in memory that the caller owns, or null for any other tensor. Absent if the source has no such
+   * matrices.
+   */
   readonly groups?: (name: string) => WeightGroups | null;
 };
 
 export type Program = {
   readonly graph: Graph;
   readonly outputs: ReadonlyMap<string, Tensor>;
-  /** Where each `parameter` leaf lies in the flat array of parameters. */
+  /** The position of each `parameter` leaf in the flat parameter array. */
   readonly layout: ParameterLayout;
-  /** One tensor per layout entry, in its order; they are written into one flat array. Empty when only outputs are wanted. */
+  /** One gradient per layout entry, in layout order. They are written into one flat array. Empty if only outputs are needed. */
   readonly gradients: readonly Tensor[];
 };
 
 /**
- * Inputs that are filled piece by piece, as keys and values are where text is written. An executor that still has them from the change
- * before need take over only the pieces; any may ignore it.
+ * Describes inputs that are updated incrementally, such as the key-value cache during text generation. An executor that still holds the
+ * previous version needs to copy only the changed ranges. Executors may ignore this hint.
  */
 export type Filling = {
-  /** The same as long as the arrays are, and no other's. */
+  /** Uniquely identifies this set of arrays for as long as they exist. */
   readonly id: string;
   readonly names: readonly string[];
-  /** How often they were changed; and the last time, where in each, and how many numbers from there on. */
+  /** The number of updates so far. The latest one wrote `length` values at each offset in `starts`, in every array. */
   readonly changes: number;
   readonly starts: Int32Array;
   readonly length: number;
@@ -49,11 +55,11 @@ export type Filling = {
 
 export type RunInputs = {
   readonly inputs: ReadonlyMap<string, Float32Array | Int32Array>;
-  /** All parameters, flat, in the order of the layout. */
+  /** All parameters in one flat array, in layout order. */
   readonly parameters: Float32Array;
   readonly dropout: { readonly seed: number; readonly step: number };
   readonly filling?: Filling | undefined;
-  /** Where outputs are written, by name, over shared memory; the others get memory of their own. */
+  /** Shared-memory arrays to write outputs into, by output name. Other outputs are newly allocated. */
   readonly targets?: ReadonlyMap<string, Float32Array>;
 };
 
@@ -71,7 +77,7 @@ export function expectInputs(
 
 export type RunOutputs = {
   readonly outputs: ReadonlyMap<string, Float32Array>;
-  /** Flat, in the order of the layout; valid until the next run of any program of the executor. */
+  /** All gradients in one flat array, in layout order. Valid only until the executor next runs any program. */
   readonly gradients: Float32Array;
 };
 
@@ -85,7 +91,7 @@ export interface CompiledProgram {
 }
 
 export interface Executor {
-  /** For people and records, e.g. `onnxruntime-node 1.30.0`. */
+  /** A name for display and for run records, e.g. `onnxruntime-node 1.30.0`. */
   readonly name: string;
   compile(program: Program): Promise<CompiledProgram>;
   dispose(): Promise<void>;

@@ -1,5 +1,5 @@
-// An executor that may fail: a GPU goes away when the computer sleeps or its driver gives up, and a batch may be too large
-// for the memory of int16. Another one takes over from the very call that failed, so that a run goes on.
+// Wraps an executor that may fail: a GPU can disappear when the computer sleeps or its driver crashes, and a batch can be too large for the
+// int16 executor's memory. A second executor takes over and retries the failed call, so that the run continues.
 
 import { Failure } from '../base/failure.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs } from './executor.ts';
@@ -20,7 +20,7 @@ export class FallbackExecutor implements Executor {
     return `${this.#before}${this.#current.name}`;
   }
 
-  /** @throws the error where there is nothing else to go on with. */
+  /** Switches to the fallback executor. Rethrows the error if it is not an engine failure or if no fallback is left. */
   async #goOn(failed: Executor, error: unknown): Promise<void> {
     if (!hasFailed(error)) throw error;
     if (this.#current !== failed) return;
@@ -56,7 +56,7 @@ export class FallbackExecutor implements Executor {
     return {
       run,
       dispose: async () => {
-        // What was compiled elsewhere went with it.
+        // A program compiled by the failed executor was already disposed of with that executor.
         if (made.executor === this.#current) await made.compiled.dispose();
       },
     };

@@ -1,5 +1,5 @@
-// What was found out about the GPU of this computer: kept beside the models until a driver or the runtime changes. It is
-// found out in a process of its own (host/probes.ts), since a driver can take its process with it; whoever computes reads it here.
+// Caches the result of the GPU probe in the model store until the driver or the runtime changes. The probe runs in a separate process
+// (host/probes.ts), because a driver can crash the process that uses it.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { release } from 'node:os';
@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { keepAnswer, keptAnswer } from './kept-answer.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
-/** As ONNX Runtime names them, tried in this order. */
+/** The GPU execution providers, by their ONNX Runtime names, in the order in which they are tried. */
 export const gpuProviderSchema = z.enum(['cuda', 'dml', 'coreml', 'webgpu']);
 export type GpuProvider = z.output<typeof gpuProviderSchema>;
 
@@ -23,7 +23,7 @@ function textOf(path: string): string {
   }
 }
 
-/** Installing a driver changes the folder that it is found in. */
+/** Returns a folder's modification time, which changes when a driver is installed into it. */
 function changedAt(folder: string): string {
   return existsSync(folder) ? String(statSync(folder).mtimeMs) : '';
 }
@@ -36,7 +36,7 @@ function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
   return [given, ...ids, textOf('/sys/module/nvidia/version'), changedAt('/usr/share/vulkan/icd.d')].join(' ');
 }
 
-/** Processor and driver in words that change when one of them does; null where there is none to be seen. */
+/** Returns a fingerprint that changes when the GPU, its driver or the runtime changes. Null if no GPU is visible. */
 function gpuDriver(environment: NodeJS.ProcessEnv = process.env): string | null {
   const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()}`;
   if (process.platform === 'darwin') return system;
@@ -45,7 +45,7 @@ function gpuDriver(environment: NodeJS.ProcessEnv = process.env): string | null 
   return driver === null ? null : `${system}, ${driver}`;
 }
 
-/** What is to compute here beside the CPU; null: nothing. Undefined where nobody has found out. */
+/** Returns the GPU provider to use on this computer, null if there is none, or undefined if the probe has not run yet. */
 export async function knownGpu(folder: string): Promise<GpuProvider | null | undefined> {
   const driver = gpuDriver();
   if (driver === null) return null;

@@ -1,19 +1,19 @@
-// Frozen matrices as 8-bit integers with one scale per output channel: W[o, i] = values[o, i] · scales[o]. Symmetric, so
-// that zero stays zero and integer products need no offsets (Jacob et al. 2018, section 2.1, with zero point 0).
+// Quantises frozen matrices to 8-bit integers with one scale per output channel: W[o, i] = values[o, i] · scales[o]. The quantisation is
+// symmetric, so zero stays zero and integer products need no offsets (Jacob et al. 2018, section 2.1, with zero point 0).
 
-/** A matrix [rows, columns], rows being output channels. Both arrays may lie over shared memory. */
+/** A matrix [rows, columns] whose rows are output channels. Both arrays may be in shared memory. */
 export type Int8Rows = {
-  /** From −127 to 127. */
+  /** The quantised values, from −127 to 127. */
   readonly values: Int8Array;
-  /** One per row; 0 for a row of zeros. */
+  /** One scale per row. It is 0 for a row of zeros. */
   readonly scales: Float32Array;
 };
 
 const LARGEST = 127;
 
 /**
- * Rounds every row to the nearest multiples of its largest magnitude / 127.
- * @throws RangeError when a value is not finite or the rows do not fit.
+ * Rounds each value to the nearest multiple of its row's scale, which is the row's largest magnitude / 127.
+ * @throws RangeError if a value is not finite or the length is not a multiple of `rows`.
  */
 export function quantiseRows(matrix: Float32Array, rows: number): Int8Rows {
   const columns = rows === 0 ? 0 : matrix.length / rows;
@@ -25,7 +25,7 @@ export function quantiseRows(matrix: Float32Array, rows: number): Int8Rows {
     let largest = 0;
     for (let i = start; i < end; i++) {
       const magnitude = Math.abs(matrix[i] ?? 0);
-      // Written so that NaN is caught too.
+      // The negated comparison also catches NaN.
       if (!(magnitude < Number.POSITIVE_INFINITY)) throw new RangeError(`row ${row} has a value that is not finite`);
       if (magnitude > largest) largest = magnitude;
     }
@@ -38,7 +38,7 @@ export function quantiseRows(matrix: Float32Array, rows: number): Int8Rows {
   return { values, scales };
 }
 
-/** The integers column by column, as the runtime packs them. */
+/** Returns the integers in column-major order, which is how ONNX Runtime packs them. */
 export function columnsOfRows({ values, scales: { length: rows } }: Int8Rows): Int8Array {
   const columns = rows === 0 ? 0 : values.length / rows;
   const turned = new Int8Array(new SharedArrayBuffer(values.length));

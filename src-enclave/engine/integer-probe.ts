@@ -1,4 +1,5 @@
-// How right and how fast integers are on this computer: a layer of a transformer with its gradients is computed in each arithmetic.
+// Measures the accuracy and speed of integer arithmetic on this computer by computing one transformer layer and its gradients in each
+// arithmetic.
 
 import { expectDefined } from '../base/expect.ts';
 import { createRandom } from '../base/random.ts';
@@ -14,10 +15,10 @@ import { relativeDistance } from './relative-distance.ts';
 
 const [texts, tokens, heads, width, inner, rank] = [4, 128, 12, 384, 1536, 8];
 const rows = texts * tokens;
-/** The first ones fetch memory, and V8 compiles what they use most once more. */
+/** The number of timed runs. The first runs are slower, because they allocate memory and V8 is still optimising the hot code. */
 const laps = 8;
 
-/** Picked from a few thousand: to draw each would take longer than the probe. */
+/** Returns normally distributed values, picked from a pool of a few thousand. Drawing each one would take longer than the probe itself. */
 function normalNumbers(length: number, deviation: number): Float32Array {
   const random = createRandom(length, 'arithmetic');
   const drawn = Array.from({ length: 2 ** 12 }, () => deviation * random.normal());
@@ -45,7 +46,7 @@ function frozenMatrices(): WeightSource {
   };
 }
 
-/** A frozen layer behind a trained change of low rank. */
+/** Builds the test program: a trainable low-rank update followed by a frozen transformer layer. */
 function network(): { readonly program: Program; readonly inputs: RunInputs } {
   const graph = new Graph();
   const op = operators(graph);
@@ -86,18 +87,18 @@ function network(): { readonly program: Program; readonly inputs: RunInputs } {
 }
 
 type Found = {
-  /** The larger of the distances of outputs and gradients from those of float32. */
+  /** The relative distance from the float32 results, for the outputs or the gradients, whichever is larger. */
   readonly distance: number;
-  /** Time of a step, in times of one in float32. */
+  /** The time of one step, relative to float32. */
   readonly ratio: number;
 };
-/** Without those that cannot compute here. */
+/** The result for each integer arithmetic. Those that cannot run on this computer are omitted. */
 export type IntegerProbe = Partial<Record<Integers, Found>>;
 
-/** The shortest, since other work only ever adds time, and the numbers of the last. */
+/** The shortest run time (other processes only ever add time) and the results of the last run. */
 type Laps = { readonly ms: number; readonly y: Float32Array; readonly slopes: Float32Array };
 
-/** Computes all in turns. @throws where float32 cannot. */
+/** Runs the test program in each arithmetic in turn and compares the results with float32. Throws if float32 itself fails. */
 export async function tryIntegers(): Promise<IntegerProbe> {
   const weights = frozenMatrices();
   const { program, inputs } = network();

@@ -1,5 +1,5 @@
-// What was found out about a computer, in a file that a folder keeps until what it was found on has changed. Where it cannot be
-// written, it is found out again next time.
+// Caches the result of a hardware probe in a JSON file, which stays valid until the computer or driver changes. If the file cannot be
+// written, the probe simply runs again next time.
 
 import { mkdir, readFile } from 'node:fs/promises';
 import { availableParallelism, cpus } from 'node:os';
@@ -8,14 +8,14 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
-/** What an answer was found on, in words that change with it. */
+/** A fingerprint of the computer or driver on which a result was measured. */
 type FoundOn = { readonly computer: string } | { readonly driver: string };
 
 const thisComputer = (): FoundOn => ({
   computer: `${cpus()[0]?.model.trim() ?? ''}, ${availableParallelism()} cores, ONNX Runtime ${onnxRuntimeVersion()}`,
 });
 
-/** Null where nothing is known, or nothing of what is here. */
+/** Returns the cached result, or null if it is missing, invalid or was measured under a different fingerprint. */
 export async function keptAnswer<Answer>(
   file: string,
   schema: z.ZodType<Answer>,
@@ -35,6 +35,6 @@ export async function keepAnswer(file: string, answer: object, here: FoundOn = t
     await mkdir(dirname(file), { recursive: true });
     await writeFileAtomically(file, `${JSON.stringify({ ...here, ...answer })}\n`);
   } catch {
-    // Said above.
+    // The cache is optional: the probe runs again next time.
   }
 }

@@ -1,5 +1,5 @@
-// Trained tensors live in one flat Float32Array: optimisers, journals and aggregation work on it in one loop, and
-// executors bind views of it. The layout says which name lies where.
+// Trainable tensors are stored in one flat Float32Array, so that optimisers, journals and aggregation can process them in one loop and
+// executors can bind views of it. The layout maps each name to its position.
 
 import { elementCount, type NamedTensor, type NamedTensors } from '../base/named-tensors.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -23,7 +23,7 @@ export function layOutParameters(shapes: Iterable<readonly [name: string, shape:
   return { entries, length };
 }
 
-/** A zeroed flat array that worker threads can share. */
+/** Returns a zero-filled array that worker threads can share. */
 export function sharedFloats(length: number): Float32Array {
   return new Float32Array(new SharedArrayBuffer(length * 4));
 }
@@ -39,7 +39,7 @@ export function splitParameters(layout: ParameterLayout, flat: Float32Array): Na
 
 /**
  * Writes named tensors into the flat array.
- * @throws RangeError when a name is missing or a length differs.
+ * @throws RangeError if a name is missing or a length differs.
  */
 export function joinParameters(layout: ParameterLayout, tensors: NamedTensors, flat: Float32Array): void {
   for (const { name, offset, length } of layout.entries) {

@@ -1,11 +1,11 @@
-// The executor that has an arithmetic on the CPU.
+// Creates the CPU executor for an arithmetic: our WebAssembly kernels for int16, otherwise ONNX Runtime.
 
 import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { OnnxExecutor, type OnnxExecutorOptions } from './onnx/onnx-executor.ts';
 import { WasmExecutor } from './wasm/wasm-executor.ts';
 
-/** @param options Of them, int16 knows `threads` alone. */
+/** @param options The int16 executor uses only `threads`. */
 export function processorExecutor(
   arithmetic: Arithmetic,
   weights: WeightSource,

@@ -1,4 +1,4 @@
-/** How far one list of numbers is from another, as a share of the length of that. */
+/** Returns the relative L2 error ‖found − wanted‖ / ‖wanted‖. */
 export function relativeDistance(found: Float32Array, wanted: Float32Array): number {
   let [difference, length] = [0, 0];
   for (const [index, value] of wanted.entries()) {

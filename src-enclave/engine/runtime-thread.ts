@@ -1,12 +1,12 @@
-// A thread that computes in ONNX Runtime. Node ends a thread wherever it is, and one that is inside the runtime then takes the whole
-// process with it. So the thread says whether it is inside, and whoever ends it waits until it is not: also when the process ends.
+// Starts and safely stops a worker thread that uses ONNX Runtime. Terminating a thread while it is inside the runtime crashes the whole
+// process. The thread therefore publishes whether it is inside, and both termination and process exit wait until it has left.
 
 import { Worker, workerData } from 'node:worker_threads';
 import { sourceOptions } from '../base/source-program.ts';
 
-/** Where a thread is. It begins inside: it loads the runtime. */
+/** The states of a thread. It starts as `inside`, because it first loads the runtime. */
 const [inside, outside, keptOut] = [0, 1, 2];
-/** A thread that died inside says nothing any more. */
+/** The longest time to wait for a thread to leave the runtime. One that died inside will never signal. */
 const longestMs = 60_000;
 
 const places = new Set<Int32Array>();
@@ -19,18 +19,18 @@ function keepOut(place: Int32Array): void {
 
 export type RuntimeThread = { readonly worker: Worker; readonly end: () => Promise<void> };
 
-/** @param options For the thread, as its `workerData`. */
+/** @param options Passed to the thread as its `workerData`. */
 export function startRuntimeThread(file: URL, name: string, options: object): RuntimeThread {
   const place = new Int32Array(new SharedArrayBuffer(4));
   const worker = new Worker(file, {
     workerData: { ...options, place },
     name,
     execArgv: [...sourceOptions],
-    // It makes few objects, and V8 would keep 48 MB for new ones.
+    // The thread creates few objects, and V8 would otherwise reserve 48 MB for the young generation.
     resourceLimits: { maxYoungGenerationSizeMb: 12 },
   });
   places.add(place);
-  // One that could not load the runtime never left it.
+  // A thread that failed to load the runtime still counts as inside, so stop waiting for it.
   for (const event of ['error', 'exit']) worker.on(event, () => places.delete(place));
   return {
     worker,
@@ -41,17 +41,17 @@ export function startRuntimeThread(file: URL, name: string, options: object): Ru
   };
 }
 
-/** For the thread, once the runtime is loaded. */
+/** Marks the thread as outside the runtime. The worker calls this once the runtime has loaded. */
 export function leaveRuntime(): void {
   const { place }: { readonly place: Int32Array } = workerData;
   Atomics.store(place, 0, outside);
   Atomics.notify(place, 0);
 }
 
-/** For the thread, around whatever calls the runtime: one after the other. */
+/** The worker wraps every call into the runtime in this function. Calls must not overlap. */
 export async function inRuntime<Result>(work: () => Promise<Result>): Promise<Result> {
   const { place }: { readonly place: Int32Array } = workerData;
-  // Kept out, it waits here for its end.
+  // If the thread is being shut down, it blocks here until it is terminated.
   if (Atomics.compareExchange(place, 0, outside, inside) === keptOut) Atomics.wait(place, 0, keptOut);
   try {
     return await work();

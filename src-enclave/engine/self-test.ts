@@ -1,5 +1,5 @@
-// Does the engine compute right? A small network with its gradients is run by the engine and by the float64 reference, and
-// the numbers are compared. It needs no model and no data, and takes well under a second.
+// Checks that an engine computes correctly by running a small network and its gradients on it and on the float64 reference. The test needs
+// no model or data and takes well under a second.
 
 import { gradients } from '../tensor/gradient.ts';
 import { Graph } from '../tensor/graph.ts';
@@ -8,10 +8,10 @@ import type { Executor, Program, RunInputs, WeightSource } from './executor.ts';
 import { layOutParameters, sharedFloats } from './parameter-layout.ts';
 import { ReferenceExecutor } from './reference/reference-executor.ts';
 
-/** float32 beside float64, on numbers around 1. */
+/** The absolute tolerance between float32 and float64, for values of about 1. */
 const tolerance = 1e-4;
 
-/** For programs without a base model. */
+/** A weight source for programs that have no base model. */
 export const noWeights: WeightSource = {
   region: () => null,
   int8Rows: () => null,
@@ -20,7 +20,7 @@ export const noWeights: WeightSource = {
   },
 };
 
-/** A small network with its gradients: matrix products, a normalisation, a curve and a loss. */
+/** Builds a small network and its gradients from matrix products, layer normalisation, GELU and a cross-entropy loss. */
 function selfTest(): { readonly program: Program; readonly inputs: RunInputs } {
   const graph = new Graph();
   const op = operators(graph);
@@ -69,7 +69,7 @@ async function numbersOf(executor: Executor): Promise<readonly number[]> {
   }
 }
 
-/** Whether the numbers of an executor, which is disposed of, are those of the reference. @throws what the executor throws. */
+/** Returns whether an executor's results match the reference, and disposes of the executor. Errors from the executor propagate. */
 export async function agreesWithReference(executor: Executor): Promise<boolean> {
   const wanted = await numbersOf(new ReferenceExecutor(noWeights));
   const found = await numbersOf(executor);

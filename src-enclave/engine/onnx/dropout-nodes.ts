@@ -1,5 +1,5 @@
-// A dropout mask from random bytes, cut down to the threshold and the number below it and scaled from there to 0 and the scale: the
-// runtime does it on all its threads.
+// Emits ONNX nodes that turn random bytes into a dropout mask, so that the runtime can do this on all its threads. Each byte is clipped to
+// [threshold − 1, threshold] and then dequantised to 0 or the dropout scale.
 
 import { dropoutScale, dropoutThreshold } from '../dropout.ts';
 import type { NodeWriter } from './node-writer.ts';

@@ -1,5 +1,5 @@
-// A tensor graph as an ONNX graph: lowered to what the runtime has kernels for, with each sum that ends in a matrix product made
-// that product's addend.
+// Converts a tensor graph to an ONNX graph. Operators are lowered to those that the runtime has kernels for, and an addition that follows a
+// matrix product is fused into that product.
 
 import { expectDefined } from '../../base/expect.ts';
 import { reachableNodes, type GraphNode, type Tensor } from '../../tensor/graph.ts';
@@ -11,15 +11,15 @@ import { Emitter, type EmitOptions } from './emitter.ts';
 import type { OnnxValue } from './model-writer.ts';
 
 const fusedKinds: ReadonlySet<string> = new Set(['layerNorm', 'rmsNorm', 'rope']);
-/** Kernels whose inner values a backward pass would have to compute again. */
+/** The operators that stay fused for inference. In training, the backward pass would have to recompute the intermediate values of GELU. */
 const fusedInferenceKinds: ReadonlySet<string> = new Set([...fusedKinds, 'gelu']);
 
-/** In integers the gradient of the curve has a kernel too (scaled-rows.ts). */
+/** With integer arithmetic, the GELU gradient also has a fused implementation (scaled-rows.ts). */
 const fusedIntegerKinds: ReadonlySet<string> = new Set([...fusedInferenceKinds, 'geluGradient']);
 
 /**
- * For WebGPU, SimplifiedLayerNormalization gives the mean as its second output, where the gradient takes the inverse deviation from
- * (onnxruntime/core/providers/webgpu/nn/layer_norm.cc, 1.30).
+ * `rmsNorm` is not fused on GPUs. On WebGPU, SimplifiedLayerNormalization returns the mean as its second output, where the gradient expects
+ * the inverse standard deviation (onnxruntime/core/providers/webgpu/nn/layer_norm.cc, 1.30).
  */
 const fusedGpuKinds: ReadonlySet<string> = new Set(['layerNorm', 'rope']);
 
@@ -32,7 +32,7 @@ export function fusedKindsOf(
   return program.gradients.length > 0 ? fusedKinds : fusedInferenceKinds;
 }
 
-/** Lowers, fuses and emits a program. `isOnGpu`: for another provider than the CPU. */
+/** Lowers, fuses and emits a program. Set `isOnGpu` for any provider other than the CPU. */
 export function emitOnnx(
   program: Program,
   placement: WeightPlacement,

@@ -1,4 +1,4 @@
-// What a program becomes for ONNX Runtime: a model, and what is fed to it and read from it under which names.
+// Describes a program converted for ONNX Runtime: the model, and the names of the inputs to feed and the outputs to read.
 
 import { elementCount } from '../../base/named-tensors.ts';
 import type { DType, Shape } from '../../tensor/operation.ts';
@@ -18,18 +18,18 @@ export type LeafInput =
       readonly name: string;
       readonly onnxName: string;
       readonly shape: Shape;
-      /** Bytes for the integers of a matrix that is held as such. */
+      /** `int8` or `uint8` for the integers of a quantised matrix. */
       readonly dtype: 'float32' | 'int8' | 'uint8';
     }
   | {
-      /** Random bytes, which the graph makes a mask of. */
+      /** Random bytes that the graph turns into a dropout mask. */
       readonly kind: 'dropoutDraws';
       readonly site: string;
       readonly onnxName: string;
       readonly shape: Shape;
     }
   | {
-      /** What the program brings itself: a table, or sizes of its shapes. */
+      /** Values that belong to the program itself: a constant table or tensor dimensions. */
       readonly kind: 'constant';
       readonly onnxName: string;
       readonly shape: Shape;
@@ -52,8 +52,8 @@ export type EmittedProgram = {
 };
 
 /**
- * The same with the weights that are fed as constants of its session, under their names as file names. A GPU keeps constants, and is
- * handed what is fed at every step.
+ * Returns the program with its weight inputs turned into session constants, each using the weight's name as its external file name. A GPU
+ * keeps constants in its memory, whereas inputs are uploaded at every step.
  */
 export function withConstantWeights({ model, leaves, ...rest }: EmittedProgram): EmittedProgram {
   const weights = leaves.filter((leaf) => leaf.kind === 'weight');
@@ -70,12 +70,12 @@ export function withConstantWeights({ model, leaves, ...rest }: EmittedProgram):
   };
 }
 
-/** A matrix as integers: int8-rows.ts, or weight-groups.ts with 8 or 4 bits. */
+/** The storage format of a quantised matrix: int8-rows.ts, or weight-groups.ts with 8 or 4 bits. */
 export type HeldForm = 'int8 rows' | 'int8 groups' | 'int4 groups';
 
 /**
- * Where a weight may be mapped from, as a file name beside the others and a place in it; null to feed it as an input, a form to
- * feed its integers and their scales, under the names below.
+ * Decides how a weight reaches the session. It returns a byte range to memory-map from a file in the weight folder, null to feed the weight
+ * as an input, or a quantised format to feed its integers and scales under the names below.
  */
 export type WeightPlacement = (
   name: string,
@@ -83,6 +83,6 @@ export type WeightPlacement = (
 ) => { readonly file: string; readonly offset: number; readonly byteLength: number } | HeldForm | null;
 
 export const integersOf = (name: string): string => `${name} integers`;
-/** The same, transposed. */
+/** The name of a matrix's integers in transposed order. */
 export const columnsOf = (name: string): string => `${name} columns`;
 export const scalesOf = (name: string): string => `${name} scales`;

@@ -1,5 +1,5 @@
-// Writes the nodes of a tensor graph as those of an ONNX graph. Composites that ONNX Runtime has a kernel for stay whole. Sizes of a
-// batch may be fed like data: programs that differ in nothing else then become the same model.
+// Writes tensor graph nodes as ONNX nodes, keeping composite operators whole if ONNX Runtime has a kernel for them. Batch dimensions can be
+// fed as inputs, so that programs which differ only in those become the same model.
 
 import { isSameShape } from '../../tensor/shapes.ts';
 import { expectDefined } from '../../base/expect.ts';
@@ -29,11 +29,11 @@ const elementwise: Readonly<Record<string, string>> = {
 };
 
 export type EmitOptions = {
-  /** Sizes are in the model, for runtimes that compile it for them. */
+  /** True to embed all dimensions in the model, for providers that compile it for fixed shapes. */
   readonly hasFixedSizes: boolean;
-  /** For products of matrices that are held as int8 rows; null to make these float32. */
+  /** The activation range for integer products with int8-row matrices. Null to dequantise those matrices to float32. */
   readonly largestStep: LargestStep | null;
-  /** Those matrices are the session's own, from memory. */
+  /** True if int8-row matrices are session constants loaded from memory, rather than inputs. */
   readonly hasOwnIntegers?: boolean;
 };
 
@@ -60,7 +60,7 @@ export class Emitter {
   readonly #graph: Graph;
   readonly #placement: WeightPlacement;
   readonly #hasFixedSizes: boolean;
-  /** What each tensor is an input of; null for a result of the graph. */
+  /** The nodes that consume each tensor. A null entry means that the tensor is a graph output. */
   readonly #users = new Map<Tensor, (GraphNode | null)[]>();
   readonly #outputNames = new Map<Tensor, string>();
   readonly #emitted = new Set<string>();
@@ -105,7 +105,7 @@ export class Emitter {
     return this.#outputNames.get(tensor) ?? `t${tensor.node.id}_${tensor.index}`;
   }
 
-  /** For whoever reads it. */
+  /** Returns the ONNX name under which a tensor can be read, first applying any deferred scaling. */
   name(tensor: Tensor): string {
     this.#scaled.write(tensor);
     return this.#nameOf(tensor);
@@ -116,7 +116,7 @@ export class Emitter {
     return users.length === 1 ? (users[0] ?? null) : null;
   }
 
-  /** Names a result of the graph; a leaf, or a tensor that is asked for twice, is copied at the end. */
+  /** Names a graph output. For a leaf or a tensor requested twice, returns a function that emits a copy at the end. */
   result(tensor: Tensor, onnxName: string): (() => void) | null {
     if (tensor.node.inputs.length > 0 && !this.#outputNames.has(tensor)) {
       this.#outputNames.set(tensor, onnxName);
@@ -142,7 +142,7 @@ export class Emitter {
     return name;
   }
 
-  /** The product that a sum may take in: used only here and as large as the sum. */
+  /** Returns a matrix product that can be fused with this addition: it has no other consumer and the same shape as the sum. */
   absorbed(node: GraphNode): Tensor | null {
     if (node.operation.kind !== 'add') return null;
     const sum = expectDefined(node.outputs[0], 'sum');
@@ -152,7 +152,7 @@ export class Emitter {
     return candidates.toSorted((a, b) => b.node.id - a.node.id)[0] ?? null;
   }
 
-  /** The name of an input of `node`, which makes `output`. */
+  /** Returns the ONNX name of an input of `node`, dequantising it if needed. `output` is the name of the node's result. */
   #operand(tensor: Tensor, output: string, node: GraphNode): string {
     return this.#held.operand(
       tensor,
@@ -161,13 +161,13 @@ export class Emitter {
     );
   }
 
-  /** Whether it could be done in integers, and was. */
+  /** Emits the product in integer arithmetic if possible, and returns whether it did. */
   #integerProduct(node: GraphNode, addend: Tensor | undefined, made: Tensor): boolean {
     const output = this.#nameOf(made);
     const { operation } = node;
     const [x, weight] = node.inputs;
     if (this.#integerProducts === null || operation.kind !== 'frozenLinear' || !x || !weight) return false;
-    // Of the probabilities of a vocabulary, most are less than a step of the largest, and together they count.
+    // Most probabilities over a vocabulary would be quantised to zero, although their sum matters.
     if (x.node.operation.kind === 'softmax') return false;
     const matrix = this.#held.integerMatrix(weight, operation.transposed ? 'rows' : 'columns', output, x);
     if (matrix === null) return false;
@@ -182,13 +182,13 @@ export class Emitter {
     return true;
   }
 
-  /** A result of the graph is written out whether something else asks for it or not. */
+  /** Records a result with deferred scaling. A graph output is scaled at once, even if no other node reads it. */
   #putRows(made: Tensor, rows: ScaledRows, bias?: Tensor): void {
     this.#scaled.put(made, this.#nameOf(made), rows, bias ? this.name(bias) : null);
     if (this.#outputNames.has(made)) this.#scaled.write(made);
   }
 
-  /** Of the matrix that a curve's gradient goes to next, where that is all that is made of it. */
+  /** If `dy` feeds only a GELU gradient, which feeds only a transposed product, returns the scales of that product's matrix. */
   #nextScales(dy: Tensor): string | null {
     const curve = this.#onlyUser(dy);
     const [slope] = curve?.outputs ?? [];
@@ -261,7 +261,7 @@ export class Emitter {
     }
   }
 
-  /** Whether of a mask only some rows are wanted: they are taken from its bytes. */
+  /** Returns whether only some rows of a dropout mask are used. They are then selected from its random bytes. */
   #isPacked({ operation, outputs: [mask] }: GraphNode): boolean {
     return operation.kind === 'dropoutMask' && !!mask && this.#onlyUser(mask)?.operation.kind === 'selectRows';
   }
@@ -315,8 +315,8 @@ export class Emitter {
       case 'gather':
         return this.#add('Gather', inputs, outputs, { axis: int(0) });
       case 'after':
-        // A reshape to the shape it has copies nothing, and waits for the tensor whose shape that is. Of another shape an empty
-        // part is taken; not always, since with one node more the runtime begins earlier, which takes memory.
+        // Reshaping to the same shape copies nothing but waits for the tensor that supplies the shape. If the shapes differ, an empty slice
+        // of that shape is used. That is not done always, as the extra node makes the runtime start earlier and use more memory.
         if (isSameShape(input(0).shape, input(1).shape)) this.#add('Shape', [inputName(1)], [`${output}_shape`]);
         else {
           this.#add('Shape', [inputName(1)], [`${output}_wait`], { start: int(0), end: int(0) });

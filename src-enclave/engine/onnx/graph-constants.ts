@@ -1,4 +1,4 @@
-// The numbers that an ONNX graph carries, each once, and the sizes that may be fed to it instead.
+// Collects the constants of an ONNX graph without duplicates, and the dimensions that can be fed as inputs instead.
 
 import { elementCount } from '../../base/named-tensors.ts';
 import type { LeafInput } from './emitted-program.ts';
@@ -22,7 +22,7 @@ export class GraphConstants {
     return name;
   };
 
-  /** Named by their order, since the name must not tell them. */
+  /** Returns the name of a list of dimensions. Fed lists are numbered in order, so that the model does not depend on their values. */
   readonly sizes = (values: readonly number[]): string => {
     if (this.#hasFixedSizes) return this.integers(values);
     const key = values.join();

@@ -1,4 +1,5 @@
-// Matrices that stay integers in memory: which nodes make them float32 for the product that needs them, and not before.
+// Handles matrices that stay quantised in memory. It emits the nodes that dequantise each one to float32 just before the product that needs
+// it.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Tensor } from '../../tensor/graph.ts';
@@ -11,9 +12,11 @@ import type { NodeWriter } from './node-writer.ts';
 const groupLength = 32;
 
 /**
- * Groups as the runtime takes them apart, over shared memory; null for those that it has as float32. In 4 bits a byte has a step of the
- * first half of its row in the lower bits, and of the second half in the upper ones, each plus 8.
- * @param isOnGpu There steps are bytes: the CPU would take nibbles apart at every step (WebGPU has no BitwiseAnd in ONNX Runtime 1.30).
+ * Repacks a group-quantised matrix into shared memory, in the layout that the runtime dequantises. Returns null for groupings that the
+ * runtime must be given as float32. With 4 bits, each byte holds a value from the first half of its row in the low nibble and one from the
+ * second half in the high nibble, both offset by 8.
+ * @param isOnGpu If true, each value takes a whole byte. Otherwise the CPU would have to unpack the nibbles at every step (WebGPU has no
+ * BitwiseAnd in ONNX Runtime 1.30).
  */
 export function heldGroups({ grouping, steps, scales }: WeightGroups, columns: number, isOnGpu: boolean) {
   if (!isPlainGrouping(grouping)) return null;
@@ -35,10 +38,10 @@ export class HeldWeights {
   readonly #writer: NodeWriter;
   readonly #forms = new Map<Tensor, HeldForm>();
   readonly #hasConstants: boolean;
-  /** The names of weights whose integers are the session's own. */
+  /** The names of the weights whose integers are session constants. */
   readonly #constants = new Map<Tensor, string>();
 
-  /** @param hasConstants Int8 rows are the session's own, which packs them for its products; else they are fed. */
+  /** @param hasConstants True to make int8 rows session constants, which the session pre-packs. Otherwise they are fed as inputs. */
   constructor(writer: NodeWriter, hasConstants: boolean) {
     this.#writer = writer;
     this.#hasConstants = hasConstants;
@@ -77,9 +80,9 @@ export class HeldWeights {
   }
 
   /**
-   * The name of an operand of what makes `output`. It is made float32 for each use anew, and not before `other` is there: the
-   * runtime would else begin with all of them. So its scales wait for a shape, which takes no time. (Where only the integers
-   * waited, a step of a large model took half as much memory again.)
+   * Returns the ONNX name of an operand of the node that produces `output`. A quantised matrix is dequantised again for each use, and only
+   * once `other` has been computed; otherwise the runtime would dequantise all matrices first. To enforce this, its scales depend on the
+   * shape of `other`, which costs no time. (Delaying only the integers makes a step of a large model use 50% more memory.)
    */
   operand(tensor: Tensor, output: string, other: Tensor | undefined): string {
     const form = this.#forms.get(tensor);
@@ -94,7 +97,7 @@ export class HeldWeights {
     return name;
   }
 
-  /** @param sizes Of the scales. */
+  /** Emits the nodes that dequantise a group-quantised matrix. @param sizes The shape of the scales. */
   #ofGroups(form: HeldForm, [held, scales]: readonly [string, string], sizes: readonly number[], name: string): void {
     const { add, byte } = this.#writer;
     const axis = { int: sizes.length - 1 };
@@ -118,8 +121,8 @@ export class HeldWeights {
   }
 
   /**
-   * A matrix that is held as int8 rows, as a product with `x` takes it: its rows for x · W, its columns for x · Wᵀ. One that is fed comes
-   * once `x` is there. Null for every other tensor.
+   * Returns an int8-row matrix in the layout needed for a product with `x`: its rows for x · W, or its columns for x · Wᵀ. A matrix that is
+   * fed as an input is delayed until `x` has been computed. Returns null for any other tensor.
    */
   integerMatrix(tensor: Tensor, side: 'rows' | 'columns', output: string, x: Tensor): IntegerMatrix | null {
     if (this.#forms.get(tensor) !== 'int8 rows') return null;
@@ -129,7 +132,7 @@ export class HeldWeights {
     const constant = this.#constants.get(tensor);
     if (constant !== undefined) {
       if (side === 'rows') return { integers: this.#integers(tensor), scales };
-      // The rows stay out of a session that has no use for them.
+      // Only the columns are registered, so a session that does not need the rows never loads them.
       bytes(`${held}_columns`, tensor.shape.toReversed(), columnsOf(constant));
       return { integers: `${held}_columns`, scales };
     }
@@ -139,12 +142,12 @@ export class HeldWeights {
     return { integers: `${rows}_columns`, scales };
   }
 
-  /** The scales of a matrix that is held as int8 rows; null for every other tensor. */
+  /** Returns the name of the scales of an int8-row matrix, or null for any other tensor. */
   scalesOfRows(tensor: Tensor): string | null {
     return this.#forms.get(tensor) === 'int8 rows' ? `${this.#writer.name(tensor)}_scales` : null;
   }
 
-  /** Rows of a matrix that is held: only the wanted ones are made float32. */
+  /** Gathers rows from a quantised matrix and dequantises only those rows. */
   gather(table: Tensor, ids: Tensor, output: string): void {
     const { add, sizes, name } = this.#writer;
     const form = expectDefined(this.#forms.get(table), 'held form');

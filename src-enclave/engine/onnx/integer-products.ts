@@ -1,19 +1,19 @@
-// Products with frozen matrices in integers (Jacob et al. 2018, section 2.2). The matrix is held as int8 rows (int8-rows.ts). What
-// it is multiplied with is rounded row by row, each row to steps of its own, so that a text with large numbers costs the others
-// nothing. Sums are exact integers: the same on every number of threads.
+// Emits integer products with frozen matrices that are stored as int8 rows (int8-rows.ts; Jacob et al. 2018, section 2.2). Activations are
+// quantised with one scale per row, so large values in one text do not reduce the precision of the others. The sums are exact integers and
+// so do not depend on the number of threads.
 
 import type { ScaledRows } from './scaled-rows.ts';
 import type { NodeWriter } from './node-writer.ts';
 
-/** The largest whole number that an activation is rounded to: 63, or 127 where the CPU adds such products up exactly. */
+/** The largest magnitude of a quantised activation: 127 if the CPU accumulates such products exactly, otherwise 63. */
 export type LargestStep = 63 | 127;
 
 type Rounded = { readonly integers: string; readonly scale: string };
 
-/** A matrix as its product takes it, by the names of its integers and of its scales, one for each output of the layer. */
+/** The ONNX names of a quantised matrix's integers and of its scales (one per output of the layer). */
 export type IntegerMatrix = { readonly integers: string; readonly scales: string };
 
-/** Shares a row of zeros from being divided by zero. */
+/** A lower bound on a row's magnitude, which avoids division by zero for a row of zeros. */
 const smallestMagnitude = 1e-30;
 
 export class IntegerProducts {
@@ -26,7 +26,7 @@ export class IntegerProducts {
     this.#largest = largest;
   }
 
-  /** Rows [n, width] as bytes around a zero point, and the length of a step in each [n, 1]. */
+  /** Quantises rows [n, width] to bytes around a zero point, with one scale per row [n, 1]. */
   #round(rows: string): Rounded {
     const known = this.#rounded.get(rows);
     if (known) return known;
@@ -52,8 +52,8 @@ export class IntegerProducts {
   }
 
   /**
-   * x · Wᵀ, or x · W where it is `transposed`.
-   * @param next Scales of the columns that come out, where the matrix that comes next wants them.
+   * Emits x · Wᵀ, or x · W if `isTransposed`.
+   * @param next The scales of the next matrix, to be applied to this product's output columns in advance, or null.
    */
   product(
     x: ScaledRows,
@@ -64,7 +64,7 @@ export class IntegerProducts {
   ): ScaledRows & { readonly scale: string } {
     const { add, float } = this.#writer;
     let rows = x.rows;
-    // Each output of the layer has a scale of its own, which is a column here.
+    // In a transposed product the layer's per-output scales belong to the columns of `x`, so they are applied first.
     if (isTransposed && !x.isWeighted) {
       rows = `${output}_weighted`;
       add('Mul', [x.rows, scales], [rows]);

@@ -1,5 +1,5 @@
-// What the CPU can add up. Without instructions made for it, two products of bytes are added in 16 bits, where those of the
-// largest ones end at 32767: activations are then rounded to 7 bits, so that no sum gets there. Which it is, a product tells.
+// Tests whether the CPU accumulates 8-bit products exactly. Without dedicated instructions, pairs of products are added in 16 bits and
+// saturate at 32767. Activations must then be quantised to 7 bits, so that no sum reaches that limit.
 
 import { InferenceSession, Tensor } from 'onnxruntime-node';
 import type { LargestStep } from './integer-products.ts';

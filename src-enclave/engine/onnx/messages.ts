@@ -1,5 +1,5 @@
-// What the thread that drives training and the thread that blocks in ONNX Runtime say to each other. Float arrays over
-// SharedArrayBuffers cross without a copy.
+// The messages between the thread that drives training and the worker thread that blocks in ONNX Runtime. Float arrays backed by
+// SharedArrayBuffers are passed without a copy.
 
 import type { LeafInput } from './emitted-program.ts';
 import type { LargestStep } from './integer-products.ts';
@@ -22,7 +22,7 @@ export type WorkerRequest =
       readonly model: Uint8Array;
       readonly memory: MemorySetting;
       readonly weightFolder: string | null;
-      /** Sent weights that become constants of the session, under their own names as file names. */
+      /** The names of previously sent weights that become session constants. Each name also serves as the external file name. */
       readonly constantWeights: readonly string[];
       readonly leaves: readonly LeafInput[];
       readonly parameters: Readonly<Record<string, ParameterSlot>>;
@@ -52,11 +52,11 @@ export type WorkerOptions = {
   readonly provider: Provider;
 };
 
-/** What ONNX Runtime computes on, by its own names. */
+/** An ONNX Runtime execution provider. */
 export type Provider = 'cpu' | 'cuda' | 'dml' | 'coreml' | 'webgpu';
 
 /**
- * `speed` lets every session keep an arena and its own packed copies of the weights: for few sessions that run long.
- * `low` shares one copy of the weights and gives memory back: for many sessions. The last bits of results may differ.
+ * With `speed`, each session keeps a memory arena and its own pre-packed weights, which suits a few long-running sessions. With `low`,
+ * sessions share one copy of the weights and release memory, which suits many sessions. Results may differ in the last bits.
  */
 export type MemorySetting = 'speed' | 'low';

@@ -1,5 +1,5 @@
-// Writes an ONNX ModelProto (https://github.com/onnx/onnx/blob/main/onnx/onnx.proto, field numbers from there): nodes,
-// inputs, outputs and initialisers, inline or pointing into a file. Only the few fields that we use.
+// Writes an ONNX ModelProto with nodes, inputs, outputs and initialisers (inline or in an external file). It supports only the fields that
+// we use, with field numbers from https://github.com/onnx/onnx/blob/main/onnx/onnx.proto.
 
 import protobuf from 'protobufjs/minimal.js';
 
@@ -17,7 +17,7 @@ export type OnnxNode = {
 export type OnnxValue = {
   readonly name: string;
   readonly type: OnnxType;
-  /** Null, or a name, for a size that differs from call to call. */
+  /** A dimension that varies between calls is null or a symbolic name. */
   readonly shape: readonly (number | string | null)[];
 };
 export type OnnxInitializer = Omit<OnnxValue, 'shape'> & {

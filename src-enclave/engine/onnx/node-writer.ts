@@ -1,4 +1,4 @@
-// What the parts of an ONNX model are written with.
+// The interface through which helpers add nodes and constants to an ONNX model.
 
 import type { Tensor } from '../../tensor/graph.ts';
 import type { OnnxAttribute, OnnxNode } from './model-writer.ts';
@@ -11,12 +11,14 @@ export type NodeWriter = {
     attributes?: Record<string, OnnxAttribute>,
     domain?: OnnxNode['domain'],
   ) => void;
-  /** Names of constants: a list of int64, sizes that differ from program to program, one byte, and one float32. */
+  /**
+   * These four functions add a constant and return its name: an int64 list, dimensions that vary between programs, a byte and a float32.
+   */
   readonly integers: (values: readonly number[]) => string;
   readonly sizes: (values: readonly number[]) => string;
   readonly byte: (value: number) => string;
   readonly float: (value: number) => string;
   readonly name: (tensor: Tensor) => string;
-  /** A matrix of bytes that stays as it is, from memory under the name `file`. */
+  /** Adds a constant int8 matrix whose data is supplied from memory under the external file name `file`. */
   readonly bytes: (name: string, shape: readonly number[], file: string) => void;
 };

@@ -1,6 +1,5 @@
-// The default executor: ONNX Runtime on the CPU, in a worker thread so that this thread's event loop never blocks. A
-// whole training step is one call. Weights that lie in a file as float32 are mapped from it; others are read once into
-// shared memory and serve every session.
+// The default executor. It runs ONNX Runtime in a worker thread, so that the caller's event loop never blocks, and a whole training step is
+// one call. Weights stored as float32 are memory-mapped from their file; the others are read once into shared memory for all sessions.
 
 import { basename, dirname } from 'node:path';
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
@@ -36,29 +35,29 @@ import { writeOnnxModel } from './model-writer.ts';
 import { onnxRuntimeVersion } from './runtime-version.ts';
 
 export type OnnxExecutorOptions = {
-  /** Threads inside one operator. Results are the same to the bit for the same number of threads. */
+  /** The number of intra-operator threads. Results are bit-identical for the same number of threads. */
   readonly threads: number;
-  /** Chosen by the size of the model when it is not given. */
+  /** By default, this is chosen from the size of the model. */
   readonly memory?: MemorySetting;
   /**
-   * A session that keeps memory is closed after so long without work, until it is needed again. Three seconds when it is not given:
-   * at each step a hospital waits for the others, and making a session again takes a good part of a small step.
+   * The idle time after which a session that retains memory is closed until it is needed again. The default is three seconds, because a
+   * hospital waits for the others at every step, and recreating a session takes a large part of a small step.
    */
   readonly restsAfterMs?: number;
-  /** The CPU when it is not given. */
+  /** Defaults to the CPU. */
   readonly provider?: Provider;
-  /** How frozen matrices are multiplied: float32 when it is not given. Integers are for the CPU. */
+  /** The arithmetic for products with frozen matrices. Defaults to float32; int8 is for the CPU. */
   readonly arithmetic?: Exclude<Arithmetic, 'int16'>;
 };
 
-/** From so many values on, a matrix that the source has as integers stays so: a quarter of the memory or less, a little more time. */
+/** A quantised matrix with at least this many values stays quantised. This needs at most a quarter of the memory and is slightly slower. */
 const smallestHeldMatrix = 750_000;
-/** With at most so many frozen values, packed copies of them are cheap. */
+/** Up to this number of frozen values, pre-packed copies of the weights are cheap enough for the `speed` setting. */
 const mostPackedValues = 50_000_000;
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'onnx-worker');
 
-/** Names of the frozen matrices that are multiplied with many rows. */
+/** Returns the names of the frozen matrices used in products, or none if every product has fewer than `minBatchRows` rows. */
 function multipliedWeights({ nodes }: Graph): ReadonlySet<string> {
   const products = nodes.filter(({ operation: { kind } }) => kind === 'frozenLinear' || kind === 'linearCrossEntropy');
   if (products.every(({ inputs }) => (inputs[0]?.shape[0] ?? 0) < minBatchRows)) return new Set();
@@ -66,7 +65,7 @@ function multipliedWeights({ nodes }: Graph): ReadonlySet<string> {
   return new Set(weights.flatMap((weight) => (weight?.kind === 'weight' ? [weight.name] : [])));
 }
 
-/** Names of the weights that are tables, of which rows are looked up and nothing else. */
+/** Returns the names of the weights that are used only as lookup tables. */
 function lookedUpWeights({ nodes }: Graph): ReadonlySet<string> {
   const uses = nodes.flatMap(({ operation: { kind }, inputs }) =>
     inputs.flatMap(({ node: { operation } }, input) =>
@@ -87,7 +86,7 @@ export class OnnxExecutor implements Executor {
   #largestStep: Promise<LargestStep> | null = null;
   readonly #sentWeights = new Set<string>();
   readonly #forms = new Map<string, HeldForm | null>();
-  /** Integers and scales that the thread may ask for, by their names. */
+  /** Getters for the integers and scales that may still have to be sent to the worker, by name. */
   readonly #integers = new Map<string, () => Int8Array | Uint8Array | Float32Array>();
   #nextId = 0;
 
@@ -142,7 +141,7 @@ export class OnnxExecutor implements Executor {
     return 'int8 rows';
   }
 
-  /** As int8 rows, which integers are multiplied with; a matrix of 4 bits stays so, for the memory's sake. */
+  /** Stores a matrix as int8 rows for integer products. A 4-bit matrix keeps its format to save memory. */
   #integerForm(name: string, shape: readonly number[]): HeldForm {
     const form = this.#forms.get(name) ?? this.#heldForm(name, shape);
     if (form === 'int4 groups' || form === 'int8 rows') return form;
@@ -159,15 +158,15 @@ export class OnnxExecutor implements Executor {
     let weightFolder: string | null = null;
     const memory = this.#memoryFor(program);
     const isOnGpu = this.#provider !== 'cpu';
-    // The runtime takes a session's constants all from files or all from memory.
+    // The runtime loads a session's constants either all from files or all from memory.
     const isFromMemory =
       (memory === 'speed' || isOnGpu) &&
       program.graph.nodes.some(
         ({ operation }) => operation.kind === 'weight' && this.#weights.region(operation.name) === null,
       );
     const multiplied = this.#arithmetic === 'int8' ? multipliedWeights(program.graph) : new Set<string>();
-    // Without an arena the runtime has to know which results can share memory; DirectML and Core ML compile for sizes. On other GPUs
-    // one session, with one copy of the weights, serves all sizes.
+    // Without an arena, the runtime needs fixed shapes to know which results can share memory. DirectML and Core ML compile for fixed
+    // shapes. On other GPUs, one session with one copy of the weights serves all shapes.
     const hasFixedSizes = isOnGpu ? ['dml', 'coreml'].includes(this.#provider) : memory === 'low';
     const lookedUp = isFromMemory && !isOnGpu ? lookedUpWeights(program.graph) : new Set<string>();
     const placement: WeightPlacement = (name, shape) => {

@@ -1,31 +1,30 @@
-// What a product in integers gives: rows that each have a scale of their own, and perhaps a bias. They are written out only where
-// something asks for the tensor itself. A curve takes the bias in, and the next product takes the scales on, which saves passes over the
-// widest tensors of a model.
+// Defers the per-row scales and the bias of an integer product until a node needs the full tensor. GELU can absorb the bias and the next
+// product can absorb the scales, which saves passes over the widest tensors of a model.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Tensor } from '../../tensor/graph.ts';
 import type { OperationOf } from '../../tensor/operation.ts';
 import type { NodeWriter } from './node-writer.ts';
 
-/** `rows` [n, width], each to be multiplied by its `scale` [n, 1]; null: they are what they are. */
+/** `rows` [n, width], each still to be multiplied by its `scale` [n, 1]. If `scale` is null, no scaling is needed. */
 export type ScaledRows = {
   readonly rows: string;
   readonly scale: string | null;
-  /** Each column was multiplied by the scale of the matrix that comes next. */
+  /** True if each column has already been multiplied by the scale of the next matrix. */
   readonly isWeighted?: boolean;
 };
 type Late = ScaledRows & { readonly bias: string | null; readonly name: string };
 
 /**
- * The slope of a curve is taken between each number and a point beside it, so that the runtime's fused curve gives it in one pass more than
- * the forward pass took. From the true slope it is less than a thousandth away: rounding to integers moves it ten times as far.
+ * The step for the finite difference that approximates GELU's derivative. This lets the runtime's fused GELU compute it in one extra pass.
+ * The error is below 0.001, a tenth of the error from quantisation.
  */
 const aside = 1 / 512;
 
 export class ScaledTensors {
   readonly #writer: NodeWriter;
   readonly #late = new Map<Tensor, Late>();
-  /** What the curve gave at each tensor. */
+  /** The ONNX name of the GELU output for each input tensor. */
   readonly #curves = new Map<Tensor, string>();
   readonly #written = new Set<string>();
 
@@ -33,18 +32,18 @@ export class ScaledTensors {
     this.#writer = writer;
   }
 
-  /** @param name That of the tensor, once it is written out. */
+  /** Records a tensor with deferred scaling. @param name The ONNX name that it will have once it is materialised. */
   put(tensor: Tensor, name: string, rows: ScaledRows, bias: string | null): void {
     this.#late.set(tensor, { ...rows, bias, name });
   }
 
-  /** The tensor as it stands; null where it has a bias, or is no such one. */
+  /** Returns a tensor's unscaled rows and their scales, or null if it has a bias or is not deferred. */
   rowsOf(tensor: Tensor): ScaledRows | null {
     const late = this.#late.get(tensor);
     return late && late.bias === null ? late : null;
   }
 
-  /** With their scales, without the bias. */
+  /** Applies the scales but not the bias, and returns the name of the result. */
   #scaled({ rows, scale, name, bias }: Late): string {
     if (scale === null) return rows;
     const scaled = bias === null ? name : `${name}_rows`;
@@ -53,7 +52,7 @@ export class ScaledTensors {
     return scaled;
   }
 
-  /** Before the tensor itself is asked for. */
+  /** Materialises a deferred tensor. Call this before the tensor itself is read. */
   write(tensor: Tensor): void {
     const late = this.#late.get(tensor);
     if (!late || this.#written.has(late.name)) return;
@@ -62,7 +61,7 @@ export class ScaledTensors {
     this.#written.add(late.name);
   }
 
-  /** The curve at x + bias. */
+  /** Emits GELU(x + bias). */
   #gelu(x: string, bias: string, approximation: 'none' | 'tanh', output: string): void {
     this.#writer.add(approximation === 'none' ? 'BiasGelu' : 'FastGelu', [x, bias], [output], {}, 'com.microsoft');
   }
@@ -74,7 +73,7 @@ export class ScaledTensors {
     else this.#writer.add('Gelu', [this.#writer.name(x)], [output], { approximate: approximation });
   }
 
-  /** dy times the slope at x, as rows. */
+  /** Emits dy · GELU′(x), with deferred scaling. */
   geluGradient(x: Tensor, dy: Tensor, { approximation }: OperationOf<'geluGradient'>, output: string): ScaledRows {
     const { add, name, float, integers } = this.#writer;
     const late = this.#late.get(x);

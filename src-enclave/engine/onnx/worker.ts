@@ -1,5 +1,5 @@
-// The thread that blocks in ONNX Runtime. It owns the sessions and feeds them; it knows nothing of models, data or
-// files other than the weight folder the runtime maps. One request is answered after another.
+// The worker thread that blocks in ONNX Runtime. It owns the sessions and handles one request at a time. It knows nothing about models,
+// data or files, except for the weight folder that the runtime memory-maps.
 
 import { createHash } from 'node:crypto';
 import { parentPort, workerData } from 'node:worker_threads';
@@ -15,24 +15,25 @@ import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
 
 type CompileRequest = Extract<WorkerRequest, { kind: 'compile' }>;
 type RunRequest = Extract<WorkerRequest, { kind: 'run' }>;
-/** Programs that became the same model share a session; null while it rests. */
+/** A session shared by all programs that compile to the same model. `session` is null while it is closed for being idle. */
 type SharedSession = {
   readonly key: string;
   readonly request: CompileRequest;
   session: InferenceSession | null;
   programs: number;
-  /** When it was last used, in milliseconds. */
+  /** The time of last use, in milliseconds. */
   usedAt: number;
 };
 type LoadedProgram = { readonly request: CompileRequest; readonly shared: SharedSession };
 
-// From ./onnx-executor.ts alone; a schema's library would take longer to load than all the rest of this thread.
+// The options are not validated: they come only from ./onnx-executor.ts, and a schema library would take longer to load than the rest of
+// this thread.
 const options: WorkerOptions = workerData;
 const port = expectDefined(parentPort, 'parent port');
 const weights = new Map<string, Float32Array | Int8Array | Uint8Array>();
 const programs = new Map<number, LoadedProgram>();
 const sessions = new Map<string, SharedSession>();
-/** False where Node's native interface refuses arrays over shared memory (before Node 24.9): what it gets is copied then. */
+/** False if Node-API rejects arrays backed by shared memory (before Node 24.9). Arrays are then copied for the runtime. */
 let acceptsShared = true;
 let gradientBuffer = memory(0);
 
@@ -46,7 +47,7 @@ function forLibrary(values: Numbers): Numbers {
   return acceptsShared || values.buffer instanceof ArrayBuffer ? values : values.slice();
 }
 
-/** From now on nothing shared reaches the library. Weights are copied once, not with every run. */
+/** Stops passing shared memory to the runtime. The weights are copied once here, rather than on every run. */
 function stopSharing(): void {
   acceptsShared = false;
   gradientBuffer = memory(gradientBuffer.byteLength);
@@ -76,12 +77,12 @@ async function release(program: number): Promise<void> {
   await shared.session?.release();
 }
 
-/** Who waits does not hold what its work took: an evaluation while training goes on, a hospital while others have their turn. */
+/** Closes idle sessions to free their memory, e.g. the evaluation session during training, or a hospital's while it waits for others. */
 async function rest(): Promise<void> {
   const before = performance.now() - options.restsAfterMs;
   const last = Math.max(...[...sessions.values()].map(({ usedAt }) => usedAt));
   for (const shared of sessions.values()) {
-    // On a GPU each has a copy of the weights: the one that was used last keeps it.
+    // On a GPU each session has its own copy of the weights. Only the most recently used one stays open.
     const stays = options.provider === 'cpu' ? shared.request.memory === 'low' : shared.usedAt === last;
     if (stays || shared.usedAt > before) continue;
     await shared.session?.release();
@@ -95,20 +96,20 @@ async function createSession(request: CompileRequest): Promise<InferenceSession>
     return { path, data: new Uint8Array(buffer, byteOffset, byteLength) };
   });
   return await InferenceSession.create(request.model, {
-    // The CPU takes what the other has no operator for.
+    // The CPU runs any operators that the GPU provider lacks.
     executionProviders: options.provider === 'cpu' ? ['cpu'] : [options.provider, 'cpu'],
     intraOpNumThreads: options.threads,
     interOpNumThreads: 1,
     executionMode: 'sequential',
     graphOptimizationLevel: 'disabled',
     enableCpuMemArena: request.memory === 'speed',
-    // A pattern is one block for each size of batch.
+    // Memory patterns would allocate one block for each batch size.
     enableMemPattern: false,
     logSeverityLevel: 3,
     ...(externalData.length > 0 ? { externalData } : {}),
     extra: {
       session: {
-        // Threads that spin while they wait slow down the one that works: two virtual cores are often one real one.
+        // Spinning threads slow down the one that is working, because two virtual cores are often one physical core.
         intra_op: { allow_spinning: '0' },
         use_device_allocator_for_initializers: '1',
         disable_prepacking: request.memory === 'speed' ? '0' : '1',
@@ -187,7 +188,7 @@ async function answer(request: WorkerRequest): Promise<WorkerAnswer> {
   }
 }
 
-/** The first call that is refused for its shared memory is made again without. */
+/** Handles a request. The first time that the runtime rejects shared memory, it retries with unshared copies. */
 async function answerOnAnyRuntime(request: WorkerRequest): Promise<WorkerAnswer> {
   try {
     return await answer(request);
@@ -198,7 +199,7 @@ async function answerOnAnyRuntime(request: WorkerRequest): Promise<WorkerAnswer>
   }
 }
 
-// A request that cannot be read would be waited for without end.
+// Fail loudly, or the sender of an unreadable request would wait for ever.
 port.on('messageerror', (error) => {
   throw error;
 });

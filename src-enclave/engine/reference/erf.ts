@@ -1,4 +1,4 @@
-// The error function to double precision: its Maclaurin series near zero, the continued fraction of erfc beyond
+// Computes the error function to double precision, using its Maclaurin series near zero and the continued fraction of erfc elsewhere
 // (Abramowitz & Stegun 7.1.5 and 7.1.14).
 
 export function erf(x: number): number {

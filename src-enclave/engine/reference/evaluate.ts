@@ -1,5 +1,5 @@
-// Plain float64 loops for every primitive of the tensor graph: slow, obvious, and the yardstick for the other executors.
-// For tests only; nothing of the product runs on it.
+// Implements every primitive of the tensor graph as a plain float64 loop. It is slow but easy to check, and serves as the reference for the
+// other executors in tests and in the self-test. No model is trained or run on it.
 
 import { expectDefined } from '../../base/expect.ts';
 import { elementCount } from '../../base/named-tensors.ts';
@@ -24,7 +24,7 @@ function at(values: ArrayLike<number>, index: number): number {
 
 const known = new Map<string, Int32Array>();
 
-/** For each element of a shape, in order: the sum of its indices times `steps`. Kept, as programs ask for few of them often. */
+/** Returns the dot product of each element's indices with `steps`, in row-major order. Cached, because the same few requests recur. */
 function positions(shape: Shape, steps: readonly number[]): Int32Array {
   const key = `${shape.join()} ${steps.join()}`;
   const kept = known.get(key);
@@ -40,7 +40,7 @@ function positions(shape: Shape, steps: readonly number[]): Int32Array {
   return result;
 }
 
-/** For each element of `to`: where its value lies in a tensor of shape `from`, which broadcasts to it. */
+/** For each element of shape `to`, returns the flat index of its source in a tensor of shape `from` that is broadcast to it. */
 function broadcastPositions(from: Shape, to: Shape): Int32Array {
   const own = strides(from).map((stride, axis) => (at(from, axis) === 1 ? 0 : stride));
   return positions(to, [...to.slice(from.length).map(() => 0), ...own]);

@@ -1,4 +1,4 @@
-// The reference executor: lowers a program to primitives and evaluates them in float64. For tests only.
+// The reference executor lowers a program to primitives and evaluates them in float64. It is used only by tests and the self-test.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -9,7 +9,7 @@ import { dropoutMask } from '../dropout.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, WeightSource } from '../executor.ts';
 import { evaluatePrimitive, type Values } from './evaluate.ts';
 
-/** Values of `outputs` in float64. Parameters may be given in float64 too, for finite differences. */
+/** Evaluates `outputs` in float64. Parameters may also be given in float64, for finite-difference checks. */
 export function evaluate(
   program: Pick<Program, 'graph' | 'layout'>,
   outputs: readonly Tensor[],

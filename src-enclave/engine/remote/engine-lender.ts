@@ -1,22 +1,22 @@
-// Lends the engine of this process to others on this computer, so that the base model and the memory of a step are held once. Whoever
-// borrows it tells this process its numbers.
+// Lends this process's engine to other processes on the same computer, so that the base model and the working memory of a step exist only
+// once. This process sees the inputs and parameters of every borrower.
 
 import { createInTurn } from '../../base/in-turn.ts';
 import { expectDefined } from '../../base/expect.ts';
 import type { CompiledProgram, Executor, RunInputs } from '../executor.ts';
 import { engineRequestSchema, readProgram, type EngineAnswer } from './messages.ts';
 
-/** For one borrower. */
+/** The lender's side of the connection to one borrower. */
 export type RemoteEngine = {
-  /** @throws what the engine throws; ZodError and RangeError for what is no request. */
+  /** Handles a request. @throws Any error from the engine; ZodError or RangeError for a malformed request. */
   readonly answer: (request: unknown) => Promise<EngineAnswer>;
-  /** Gives back what was compiled for it. */
+  /** Releases all programs compiled for this borrower. */
   readonly end: () => Promise<void>;
 };
 
 export class EngineLender {
   readonly #executor: Executor;
-  /** Gradients are the executor's until its next run. */
+  /** Serialises runs, because the executor overwrites its gradients on the next run. */
   readonly #inTurn = createInTurn();
   #memory = new SharedArrayBuffer(0);
 
@@ -59,7 +59,7 @@ export class EngineLender {
     };
   }
 
-  /** The same numbers where the engine's thread reads them without a copy of its own; until the next call. */
+  /** Copies the arrays into shared memory, so that the engine's thread needs no further copy. The result is valid until the next call. */
   #share({ inputs, parameters }: Pick<RunInputs, 'inputs' | 'parameters'>): Pick<RunInputs, 'inputs' | 'parameters'> {
     const bytes = [parameters, ...inputs.values()].reduce((sum, { byteLength }) => sum + byteLength, 0);
     if (bytes > this.#memory.byteLength) this.#memory = new SharedArrayBuffer(bytes);

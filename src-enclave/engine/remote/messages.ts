@@ -1,5 +1,5 @@
-// What a borrower and the lender of an engine say to each other. A program crosses as its operations in order, from which the lender
-// builds the same graph: building checks every shape.
+// The messages between the borrower and the lender of an engine. A program is sent as its ordered list of operations. The lender rebuilds
+// the graph from them, which checks every shape.
 
 import { z } from 'zod';
 import { Graph, type Tensor } from '../../tensor/graph.ts';
@@ -12,7 +12,7 @@ const numbersSchema = z.custom<Float32Array | Int32Array>(
   (value) => value instanceof Float32Array || value instanceof Int32Array,
 );
 const operationSchema = z.custom<Operation>((value) => typeof value === 'object' && value !== null && 'kind' in value);
-/** The place of its node among the program's, and which of the node's outputs it is. */
+/** A tensor reference: the index of its node in the program, and its index among that node's outputs. */
 const tensorSchema = z.tuple([z.int().nonnegative(), z.int().nonnegative()]);
 type SentTensor = z.infer<typeof tensorSchema>;
 
@@ -60,7 +60,7 @@ export function writeProgram({ graph, outputs, layout, gradients }: Program): Se
   };
 }
 
-/** @throws RangeError for a program that is none. */
+/** Rebuilds a program from a message. @throws RangeError if the program is malformed. */
 export function readProgram({ nodes, tables, outputs, parameters, gradients }: SentProgram): Program {
   const graph = new Graph();
   const made: (readonly Tensor[])[] = [];

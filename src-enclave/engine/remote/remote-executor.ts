@@ -1,11 +1,11 @@
-// An engine that another process lends (engine-lender.ts). This one loads no runtime and no weights.
+// An executor that forwards its work to an engine lent by another process (engine-lender.ts). It loads no runtime and no weights.
 
 import { throwIfCancelled } from '../../base/failure.ts';
 import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs } from '../executor.ts';
 import { unlessCancelled } from '../unless-cancelled.ts';
 import { engineAnswerSchema, writeProgram, type EngineAnswer, type EngineRequest } from './messages.ts';
 
-/** Carries a request to the lender and its answer back. @throws Failure engine-failed with what the engine said. */
+/** Sends a request to the lender and returns the response. @throws Failure engine-failed with the engine's error message. */
 export type AskLender = (request: EngineRequest) => Promise<unknown>;
 
 export class RemoteExecutor implements Executor {

@@ -1,5 +1,5 @@
-// The accelerator's side: it takes public matrices, multiplies what it is sent, and knows nothing else. It reads no file and
-// opens no connection of its own.
+// The accelerator's side of shielded computation. It stores public matrices and multiplies them by whatever it is sent. It reads no files
+// and opens no outgoing connections.
 
 import { createServer, type Server, type Socket } from 'node:net';
 import { expectDefined } from '../../base/expect.ts';
@@ -14,14 +14,17 @@ import {
 } from './accelerator-wire.ts';
 import { openRing } from './ring-choice.ts';
 
-/** Whoever reaches the port may connect; each connection has the engine of its own. */
+/** Connections are limited because anyone who can reach the port may connect, and each connection gets its own engine. */
 const mostConnections = 16;
 
-/** Without bytes: a head that asks for nothing that can be done. */
+/** A received frame. `bytes` is null if the header is not a valid request. */
 type Frame = { readonly head: FrameHead; readonly bytes: Uint8Array<ArrayBuffer> | null };
 type Sizes = { readonly inner: number; readonly outer: number };
 
-/** Memory that is used again: what is asked for ends what was given before. New memory for every frame costs as much as its product. */
+/**
+ * Returns an allocator that reuses one buffer, so each call invalidates the previous result. Allocating for every frame would cost as much
+ * as the product itself.
+ */
 function reused(): (length: number) => Uint8Array<ArrayBuffer> {
   let held = new Uint8Array();
   return (length) => {
@@ -31,8 +34,8 @@ function reused(): (length: number) => Uint8Array<ArrayBuffer> {
 }
 
 /**
- * Puts frames together from the pieces that a socket gives. The bytes of one are there until the next is asked for; no memory is
- * taken for one that is not a request.
+ * Reassembles frames from the chunks of a socket. A frame's bytes are valid until the next frame is requested. No memory is allocated for a
+ * frame that is not a valid request.
  */
 async function* framesOf(socket: Socket, isRequest: (head: FrameHead) => boolean): AsyncGenerator<Frame, void, void> {
   const take = reused();
@@ -69,7 +72,7 @@ async function serve(socket: Socket, threads: number): Promise<void> {
     return byteLength % (4 * sizes.inner) === 0 && (byteLength / sizes.inner) * sizes.outer <= LARGEST_FRAME_BYTES;
   };
   const take = reused();
-  /** Resolves when the system has the bytes: their memory is free then, and they are on their way. */
+  /** Sends a frame. Resolves once the operating system has taken the bytes, after which their memory can be reused. */
   const send = async (kind: FrameKind, bytes: Uint8Array): Promise<void> => {
     socket.write(encodeHead({ kind, matrix: 0, inner: 0, outer: 0, byteLength: bytes.length }));
     if (bytes.length === 0) return;
@@ -99,12 +102,12 @@ async function serve(socket: Socket, threads: number): Promise<void> {
   }
 }
 
-/** Listens at `host:port` or a local path; resolves when it does. Every connection has matrices of its own. */
+/** Starts the server on `host:port` or a local socket path, and resolves once it is listening. Each connection has its own matrices. */
 export async function listenAsAccelerator(address: string, threads: number): Promise<Server> {
   const server = createServer((socket) => {
     socket.setNoDelay(true);
     socket.setKeepAlive(true, 10_000);
-    // A connection that breaks ends what was done for it, nothing else.
+    // A broken connection ends only its own work, not the server.
     socket.on('error', () => {});
     serve(socket, threads).catch(() => socket.destroy());
   });

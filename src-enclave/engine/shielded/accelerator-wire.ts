@@ -1,16 +1,19 @@
-// What an enclave and its accelerator say to each other over a socket, so that the accelerator may be another machine. A frame is
-// a head of five uint32 (little-endian) and its bytes. The enclave asks; answers come in the order of the questions.
+// The wire format between an enclave and its accelerator, which may be on another machine. A frame is a header of five little-endian uint32
+// values followed by a payload. The enclave sends requests, and responses arrive in the same order.
 
 import { parseHostPort, type HostPort } from '../../base/host-port.ts';
 
-/** hello: the server's first word, JSON. load: a matrix. multiply: rows. answer: products. loaded. refused: a sentence. */
+/**
+ * The payloads are JSON for `hello` (the server's first frame), a matrix for `load`, rows for `multiply`, products for `answer`, nothing
+ * for `loaded`, and an error message for `refused`.
+ */
 const frameKinds = ['hello', 'load', 'multiply', 'answer', 'loaded', 'refused'] as const;
 export type FrameKind = (typeof frameKinds)[number];
 
 export type FrameHead = {
   readonly kind: FrameKind;
   readonly matrix: number;
-  /** Sizes of a matrix; else 0. */
+  /** The matrix dimensions in a `load` frame, otherwise 0. */
   readonly inner: number;
   readonly outer: number;
   readonly byteLength: number;
@@ -27,7 +30,7 @@ export function encodeHead({ kind, matrix, inner, outer, byteLength }: FrameHead
   return bytes;
 }
 
-/** Null when these bytes are no head. */
+/** Parses a frame header. Returns null if it is invalid. */
 export function decodeHead(bytes: Uint8Array): FrameHead | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, HEAD_BYTES);
   const field = (index: number): number => view.getUint32(4 * index, true);
@@ -37,7 +40,7 @@ export function decodeHead(bytes: Uint8Array): FrameHead | null {
   return { kind, matrix: field(1), inner: field(2), outer: field(3), byteLength };
 }
 
-/** `host:port`, or a path of a local socket. */
+/** Parses an address that is either `host:port` or the path of a local socket. */
 export function socketAddress(address: string): { readonly path: string } | HostPort {
   return parseHostPort(address) ?? { path: address };
 }

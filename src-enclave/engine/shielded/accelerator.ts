@@ -1,5 +1,5 @@
-// The enclave's side of an accelerator. Nothing that it says is believed: a frame that was not asked for, or of another size,
-// ends the connection, and products are checked by whoever asked for them.
+// The enclave's client for an untrusted accelerator. An unrequested frame, or one of the wrong size, ends the connection. The caller must
+// verify the products.
 
 import { connect, type Socket } from 'node:net';
 import { z } from 'zod';
@@ -9,7 +9,7 @@ import type { Multiplier, RingMatrix } from './multiplier.ts';
 
 type Awaited = {
   readonly kind: FrameKind;
-  /** Where the bytes go; null when their number is not known before. */
+  /** The buffer for the payload, or null if its length is not known in advance. */
   readonly into: Uint8Array | null;
   readonly resolve: (bytes: Uint8Array) => void;
   readonly reject: (error: Error) => void;
@@ -35,7 +35,7 @@ export class Accelerator implements Multiplier {
   #filled = 0;
   #fault: Error | null = null;
 
-  /** @param address `host:port`, or the path of a local socket. What goes wrong is told by the first request. */
+  /** @param address `host:port`, or the path of a local socket. Connection errors are reported by the first request. */
   constructor(address: string) {
     const onread = {
       buffer: () => this.#target.subarray(this.#filled),
@@ -45,7 +45,7 @@ export class Accelerator implements Multiplier {
       },
     };
     this.#socket = connect({ ...socketAddress(address), onread, noDelay: true });
-    // A computer that went away says nothing.
+    // Keep-alive detects a machine that disappears without closing the connection.
     this.#socket.setKeepAlive(true, 10_000);
     this.#socket.on('error', () => this.#fail(lost()));
     this.#socket.on('close', () => this.#fail(lost()));
@@ -58,7 +58,7 @@ export class Accelerator implements Multiplier {
       .catch(() => {});
   }
 
-  /** As it calls itself; empty until it has. */
+  /** The name that the accelerator reports for itself. Empty until its `hello` has arrived. */
   get name(): string {
     return this.#name;
   }
@@ -110,8 +110,8 @@ export class Accelerator implements Multiplier {
   async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
     const answered = this.#await('answer', answer);
     this.#socket.write(encodeHead({ kind: 'multiply', matrix: id, inner: 0, outer: 0, byteLength: rows.length }));
-    // The system reads the rows until they are written, however soon an answer comes. The caller puts other values in their
-    // place after this, unmasked ones too.
+    // Also wait for the write: the operating system reads `rows` until it completes, however early a response arrives. The caller then
+    // reuses this memory, including for values that no one-time pad protects.
     const written = new Promise<void>((resolve, reject) => {
       this.#socket.write(rows, (error) => (error == null ? resolve() : reject(lost())));
     });

@@ -1,5 +1,5 @@
-// One-time masks around products that others compute: X + R goes out, R·W is computed elsewhere, and the difference of the two
-// answers is X·W, exactly, because no product leaves the range of 32 bits. Every answer is checked before it is used.
+// Protects outsourced matrix products with one-time pads. The accelerator receives X + R, R·W is computed elsewhere, and the difference of
+// the two results is exactly X·W, because X·W always fits in 32 bits. Every result is verified before it is used.
 
 import { Failure } from '../../base/failure.ts';
 import type { Block } from '../block-heap.ts';
@@ -8,20 +8,20 @@ import { drawMasks } from './mask-stream.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
-/** Masks R [rows, inner] of one exchange, and R·W [rows, outer], which may still be on its way. Used once. */
+/** The one-time pad R [rows, inner] for one exchange, and R·W [rows, outer], which may still be pending. A page is used only once. */
 export type MaskPage = { readonly masks: Block; readonly products: Promise<Block>; readonly byteLength: number };
 
-/** What shielding took since the counts were last set to 0. */
+/** The cost of shielding since the counters were last reset. */
 export type ShieldingCosts = {
   exchanges: number;
   bytesOut: number;
   bytesIn: number;
   multiplyAdds: number;
-  /** Milliseconds in which the enclave quantised, masked, unmasked and checked. */
+  /** The milliseconds that the enclave spent on quantising, adding and removing pads, and verifying. */
   maskingMs: number;
-  /** Milliseconds in which it prepared pages ahead of their use. */
+  /** The milliseconds that the enclave spent preparing pads in advance. */
   preparingMs: number;
-  /** Milliseconds from the first question of a stage to its last answer, without what the enclave did meanwhile. */
+  /** The milliseconds from a stage's first request to its last response, excluding the enclave's own work in that time. */
   waitingMs: number;
 };
 
@@ -35,7 +35,7 @@ export const noCosts = (): ShieldingCosts => ({
   waitingMs: 0,
 });
 
-/** Told of an accelerator that was caught, with the layers it was asked for, before the run hears of it. */
+/** Called with the affected layers when an accelerator is caught misbehaving, before the run receives the failure. */
 export type OnMisbehaviour = (layers: readonly string[]) => Promise<void>;
 
 export class Exchanger {
@@ -46,7 +46,7 @@ export class Exchanger {
   readonly #onMisbehaviour: OnMisbehaviour;
   #refusal: Promise<Failure> | null = null;
 
-  /** @param masks Whoever multiplies the masks: the enclave itself, or a second accelerator that does not meet the first. */
+  /** @param masks Computes R·W: either the enclave itself, or a second accelerator that must not collude with the first. */
   constructor(
     kernels: Kernels,
     accelerator: Multiplier,
@@ -59,7 +59,7 @@ export class Exchanger {
     this.#onMisbehaviour = onMisbehaviour;
   }
 
-  /** What a run ends with when an accelerator is caught. Products that are asked for together are refused as one. */
+  /** Reports a misbehaving accelerator and returns the failure that ends the run. Concurrent products share one report and failure. */
   #refuse({ names }: ShieldedMatrix, cause?: unknown): Promise<Failure> {
     const failure = new Failure(
       'accelerator-wrong',
@@ -68,14 +68,14 @@ export class Exchanger {
     );
     this.#refusal ??= this.#onMisbehaviour(names).then(
       () => failure,
-      // That it could not be written down is told too, but it is not the reason.
+      // Mention that the audit log could not be written, but keep the wrong result as the cause of the failure.
       (error: unknown) =>
         new Failure(failure.code, `${failure.message} The audit log could not be written.`, { cause: error }),
     );
     return this.#refusal;
   }
 
-  /** Waits for both multipliers; an answer that is none of this protocol is as bad as a wrong product. */
+  /** Waits for both multipliers. A protocol violation is treated like a wrong product. */
   async #both<First>(matrix: ShieldedMatrix, masks: Promise<First>, accelerator: Promise<void>): Promise<First> {
     try {
       const [first] = await Promise.all([masks, accelerator]);
@@ -105,15 +105,15 @@ export class Exchanger {
   beginPage(matrix: ShieldedMatrix, rows: number): MaskPage {
     const masks = this.#draw(rows, matrix.inner);
     const products = this.#multiplyMasks(matrix, rows, masks);
-    // Whoever uses the page hears of a failure; where the run ended before, nobody needs to.
+    // The page's user will see any failure. If the run ends first, the failure no longer matters.
     products.catch(() => undefined);
     return { masks, products, byteLength: 4 * rows * (matrix.inner + matrix.outer) };
   }
 
-  /** Overwrites a page, once nobody writes to it any more. */
+  /** Zeroes and frees a page once its pending product has been written. */
   burn({ masks, products }: MaskPage): void {
     const burn = (...blocks: readonly Block[]): void => {
-      // As wide words: bytes of shared memory are written one by one.
+      // Fill with 8-byte words, because shared memory is filled one element at a time.
       for (const block of blocks) this.#kernels.doubles(block, block.byteLength / 8).fill(0);
       this.#kernels.give(...blocks);
     };
@@ -124,8 +124,8 @@ export class Exchanger {
   }
 
   /**
-   * x [rows, inner] times the matrix; each of `results` [rows, its width] takes the next columns.
-   * @throws Failure accelerator-wrong when the answer is not the product; engine-failed when x has a value that is not finite.
+   * Multiplies x [rows, inner] by the matrix. Each entry of `results` [rows, width] receives the next `width` columns.
+   * @throws Failure accelerator-wrong if verification fails; engine-failed if x contains a value that is not finite.
    */
   async multiply(
     matrix: ShieldedMatrix,

@@ -1,4 +1,4 @@
-// Products X·W mod 2³² by the kernels of int16: the lower and the upper halves of X are multiplied each, and sums wrap as the ring does.
+// Computes X·W mod 2³² with the int16 kernels. The low and high 16 bits of X are multiplied separately, and the sums wrap modulo 2³².
 
 import { expectDefined } from '../../base/expect.ts';
 import { makePlan } from '../wasm/plan/make-plan.ts';
@@ -8,7 +8,7 @@ import type { Ring, RingMatrix } from './multiplier.ts';
 
 const rowsTogether = 512;
 
-/** The same bits as the machine takes them. */
+/** Reinterprets bytes as the Float32Array that the machine takes as input, without changing any bits. */
 function wordsOf(bytes: Uint8Array | Int8Array): Float32Array {
   const aligned = bytes.byteOffset % 4 === 0 ? bytes : new Uint8Array(bytes);
   return new Float32Array(aligned.buffer, aligned.byteOffset, aligned.length / 4);
@@ -18,7 +18,7 @@ export class HalfWordProduct implements Ring {
   readonly name = 'WebAssembly cpu, int16 products';
   readonly #machine: Machine;
   readonly #threads: number;
-  /** Outside the machine, whose 4 GB would bound the model. */
+  /** The matrices are kept outside the WebAssembly machine, whose 4 GB of memory would limit the model size. */
   readonly #matrices = new Map<number, RingMatrix>();
   readonly #plans = new Map<string, number>();
 
