@@ -1,6 +1,9 @@
 import { Failure } from '../base/failure.ts';
 
-/** What the work gives. Where the signal is aborted first, nobody waits for it. @throws Failure cancelled; what the work throws. */
+/**
+ * Returns the result of `work` unless the signal aborts first. The work itself is not stopped.
+ * @throws Failure cancelled, or whatever `work` throws.
+ */
 export async function unlessCancelled<Result>(work: Promise<Result>, signal?: AbortSignal): Promise<Result> {
   if (!signal) return await work;
   let onAbort = (): void => {};

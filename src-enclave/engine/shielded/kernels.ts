@@ -1,5 +1,5 @@
-// Memory that the engine's threads share with the inner loops of shielding, and those loops: quantise, mask, unmask, check.
-// Each is one pass of SIMD code over its arguments (build/shielded-kernels.ts). Widths are multiples of 16.
+// The inner loops of shielding (quantise, add and remove one-time pads, verify) and the memory that they share with the engine's threads.
+// Each loop is one SIMD pass over its arguments (build/shielded-kernels.ts). Widths must be multiples of 16.
 
 import { Failure } from '../../base/failure.ts';
 import { BlockHeap, type Block } from '../block-heap.ts';
@@ -14,7 +14,7 @@ type Functions = {
 };
 
 const PAGE_BYTES = 65_536;
-/** One less than there could be: a thread that is sent a view of 2³² bytes takes them for none. */
+/** One page less than the maximum, because a view of 2³² bytes arrives as empty when it is sent to another thread. */
 const LARGEST_PAGES = 65_535;
 const modules = new Map<string, WebAssembly.Module>();
 
@@ -46,14 +46,14 @@ export class Kernels {
   readonly #heap = new BlockHeap(64);
   readonly #functions: Functions;
 
-  /** @param isShared Whether other threads use the memory too. Where they do not, views of it end with the next `take`. */
+  /** @param isShared Whether other threads use the memory too. If not, the next `take` may invalidate existing views. */
   constructor(isShared = true) {
     this.#memory = new WebAssembly.Memory({ initial: 1, maximum: LARGEST_PAGES, shared: isShared });
     const module = moduleOf(isShared ? sharedKernelBytes : ownKernelBytes);
     this.#functions = functionsOf(new WebAssembly.Instance(module, { given: { memory: this.#memory } }).exports);
   }
 
-  /** At least this many bytes, not zeroed. @throws Failure engine-failed when 4 GB are taken. */
+  /** Allocates at least `byteLength` bytes, which are not zeroed. @throws Failure engine-failed if the 4 GB are used up. */
   take(byteLength: number): Block {
     const block = this.#heap.take(Math.max(64, Math.ceil(byteLength / 64) * 64));
     const missing = block.address + block.byteLength - this.#memory.buffer.byteLength;
@@ -74,7 +74,7 @@ export class Kernels {
   #grow(pages: number): void {
     const held = this.#memory.buffer.byteLength / PAGE_BYTES;
     try {
-      // Ahead of need, since every growth is a call to the system.
+      // Grow by more than is needed, since every growth is a system call.
       this.#memory.grow(Math.min(Math.max(pages, Math.ceil(held / 4)), Math.max(pages, LARGEST_PAGES - held)));
     } catch (error) {
       throw new Failure(
@@ -108,11 +108,12 @@ export class Kernels {
   }
 
   /**
-   * Rows x [rows, width] times `factors` [width], each row scaled by the largest power of two that keeps its Euclidean norm
-   * below `bound`, rounded to integers, plus `masks` mod 2³², in `masked` (both int32 [rows, width]).
-   * `scales` [rows] gets the inverse scales; `sums` (int64 [rows, 2]) minus the integers times the two check vectors that
-   * `checks` holds by fours (low halves of both, then high halves).
-   * @returns the first row with a value that is not finite, or null.
+   * Quantises x [rows, width] and adds one-time pads. Each row is multiplied by `factors` [width], scaled by the largest power of two that
+   * keeps its Euclidean norm below `bound`, and rounded to integers. The integers plus `masks`, mod 2³², go to `masked` (both int32 [rows,
+   * width]).
+   * `scales` [rows] receives the inverse scales. `sums` (int64 [rows, 2]) receives the negated dot products of the integers with the two
+   * check vectors, which `checks` interleaves in groups of four (low halves of both, then high halves).
+   * @returns The index of the first row with a value that is not finite, or null.
    */
   mask(shape: { readonly rows: number; readonly width: number }, bound: number, at: MaskBlocks): number | null {
     const { x, factors, masks, checks, masked, sums, scales } = at;
@@ -131,25 +132,25 @@ export class Kernels {
     return failed === 0 ? null : failed - 1;
   }
 
-  /** Adds whole numbers below 2⁵¹ in magnitude, float64 [count], to int32 [count] mod 2³²; `count` is a multiple of 4. */
+  /** Adds float64 integers [count] below 2⁵¹ in magnitude to the int32 target [count], mod 2³². `count` must be a multiple of 4. */
   wrap(values: Block, count: number, target: Block): void {
     this.#functions.wrap(values.address, count, target.address);
   }
 
-  /** int32 [rows, width] as bytes [rows, 4, width]. */
+  /** Splits int32 [rows, width] into byte planes [rows, 4, width]. */
   split(values: Block, rows: number, width: number, planes: Block): void {
     this.#functions.split(values.address, rows, width, planes.address);
   }
 
-  /** Adds products of byte planes, int32 [rows, 4, width], put together mod 2³², to the target [rows, width]. */
+  /** Recombines the products of byte planes, int32 [rows, 4, width], and adds them to the target [rows, width], mod 2³². */
   combine(products: Block, rows: number, width: number, target: { readonly address: number }): void {
     this.#functions.combine(products.address, rows, width, target.address);
   }
 
   /**
-   * Columns `from` to `from + width` of answer − masks mod 2³² (both int32 [rows, stride]), as floats y [rows, width] times
-   * `scales` [rows] and `factors` [stride]. Adds the integers times the check vectors to `sums`: 0 mod 2⁶⁴ at the end of
-   * all columns when the answer is right.
+   * Removes the one-time pads and dequantises. It takes columns `from` to `from + width` of answer − masks mod 2³² (both int32 [rows,
+   * stride]), multiplies them by `scales` [rows] and `factors` [stride], and writes the floats to y [rows, width]. It also adds the
+   * integers' dot products with the check vectors to `sums`, which are 0 mod 2⁶⁴ after all columns if the result is correct.
    */
   unmask(
     shape: { readonly rows: number; readonly stride: number; readonly from: number; readonly width: number },

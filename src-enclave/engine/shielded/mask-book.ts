@@ -1,15 +1,16 @@
-// The masks of a run's exchanges, begun ahead of their use: what they become under the matrices is computed while the enclave is at
-// something else. A page is used once and overwritten. The book is in memory only: docs/decisions/0011-mask-books-stay-in-memory.md
+// Prepares the one-time pads for a program's exchanges ahead of use, so that their products with the matrices are computed while the
+// enclave does other work. Each page is used once and then overwritten. Pads exist only in memory
+// (docs/decisions/0011-mask-books-stay-in-memory.md).
 
 import type { Exchanger, MaskPage } from './exchanger.ts';
 import type { ShieldedMatrix } from './shielded-matrix.ts';
 
-/** What pages that are not in use yet may hold. */
+/** The memory budget for pages that have been prepared but not yet used. */
 const AHEAD_BYTES = 2 ** 26;
 
 export class MaskBook {
   readonly #exchanger: Exchanger;
-  /** In the order of their use. */
+  /** The program's exchanges, in the order in which they run. */
   readonly #exchanges: readonly { readonly matrix: ShieldedMatrix; readonly rows: number }[];
   readonly #pages: MaskPage[] = [];
   #begun = 0;
@@ -19,7 +20,7 @@ export class MaskBook {
     this.#exchanges = exchanges;
   }
 
-  /** Begins pages until those ahead hold this much. */
+  /** Starts preparing pages until the unused ones take up `mostBytes` or every exchange has one. */
   fill(mostBytes = AHEAD_BYTES): void {
     let held = this.#pages.reduce((sum, { byteLength }) => sum + byteLength, 0);
     for (; held < mostBytes; this.#begun++) {
@@ -43,7 +44,7 @@ export class MaskBook {
     return page;
   }
 
-  /** After a run, also one that failed: what it left is overwritten, and the next begins anew. */
+  /** Overwrites the unused pages and resets the book. Call this after every run, including a failed one. */
   end(): void {
     for (const page of this.#pages.splice(0)) this.#exchanger.burn(page);
     this.#begun = 0;

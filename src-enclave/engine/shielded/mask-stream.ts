@@ -1,9 +1,9 @@
-// One-time masks: uniform bytes of the cryptographic library's own generator (AES-256 in counter mode, seeded by the system). Its
-// state never leaves it and only goes forward, so no caller can have the same masks twice: not by a seed, a position or a copy.
+// Draws one-time pads from the cryptographic library's own random generator (AES-256 in counter mode, seeded by the system). Its state is
+// never exposed and only moves forward, so no caller can obtain the same pads twice through a seed, a position or a copy.
 
 import { randomFillSync } from 'node:crypto';
 
-/** Fills the target with bytes that were never given before. */
+/** Fills `target` with fresh random bytes. */
 export function drawMasks(target: Uint8Array): void {
   randomFillSync(target);
 }

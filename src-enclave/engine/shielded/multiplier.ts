@@ -1,22 +1,23 @@
-// Whoever multiplies ring elements with public matrices: a thread of the enclave, or an accelerator that is trusted with nothing.
+// The interface for multiplying integers mod 2³² by public matrices. It is implemented by an enclave thread and by an untrusted
+// accelerator.
 
-/** W [inner, outer] by rows, int8; both sizes are multiples of 16. */
+/** An int8 matrix W [inner, outer] in row-major order. Both dimensions are multiples of 16. */
 export type RingMatrix = { readonly values: Int8Array; readonly inner: number; readonly outer: number };
 
 export interface Multiplier {
-  /** For people and records. */
+  /** A name for display and for run records. */
   readonly name: string;
-  /** Ids are the caller's; a matrix stays until the end. */
+  /** Stores a matrix under an ID that the caller chooses, until the multiplier is disposed of. */
   load(id: number, matrix: RingMatrix): Promise<void>;
   /**
-   * The bytes of int32 `rows` [rows, inner] times matrix `id` mod 2³², written to `answer` as int32 [rows, outer]. Both arrays
-   * belong to the multiplier until it is done.
+   * Multiplies `rows` (the bytes of int32 [rows, inner]) by matrix `id` mod 2³², and writes int32 [rows, outer] to `answer`. The caller
+   * must not touch either array until the promise settles.
    */
   multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void>;
   dispose(): Promise<void>;
 }
 
-/** What a multiplier computes with, on its own thread. Who asks again waits for the answer first. */
+/** The in-thread implementation behind a multiplier. Callers must await each product before requesting the next. */
 export interface Ring extends Omit<Multiplier, 'load'> {
   load(id: number, matrix: RingMatrix): void;
 }

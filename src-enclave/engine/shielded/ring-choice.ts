@@ -1,5 +1,5 @@
-// Finds what multiplies integers exactly on this computer, and takes the fastest of it. Some do not: CPUs without dot-product
-// instructions (VNNI) saturate where bytes are multiplied. So everything is tried with the extremes before it is timed.
+// Picks the fastest implementation that multiplies integers exactly on this computer. Not all do: CPUs without dot-product instructions
+// (VNNI) saturate when multiplying bytes. Each candidate is therefore tested with extreme values before it is timed.
 
 import { env, listSupportedBackends } from 'onnxruntime-node';
 import { Failure } from '../../base/failure.ts';
@@ -9,11 +9,15 @@ import { RingProduct } from './ring-product.ts';
 
 export type RingCandidate = Omit<Ring, 'name'>;
 
-/** @param where `processor`: masks may be seen by nothing else. @throws Failure engine-failed when nothing is exact. */
+/**
+ * Opens the fastest exact implementation.
+ * @param where Pass `processor` for one-time pads, which no device other than the CPU may see.
+ * @throws Failure engine-failed if none is exact.
+ */
 export async function openRing(threads: number, where: 'processor' | 'any'): Promise<Ring> {
-  // That there is no such card is no error to print; what goes wrong is thrown as well.
+  // A missing GPU is expected and should not be logged. Real errors are also thrown.
   if (where === 'any') env.logLevel = 'fatal';
-  // WebGPU has neither form.
+  // WebGPU supports neither int8 nor float64 products.
   const providers = listSupportedBackends().flatMap(({ name }) => (name === 'webgpu' ? [] : [name]));
   const chosen = where === 'any' ? providers : ['cpu'];
   return await fastestExact<Ring>([
@@ -24,7 +28,7 @@ export async function openRing(threads: number, where: 'processor' | 'any'): Pro
   ]);
 }
 
-/** Opens each; those that cannot be opened are passed over. @throws Failure engine-failed when none is exact. */
+/** Returns the fastest exact candidate, skipping those that fail to open. @throws Failure engine-failed if none is exact. */
 export async function fastestExact<Candidate extends RingCandidate>(
   candidates: readonly (() => Promise<Candidate>)[],
 ): Promise<Candidate> {
@@ -45,7 +49,7 @@ export async function fastestExact<Candidate extends RingCandidate>(
   );
 }
 
-/** The largest and smallest values that there are, over enough terms for everything that saturates to show it. */
+/** Tests a candidate with the largest and smallest possible values, summed over enough terms to expose any saturation. */
 async function isExact(candidate: RingCandidate): Promise<boolean> {
   const [rows, inner, outer] = [24, 288, 48];
   const signs = [127, -127, 1, -1, 0, 93];
@@ -66,7 +70,7 @@ async function isExact(candidate: RingCandidate): Promise<boolean> {
   });
 }
 
-/** Of a product as large as those of a small model; the best of eight, since others use the computer too and V8 has to warm up. */
+/** Times a product of the size found in a small model. It takes the best of eight, because of other load and V8's warm-up. */
 async function timeOf(candidate: RingCandidate): Promise<number> {
   const [rows, inner, outer] = [256, 384, 768];
   const [x, values] = [new Int32Array(rows * inner).fill(1 << 30), new Int8Array(inner * outer).fill(99)];
@@ -80,7 +84,7 @@ async function timeOf(candidate: RingCandidate): Promise<number> {
 }
 
 async function product(candidate: RingCandidate, x: Int32Array, matrix: RingMatrix): Promise<Int32Array> {
-  // Whoever loads a matrix under this number afterwards puts its own there.
+  // ID 0 is safe to use, because a later `load` with the same ID replaces this matrix.
   candidate.load(0, matrix);
   const answer = new Int32Array((x.length / matrix.inner) * matrix.outer);
   await candidate.multiply(0, new Uint8Array(x.buffer), new Uint8Array(answer.buffer));

@@ -1,14 +1,14 @@
-// The two forms of an exact integer product as ONNX graphs. Rows and matrix are both inputs: one session, with one piece of memory
-// to work in, serves every matrix.
+// Builds ONNX graphs for the two forms of an exact integer product. Both the rows and the matrix are inputs, so one session and its working
+// memory serve every matrix.
 
 import type { OnnxModel, OnnxNode } from '../onnx/model-writer.ts';
 
-/** How integers are multiplied: by bytes, or as whole numbers in float64. */
+/** How integers are multiplied: byte by byte, or as whole numbers in float64. */
 export type RingForm = 'int8' | 'float64';
 
 const FLOAT64 = 11;
 
-/** x, bytes [rows, inner] (int8) or int32 [rows, inner], times matrix, int8 [inner, outer]: products, int32 or float64. */
+/** Builds x [rows, inner] · matrix (int8 [inner, outer]). The `int8` form maps bytes to int32; `float64` maps int32 to float64. */
 export function productModel(form: RingForm): OnnxModel {
   const node = (type: string, inputs: readonly string[], output: string, attributes = {}): OnnxNode => ({
     type,

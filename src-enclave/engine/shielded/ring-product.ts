@@ -1,6 +1,6 @@
-// Products X·W mod 2³² of int32 rows and int8 matrices, by ONNX Runtime, in one of two forms: the four bytes of X multiplied as rows
-// of their own and put together, or whole numbers in float64. Which form is exact, and which is fastest, differs from CPU to
-// CPU: ring-choice.ts finds out. All works on pieces that a processor's cache holds, in memory that is used again.
+// Computes X·W mod 2³² for int32 rows and int8 matrices with ONNX Runtime, either by multiplying the four byte planes of X separately or in
+// float64. Which form is exact and fastest depends on the CPU, and ring-choice.ts decides. The work is done in cache-sized tiles, in reused
+// memory.
 
 import { expectDefined } from '../../base/expect.ts';
 import { onnxRuntimeVersion } from '../onnx/runtime-version.ts';
@@ -12,14 +12,14 @@ import type { Ring, RingMatrix } from './multiplier.ts';
 import { productModel, type RingForm } from './ring-model.ts';
 
 const ROWS_TOGETHER = 512;
-/** Terms of a sum in float64: 2³¹ · 127 · 2048 is below 2⁵¹, where `wrap` still has the low bits. */
+/** The maximum number of terms in a float64 sum. 2³¹ · 127 · 2048 is below 2⁵¹, so `wrap` still gets exact low bits. */
 const LARGEST_SUM = 2048;
 const TILE_VALUES = 2 ** 20;
 
 type Strip = { readonly width: number; readonly tiles: readonly RingMatrix[] };
 type TiledMatrix = Omit<RingMatrix, 'values'> & { readonly strips: readonly Strip[] };
 
-/** Numbers from 0 to `end` in steps, each with the length of what begins there. */
+/** Splits the range from 0 to `end` into pieces of at most `step`. */
 const pieces = (end: number, step: number): readonly { readonly from: number; readonly length: number }[] =>
   Array.from({ length: Math.ceil(end / step) }, (_, i) => ({ from: i * step, length: Math.min(step, end - i * step) }));
 
@@ -52,7 +52,7 @@ export class RingProduct implements Ring {
     this.#session = session;
   }
 
-  /** @param provider As ONNX Runtime names it. Throws what the library throws where that cannot do it. */
+  /** @param provider An ONNX Runtime execution provider. The runtime's error propagates if the provider cannot run this form. */
   static async create(provider: string, form: RingForm, threads: number): Promise<RingProduct> {
     const isProcessor = provider === 'cpu';
     const session = await InferenceSession.create(writeOnnxModel(productModel(form)), {
@@ -63,9 +63,9 @@ export class RingProduct implements Ring {
       logSeverityLevel: isProcessor ? 3 : 4,
       extra: {
         session: {
-          // Whoever waits for an answer needs the CPU that a waiting thread would spin on.
+          // Spinning threads would take CPU time from the code that is waiting for the result.
           intra_op: { allow_spinning: '0' },
-          // What a graphics card cannot do is not done on the CPU under its name.
+          // Fail if the GPU lacks an operator, rather than run it on the CPU under the GPU's name.
           ...(isProcessor ? {} : { disable_cpu_ep_fallback: '1' }),
         },
       },
@@ -101,7 +101,7 @@ export class RingProduct implements Ring {
     }
   }
 
-  /** The columns that each tile of a strip multiplies, in the form that it needs. */
+  /** Splits the rows into the column ranges that the tiles of a strip multiply, converted to the current form. */
   #operands(rows: Uint8Array, count: number, inner: number): readonly Block[] {
     return pieces(inner, LARGEST_SUM).map(({ from, length }) => {
       const words = this.#kernels.take(4 * count * length);
@@ -140,7 +140,7 @@ export class RingProduct implements Ring {
   }
 }
 
-/** Copies rows that begin `stride` bytes apart, as many bytes of each as both strides have room for. */
+/** Copies rows between buffers with different strides (in bytes). The smaller stride is the number of bytes copied per row. */
 function copyRows(source: Uint8Array, stride: number, target: Uint8Array, at: number, targetStride: number): void {
   if (stride === targetStride) return target.set(source, at);
   const width = Math.min(stride, targetStride);

@@ -1,4 +1,4 @@
-// A multiplier inside the enclave: it may see masks, and computes what they become under the public matrices.
+// A multiplier that runs in a thread of the enclave. It is trusted with the one-time pads, and multiplies them by the public matrices.
 
 import { expectDefined } from '../../base/expect.ts';
 import { asError, Failure } from '../../base/failure.ts';
@@ -20,7 +20,7 @@ export class RingThread implements Multiplier {
   readonly name = 'this process';
   readonly #thread: RuntimeThread;
   readonly #pending: Pending[] = [];
-  /** Ends with the newest request, however that one does. */
+  /** Resolves when the latest request has finished, whether it succeeded or failed. */
   #atWork: Promise<void> = Promise.resolve();
   #fault: Error | null = null;
 

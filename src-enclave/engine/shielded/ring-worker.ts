@@ -1,5 +1,5 @@
-// The enclave's own multiplier, in a thread: what masks become under a public matrix is computed here while the accelerator
-// is at the masked rows.
+// The worker thread of the enclave's own multiplier. It multiplies the one-time pads by a public matrix while the accelerator works on the
+// rows that those pads protect.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../base/expect.ts';
@@ -17,7 +17,7 @@ async function answer(request: ThreadRequest): Promise<void> {
   else await ring.multiply(request.id, request.rows, request.answer);
 }
 
-// A request that cannot be read would be waited for without end.
+// Fail loudly, or the sender of an unreadable request would wait for ever.
 port.on('messageerror', (error) => {
   throw error;
 });

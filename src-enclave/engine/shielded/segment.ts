@@ -1,5 +1,5 @@
-// What the enclave computes between two exchanges, as a program of its own whose inputs have no names but their place: layers that
-// do the same with other weights have the same program, which is compiled once.
+// A segment is the part of a program that the enclave computes between two exchanges. Its inputs are named only by position, so layers that
+// differ only in their weights share one program, which is compiled once.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Graph, type GraphNode, type Tensor } from '../../tensor/graph.ts';
@@ -8,7 +8,7 @@ import type { Program } from '../executor.ts';
 type SegmentValue = { readonly name: string; readonly tensor: Tensor };
 
 export type SegmentProgram = Segment & {
-  /** Equal for programs that do the same. */
+  /** A cache key that is equal for identical programs. */
   readonly key: string;
   readonly program: Program;
   readonly outputs: readonly SegmentValue[];
@@ -19,11 +19,11 @@ export type Segment = {
 };
 
 type OpenSegment = Segment & {
-  /** The program that gives those of its values that `isKept` names; null when there are none. */
+  /** Builds the program whose outputs are the tensors that `isKept` selects. Returns null if there are none. */
   readonly keeping: (isKept: (tensor: Tensor) => boolean) => SegmentProgram | null;
 };
 
-/** @param isRepeated Whether a value of another stage is computed here again instead of being read. */
+/** @param isRepeated Whether a value from another stage is recomputed here instead of being passed in. */
 export function buildSegment(
   source: Graph,
   nodes: readonly GraphNode[],

@@ -1,5 +1,5 @@
-// Runs any program so that its frozen linears are computed by an accelerator that learns nothing of the data: model slicing, the
-// method 1 of arXiv 2401.09796, in exact arithmetic. Everything else runs here, in an executor of the enclave.
+// Runs a program with its frozen linear layers outsourced to an accelerator, which sees the activations only under one-time pads. This is
+// model slicing, method 1 of arXiv 2401.09796, in exact arithmetic. Everything else runs on an executor inside the enclave.
 
 import { elementCount } from '../../base/named-tensors.ts';
 import { expectDefined } from '../../base/expect.ts';
@@ -18,16 +18,16 @@ import { cutAtFrozenLinears, type Exchange, type Stage } from './stages.ts';
 
 type ShieldedParts = {
   readonly weights: WeightSource;
-  /** Runs what stays inside. Disposed with the shielded executor, as the multipliers are. */
+  /** Runs the operations that stay in the enclave. Like the multipliers, it is disposed of with the shielded executor. */
   readonly inner: Executor;
   readonly accelerator: Multiplier;
-  /** Multiplies the masks: see Exchanger. */
+  /** Multiplies the one-time pads by the matrices (see Exchanger). */
   readonly masks: Multiplier;
   readonly onMisbehaviour?: OnMisbehaviour;
 };
 
 type ShieldedProgram = CompiledProgram & {
-  /** Prepares the masks of the next run while there is time: that run then has less to wait for. */
+  /** Prepares the one-time pads for the next run during idle time, so that the run waits less. */
   prepare(): Promise<void>;
 };
 
@@ -53,7 +53,7 @@ export class ShieldedExecutor implements Executor {
     this.name = `${parts.inner.name}, shielded`;
   }
 
-  /** Since the executor was made; whoever measures sets them back. */
+  /** The costs since the executor was created. Code that measures them may reset the counters. */
   get costs(): ShieldingCosts {
     return this.#exchanger.costs;
   }
@@ -113,7 +113,7 @@ export class ShieldedExecutor implements Executor {
           run.end();
         }
       },
-      // Segments are shared with other programs: they end with the executor.
+      // Segments are shared with other programs, so they are released only with the executor.
       dispose: async () => book.end(),
     };
   }
@@ -130,7 +130,7 @@ export class ShieldedExecutor implements Executor {
   }
 }
 
-/** The values of one run, in memory that the inner loops and the engine share. */
+/** Holds the values of one run, in memory that the shielding kernels share with the engine. */
 class Run {
   readonly #kernels: Kernels;
   readonly #exchanger: Exchanger;
@@ -200,7 +200,7 @@ class Run {
     const { costs } = this.#exchanger;
     const busyMs = costs.maskingMs;
     const ended = await Promise.allSettled(exchanges.map((exchange) => this.#exchange(exchange, book.take())));
-    // After all of them: the others would still write into memory that is another run's by then.
+    // Throw only after all exchanges have settled. Otherwise the rest could write into memory that another run is already using.
     for (const one of ended) if (one.status === 'rejected') throw one.reason;
     costs.waitingMs += performance.now() - startedMs - (costs.maskingMs - busyMs);
     for (const tensor of released) this.#release(tensor);

@@ -1,4 +1,5 @@
-// A frozen matrix as both sides need it: integers for whoever multiplies, and what the enclave keeps to scale, bound and check.
+// Prepares a frozen matrix for shielding: the integers for the multipliers, and the scales, norm bound and secret check vectors that stay
+// in the enclave.
 
 import { randomBytes } from 'node:crypto';
 import { expectDefined } from '../../base/expect.ts';
@@ -14,19 +15,19 @@ export type ShieldedMatrix = {
   readonly names: readonly string[];
   readonly inner: number;
   readonly outer: number;
-  /** Rows of integers with a smaller norm have products below 2³¹ in magnitude (Cauchy–Schwarz). */
+  /** An integer row whose norm is below this bound has products below 2³¹ in magnitude (Cauchy–Schwarz). */
   readonly bound: number;
-  /** What operands [inner] and results [outer] are multiplied with. */
+  /** The scale factors for the operands [inner] and for the results [outer]. */
   readonly operandFactors: Block;
   readonly resultFactors: Block;
-  /** The secret vectors v [outer, 2] and W·v [inner, 2] (Freivalds 1977). */
+  /** The secret vectors v [outer, 2] and W·v [inner, 2] for Freivalds' check (Freivalds 1977). */
   readonly resultChecks: Block;
   readonly operandChecks: Block;
 };
 
 /**
- * Matrices side by side as B [inner, outer], padded with zeros. Forward, B is Wᵀ and its scales belong to the results;
- * backward, B is W and they belong to the operands.
+ * Concatenates matrices side by side into B [inner, outer], padded with zeros. In the forward pass B is Wᵀ and the scales apply to the
+ * results. In the backward pass B is W and they apply to the operands.
  */
 function sideBySide(parts: readonly Int8Rows[], transposed: boolean): RingMatrix & { readonly scales: Float32Array } {
   const sizes = parts.map(({ values, scales }) => ({ rows: scales.length, columns: values.length / scales.length }));
@@ -75,13 +76,13 @@ function byFours(vectors: readonly Int32Array[]): Int32Array {
   return target;
 }
 
-/** W·v exactly, as low and high halves that are signed 32-bit numbers. */
+/** Computes W·v exactly and returns its low and high halves as signed 32-bit integers. */
 function timesChecks({ values, inner, outer }: RingMatrix, check: Int32Array): readonly [Int32Array, Int32Array] {
   const [low, high] = [new Int32Array(inner), new Int32Array(inner)];
   for (let row = 0; row < inner; row++) {
     let sum = 0;
     for (let column = 0; column < outer; column++)
-      // Each term is below 2³⁸, so a float64 holds the sum. Were one ever rounded, right answers would be refused.
+      // Each term is below 2³⁸, so the sum is exact in float64. If it were ever rounded, correct results would be rejected.
       sum += (values[row * outer + column] ?? 0) * (check[column] ?? 0);
     high[row] = Math.round(sum / 2 ** 32);
     low[row] = sum - (high[row] ?? 0) * 2 ** 32;
@@ -89,7 +90,7 @@ function timesChecks({ values, inner, outer }: RingMatrix, check: Int32Array): r
   return [low, high];
 }
 
-/** @throws TypeError when the weights are not int8 rows. */
+/** @throws TypeError if the weights are not stored as int8 rows. */
 export function prepareMatrix(
   kernels: Kernels,
   weights: WeightSource,
@@ -106,7 +107,7 @@ export function prepareMatrix(
   });
   const halves = checks.map((check) => timesChecks(ring, check));
   const ones = (length: number): Float32Array => new Float32Array(length).fill(1);
-  // Rounding moves a row by at most √inner / 2, and its norm is summed in float64.
+  // Leave a margin: rounding moves a row by at most √inner / 2, and its norm is computed in float64.
   const bound = ((2 ** 31 - 1) / largestColumnNorm(ring) - Math.sqrt(inner) / 2) * (1 - 2 ** -20);
   if (bound < 1) throw new RangeError(`${names.join()}: the matrix is too large for products below 2^31`);
   return {

@@ -1,5 +1,5 @@
-// A program cut at its frozen linears: what the enclave computes, then what it asks of the accelerator, in turn. Products that are
-// ready at the same time are asked for together, and those of the same rows (q, k, v; gate, up) are one.
+// Splits a program at its frozen linear layers into stages, each an enclave computation followed by requests to the accelerator. Products
+// that are ready at the same time are requested together, and those with the same input (q, k, v; gate, up) are merged into one.
 
 import { expectDefined } from '../../base/expect.ts';
 import { reachableNodes, type GraphNode, type Tensor } from '../../tensor/graph.ts';
@@ -7,7 +7,7 @@ import type { Program } from '../executor.ts';
 import { buildSegment, type SegmentProgram } from './segment.ts';
 import { withoutFrozenLinears, type FrozenProduct } from './unfrozen.ts';
 
-/** Rows x times one or more matrices side by side; each result has its columns. */
+/** One outsourced product: x times one or more matrices side by side. Each result takes its own range of the columns. */
 export type Exchange = {
   readonly x: Tensor;
   readonly weights: readonly string[];
@@ -16,9 +16,9 @@ export type Exchange = {
 };
 
 export type Stage = {
-  /** Null when there is nothing to compute. */
+  /** The enclave's computation in this stage. Null if there is none. */
   readonly segment: SegmentProgram | null;
-  /** Asked for after the segment. */
+  /** The products to request after the segment has run. */
   readonly exchanges: readonly Exchange[];
   readonly released: readonly Tensor[];
 };
@@ -27,10 +27,10 @@ type StagedProgram = { readonly stages: readonly Stage[]; readonly outputs: read
 
 const isLeaf = (node: GraphNode): boolean => node.inputs.length === 0;
 
-/** Integers (ids, positions) are computed again where they are needed: only floats go from stage to stage. */
+/** Integer tensors (IDs, positions) are recomputed where they are needed, so only floats pass between stages. */
 const isRepeated = (node: GraphNode): boolean => node.outputs.every(({ dtype }) => dtype === 'int32');
 
-/** The stage after which each value can be there at the earliest, products of frozen linears counting as one stage more. */
+/** Returns the earliest stage at which each node can be computed. An outsourced product comes one stage after its operand. */
 function earliestStages(nodes: readonly GraphNode[], products: readonly FrozenProduct[]): Map<GraphNode, number> {
   const stages = new Map<GraphNode, number>();
   const operandOf = new Map(products.map(({ x, result }) => [result.node, x.node]));
@@ -42,7 +42,7 @@ function earliestStages(nodes: readonly GraphNode[], products: readonly FrozenPr
   return stages;
 }
 
-/** Moves what is needed late to where it is needed: what a backward pass derives from a forward value is not kept meanwhile. */
+/** Delays each node until the stage that first needs it, so that values derived for the backward pass are not held in memory early. */
 function latestStages(
   nodes: readonly GraphNode[],
   earliest: ReadonlyMap<GraphNode, number>,
@@ -91,7 +91,7 @@ export function cutAtFrozenLinears(program: Program): StagedProgram {
   const count = 1 + Math.max(...latest.values());
 
   const isInside = (node: GraphNode): boolean => !isLeaf(node) && !isRepeated(node);
-  /** The last stage that reads a value: of a segment, or of an exchange. Outputs stay. */
+  /** The last stage in which a segment or an exchange reads each tensor. Program outputs are never released. */
   const lastUse = new Map<Tensor, number>();
   const use = (tensor: Tensor, stage: number): void => {
     lastUse.set(tensor, Math.max(stage, lastUse.get(tensor) ?? 0));

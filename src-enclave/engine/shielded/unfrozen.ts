@@ -1,5 +1,5 @@
-// A program without its frozen linears: each is gone, its operand is known, and its result comes in from outside. What remains
-// is what the enclave computes itself.
+// Removes the frozen linear layers from a program. Each one's operand is recorded and its result becomes an input. The remaining graph is
+// what the enclave computes itself.
 
 import { expectDefined } from '../../base/expect.ts';
 import { lowerGraph } from '../../tensor/lowering.ts';
@@ -8,11 +8,11 @@ import { operators } from '../../tensor/operators.ts';
 import type { Program } from '../executor.ts';
 import { tiledKindsOf } from '../wasm/plan/translate.ts';
 
-/** x [rows, width] times a frozen matrix, or its transpose, is `result` [rows, width of the result]; widths are multiples of 16. */
+/** `result` is x [rows, width] times a frozen matrix or its transpose. The widths of both tensors are multiples of 16. */
 export type FrozenProduct = {
   readonly x: Tensor;
   readonly weight: string;
-  /** As in the operator frozenLinear: false multiplies with Wᵀ, as a forward pass does. */
+  /** As in the `frozenLinear` operator: false multiplies by Wᵀ, as in the forward pass. */
   readonly transposed: boolean;
   readonly result: Tensor;
 };
@@ -20,7 +20,7 @@ export type FrozenProduct = {
 type UnfrozenProgram = {
   readonly graph: Graph;
   readonly products: readonly FrozenProduct[];
-  /** Named outputs in their order, then the gradients. */
+  /** The named outputs in order, followed by the gradients. */
   readonly outputs: readonly Tensor[];
 };
 

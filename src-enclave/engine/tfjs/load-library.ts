@@ -1,5 +1,5 @@
-// Finds TensorFlow.js: the native library where somebody has put it, else the WebAssembly one that comes with Cloister. Both
-// have the same operators, and keep one state in a process: the first that is loaded stays.
+// Loads TensorFlow.js: the native library if it has been installed, otherwise the WebAssembly backend that ships with Cloister. Both have
+// the same operators and share process-wide state, so the first one loaded stays in use.
 
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const howToGetNative =
 
 type Wanted = { readonly backend: TensorBackend | null; readonly threads: number };
 
-/** tfjs-node 4.22 calls two functions of node:util that Node 23 took away. */
+/** Restores two node:util functions that tfjs-node 4.22 calls and that Node 23 removed. */
 function bridgeUtil(require: NodeJS.Require): void {
   const util: Record<string, unknown> = require('node:util');
   util['isArray'] ??= Array.isArray;
@@ -40,8 +40,8 @@ async function loadWasm(): Promise<LoadedLibrary> {
 }
 
 /**
- * The wanted library, or the fastest there is. `threads` counts for the native one, the first time it is loaded.
- * @throws Failure engine-failed, which says how to get what is missing.
+ * Loads the requested backend, or the fastest available one. `threads` applies only to the first load of the native library.
+ * @throws Failure engine-failed, with instructions for installing what is missing.
  */
 export async function loadLibrary({ backend, threads }: Wanted): Promise<LoadedLibrary> {
   let nativeError: unknown;

@@ -1,5 +1,5 @@
-// The primitives of the tensor graph in TensorFlow.js. Each call makes one tensor that the caller disposes of; what a call
-// needs on the way, the library's own scopes clean up.
+// Implements the tensor graph's primitives in TensorFlow.js. Each call returns one tensor, which the caller must dispose of. Intermediate
+// tensors are freed by `tf.tidy`.
 
 import type { Tensor as Value } from '@tensorflow/tfjs-core';
 import { expectDefined } from '../../base/expect.ts';
@@ -10,13 +10,13 @@ import type { LoadedLibrary, TensorLibrary } from './load-library.ts';
 
 type Product = OperationOf<'matmul'>;
 
-/** [… , rows, columns] as [… , columns, rows]. */
+/** Swaps the last two axes. */
 function turned(tf: TensorLibrary, x: Value): Value {
   const axes = x.shape.map((_, axis) => axis);
   return tf.transpose(x, [...axes.slice(0, -2), x.rank - 1, x.rank - 2]);
 }
 
-/** Repeats matrices until both sides have as many: the wasm backend pairs batches of different shapes wrongly. */
+/** Broadcasts both operands to the same batch shape, because the wasm backend mismatches batches of different shapes. */
 function inPairs(tf: TensorLibrary, a: Value, b: Value): readonly [Value, Value] {
   const batch = broadcastShapes(a.shape.slice(0, -2), b.shape.slice(0, -2));
   const repeated = (x: Value): Value =>
@@ -24,7 +24,7 @@ function inPairs(tf: TensorLibrary, a: Value, b: Value): readonly [Value, Value]
   return [repeated(a), repeated(b)];
 }
 
-/** The wasm backend multiplies transposed matrices several times slower than it transposes them. */
+/** Multiplies two matrices. On the wasm backend it transposes them first, which is several times faster than a transposed product. */
 function product({ tf, backend }: LoadedLibrary, inputs: readonly Value[], operation: Product): Value {
   const [first, second, addend] = inputs;
   const { transposeA, transposeB, alpha } = operation;
@@ -52,7 +52,7 @@ const unary: Partial<Record<OperationKind, (tf: TensorLibrary, x: Value) => Valu
   toFloat: (tf, x) => tf.cast(x, 'float32'),
 };
 
-/** The first output of a node that is neither a leaf nor a composite. */
+/** Computes the first output of a node that is neither a leaf nor a composite. */
 export function applyPrimitive(library: LoadedLibrary, { operation }: GraphNode, inputs: readonly Value[]): Value {
   const { tf } = library;
   const input = (index: number): Value => expectDefined(inputs[index], `${operation.kind} input ${index}`);

@@ -1,5 +1,5 @@
-// The second engine: the same graph, operator by operator, in TensorFlow.js. A second opinion on every number, and an engine
-// where ONNX Runtime has no build. It works on the calling thread and lets other work in between operators.
+// Executes a graph operator by operator in TensorFlow.js. It serves as an independent check of results, and as the engine on platforms
+// without ONNX Runtime. It runs on the calling thread and yields to the event loop between operators.
 
 import type { Tensor as Value } from '@tensorflow/tfjs-core';
 import { setImmediate as letOthersWork } from 'node:timers/promises';
@@ -13,17 +13,17 @@ import type { CompiledProgram, Executor, Program, RunInputs, RunOutputs, WeightS
 import { loadLibrary, type LoadedLibrary, type TensorBackend } from './load-library.ts';
 import { applyPrimitive } from './operators.ts';
 
-/** The thread is held no longer than this, but for a single operator. */
+/** The executor yields to the event loop after this long, once the current operator has finished. */
 const longestHoldMs = 20;
 
 type TfjsExecutorOptions = {
-  /** Of the native library, in the whole process: the first executor decides. */
+  /** The number of threads for the native library. It is process-wide, so the first executor's value applies. */
   readonly threads: number;
-  /** Null is native where it can be loaded, else wasm. */
+  /** Null selects the native backend if it can be loaded, otherwise wasm. */
   readonly backend?: TensorBackend | null;
 };
 
-/** The nodes in order, and after each the nodes whose values nobody needs any more. */
+/** The nodes in execution order, each with the nodes whose values can be freed after it. */
 type Plan = LoweredGraph & {
   readonly steps: readonly { readonly node: GraphNode; readonly done: readonly GraphNode[] }[];
 };
@@ -51,18 +51,18 @@ export class TfjsExecutor implements Executor {
     this.#wanted = { threads: expectPositiveInteger(threads, 'threads'), backend };
   }
 
-  /** Which of the two libraries it is shows once a program was compiled. */
+  /** The name identifies the backend only after the first program has been compiled. */
   get name(): string {
     return this.#library?.name ?? 'TensorFlow.js';
   }
 
-  /** Tensors that the library holds for everybody, to find leaks. */
+  /** The number of live tensors in the whole library, for detecting leaks. */
   get heldTensors(): number {
     return this.#library?.tf.memory().numTensors ?? 0;
   }
 
   #tensor(values: Float32Array | Int32Array, shape: readonly number[]): Value {
-    // The library keeps what it is given, and takes no shared memory.
+    // Copy the values, because the library keeps the array and does not accept shared memory.
     const { tf } = expectDefined(this.#library, 'library');
     return tf.tensor(values.slice(), [...shape], values instanceof Int32Array ? 'int32' : 'float32');
   }
@@ -73,7 +73,7 @@ export class TfjsExecutor implements Executor {
     return known;
   }
 
-  /** The value of a leaf, or null for an operation. */
+  /** Returns the value of a leaf, or null if the node is not a leaf. */
   #leaf({ operation }: GraphNode, plan: Plan, program: Program, run: RunInputs): Value | null {
     switch (operation.kind) {
       case 'input':
@@ -130,7 +130,7 @@ export class TfjsExecutor implements Executor {
     }
   }
 
-  /** @throws Failure engine-failed when no library can be loaded. */
+  /** @throws Failure engine-failed if no backend can be loaded. */
   async compile(program: Program): Promise<CompiledProgram> {
     this.#library ??= await loadLibrary(this.#wanted);
     const plan = planOf(program);

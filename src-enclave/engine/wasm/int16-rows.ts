@@ -1,11 +1,14 @@
-// A frozen matrix as 16-bit integers with one scale for each row. All rows get the same Euclidean length: the largest that leaves every
-// block of a column, which the backward pass sums along, within `weightLength`.
+// Quantises a frozen matrix to int16 with one scale per row. All rows are scaled to the same Euclidean norm: the largest that keeps the
+// norm of every column block within `weightLength`, since the backward pass sums along columns.
 
 import { blocksOf, weightLength } from './sizes.ts';
 
 const largestInteger = 32_767;
 
-/** Writes `scales`, one for each row, and gives what writes a row's integers. @throws RangeError when a value is not finite. */
+/**
+ * Writes one scale per row into `scales`, and returns a function that writes a row's integers.
+ * @throws RangeError if a value is not finite.
+ */
 export function roundToInt16(matrix: Float32Array, scales: Float32Array): (row: number, integers: Int16Array) => void {
   const rows = scales.length;
   const columns = matrix.length / rows;
@@ -48,6 +51,6 @@ function addSquares(values: Float32Array, factor: number, sums: Float64Array): v
 }
 
 function roundRow(values: Float32Array, factor: number, integers: Int16Array): void {
-  // Math.round has a branch that the CPU guesses wrong half of the time.
+  // Math.round has a branch that the CPU mispredicts half of the time.
   for (let i = 0; i < values.length; i++) integers[i] = Math.floor((values[i] ?? 0) * factor + 0.5);
 }

@@ -1,4 +1,4 @@
-// From a frozen matrix as its file has it to its words and scales (packed-matrix.ts).
+// Converts a frozen matrix from the form in which it was loaded to the packed words and scales of packed-matrix.ts.
 
 import { roundUp } from '../../base/round-up.ts';
 import type { Int8Rows } from '../int8-rows.ts';
@@ -9,7 +9,10 @@ import { mostTerms, panelColumns, stretchColumns, weightLength } from './sizes.t
 
 export type FrozenMatrix = Float32Array | Int8Rows | WeightGroups;
 
-/** With none larger, no block of a row or a column is longer than `weightLength`: so the scales of groups alone decide a row's scale. */
+/**
+ * With integers up to this size, no row or column block has a norm above `weightLength`. A row's scale then follows from its group scales
+ * alone.
+ */
 const largestInteger = Math.floor(weightLength / Math.sqrt(mostTerms)) - 1;
 
 export function packingOf(matrix: FrozenMatrix): Packing {
@@ -18,17 +21,17 @@ export function packingOf(matrix: FrozenMatrix): Packing {
   return { bits: 8, groupLength: null };
 }
 
-/** The memory of a matrix that is not shared. */
+/** Returns the unshared buffers of a matrix, which can be transferred to another thread. */
 export function ownBuffersOf(matrix: FrozenMatrix): readonly ArrayBuffer[] {
   const arrays =
     'grouping' in matrix ? [matrix.steps, matrix.scales, matrix.minimums] : 'scales' in matrix ? [] : [matrix];
   return arrays.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));
 }
 
-/** Four bytes that follow each other, as two pairs. */
+/** Swaps the middle bytes of a word, so that each pair of consecutive values is split across the two halves. */
 const paired = (word: number): number => (word & 0xff_00_00_ff) | ((word & 0xff_00) << 8) | ((word >> 8) & 0xff_00);
 
-/** The row's scale, and the word that each of its groups begins with. @throws RangeError when a scale is not finite. */
+/** Writes the header word of each of a row's groups, and returns the row's scale. @throws RangeError if a scale is not finite. */
 function groupWords({ grouping, scales, minimums }: WeightGroups, row: number, into: Int32Array): number {
   const { least, most } = grouping;
   const bits = bitsOfSteps(grouping);
@@ -40,7 +43,7 @@ function groupWords({ grouping, scales, minimums }: WeightGroups, row: number, i
     largest = Math.max(largest, Math.abs(least * scale - minimum), Math.abs(most * scale - minimum));
   }
   if (!Number.isFinite(largest)) throw new RangeError(`row ${row} has a value that is not finite`);
-  // The factor of a format with few steps would else not fit its half of the word.
+  // Without this limit, the factor of a format with few quantisation levels would not fit in 16 bits.
   const wanted = Math.min(largestInteger, (32_767 * factorUnit(bits) * (most - least)) / 2);
   const perValue = largest > 0 ? wanted / largest : 0;
   const [perFactor, perOffset, zero] = [perValue / factorUnit(bits), perValue / offsetUnit, bits === 4 ? least : 0];
@@ -57,7 +60,7 @@ function packGroups(groups: WeightGroups, matrix: PackedMatrix, words: Int32Arra
   const fours = new Int32Array(groups.steps.buffer, groups.steps.byteOffset, groups.steps.length / 4);
   const heads = new Int32Array(matrix.columns / length);
   const isNarrow = matrix.packing.bits === 4;
-  // With their signs turned, four bytes are counted from the least step at once.
+  // After flipping their sign bits, the smallest level can be subtracted from four bytes at once.
   const lowest = Math.imul(128 + least, 0x01_01_01_01);
   for (let row = 0, from = 0; row < matrix.rows; row++) {
     scales[row] = groupWords(groups, row, heads);
@@ -75,8 +78,9 @@ function packGroups(groups: WeightGroups, matrix: PackedMatrix, words: Int32Arra
 }
 
 /**
- * @param words Zeros.
- * @throws RangeError when a value is not finite.
+ * Packs a matrix into `words` and `scales`.
+ * @param words Must be zero-filled.
+ * @throws RangeError if a value is not finite.
  */
 export function pack(frozen: FrozenMatrix, matrix: PackedMatrix, words: Int32Array, scales: Float32Array): void {
   if ('grouping' in frozen) return packGroups(frozen, matrix, words, scales);

@@ -1,16 +1,16 @@
-// How a frozen matrix lies in memory: in the bits that it came with, so that few rows are multiplied with it as it lies and many after
-// a tile of it is widened to 16 bits. A row is a run of words. Sixteen rows make a panel, whose lines have the same word of each.
-// Zeros fill the last panel, and each row up to whole stretches of 32 columns.
+// The memory layout of a frozen matrix. A quantised matrix keeps its bit width: products with few rows read it directly, and those with
+// many first expand a tile to 16 bits. A row is a sequence of 32-bit words. Sixteen rows form a panel, and each line of a panel holds the
+// same word of all sixteen. The last panel is padded with zeros, as is each row, up to a whole number of 32-column stretches.
 //
-// A value is the row's scale times an integer. That is the step itself, or where there are groups step · factor + offset: each group
-// begins with a word that has its factor in the lower half and its offset in the upper one, both as fixed-point numbers.
+// A weight is the row's scale times an integer. That integer is the stored quantised value (a "step") or, with groups, step · factor +
+// offset. Each group starts with a word that has the factor in its low half and the offset in its high half, both in fixed point.
 
 import { lineBytes, panelColumns, stretchColumns } from './sizes.ts';
 
 export type Packing = {
-  /** Of a step, which has a sign unless these are 4. */
+  /** The bits per quantised value. 4-bit values are unsigned, and the others are signed. */
   readonly bits: 4 | 8 | 16;
-  /** Null for none. */
+  /** The number of values per group, or null if the matrix has no groups. */
   readonly groupLength: 16 | 32 | null;
 };
 
@@ -18,8 +18,8 @@ export type PackedMatrix = { readonly packing: Packing; readonly rows: number; r
 export type HeldMatrix = PackedMatrix & { readonly bank: number };
 
 /**
- * Two steps that follow each other lie alike in the two halves of a word, so that one shift brings both to where a product needs them.
- * By bits of a step: how far up each pair of a word lies.
+ * The bit position of each pair of values within a word, by bit width. Two consecutive values have the same position in the two halves of
+ * the word, so one shift aligns both for a product.
  */
 export const pairShifts: Readonly<Record<Packing['bits'], readonly number[]>> = {
   4: [0, 8, 4, 12],
@@ -27,7 +27,7 @@ export const pairShifts: Readonly<Record<Packing['bits'], readonly number[]>> = 
   16: [0],
 };
 
-/** What 1 stands for in a group's factor, by bits of a step, and in its offset. */
+/** The fixed-point units of a group's factor (by bit width) and of its offset. */
 export const factorUnit = (bits: Packing['bits']): number => (bits === 4 ? 2 ** -5 : 2 ** -7);
 export const offsetUnit = 2 ** -3;
 
@@ -38,11 +38,11 @@ export const panelBytesOf = ({ packing, columns }: PackedMatrix): number =>
 export const matrixBytesOf = (matrix: PackedMatrix): number =>
   Math.ceil(matrix.rows / panelColumns) * panelBytesOf(matrix);
 
-/** The place of a row's first word among those of the matrix; the others follow a line apart. */
+/** Returns the index of a row's first word in the matrix. Its other words follow one line apart. */
 export const firstWordOf = (matrix: PackedMatrix, row: number): number =>
   (Math.floor(row / panelColumns) * panelBytesOf(matrix)) / 4 + (row % panelColumns);
 
-/** Writes a row's integers from `start` on. @throws RangeError where the matrix has no such row. */
+/** Writes a row's unscaled values into `target`, from index `start`. @throws RangeError if the row does not exist. */
 export function unpackRow(
   matrix: PackedMatrix,
   words: Int32Array,

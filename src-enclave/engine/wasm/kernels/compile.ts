@@ -1,4 +1,4 @@
-// From what a kernel is to do to a module that threads can run.
+// Compiles a kernel description to a WebAssembly module that threads can run.
 
 import { setFlagsFromString } from 'node:v8';
 import wabt from 'wabt';
@@ -14,9 +14,9 @@ export type KernelDesign = RowFormula | PanelProduct | PanelCopy | Widening | Di
 export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
 
 /**
- * Has V8 join halves of vectors where the CPU has AVX2 (src/compiler/turboshaft/wasm-revec-reducer.cc), for the whole process.
- * That changes no bit of a result, and doubles the speed. The flag has one name in V8 13.6 and 14.6 and the other in 15.6. Versions
- * between are told both: V8 passes over an unknown one with a line on standard error.
+ * Enables V8's revectorisation for the whole process, which merges pairs of 128-bit vectors on CPUs with AVX2
+ * (src/compiler/turboshaft/wasm-revec-reducer.cc). It doubles the speed and leaves results bit-identical. The flag has one name in V8 13.6
+ * and 14.6 and another in 15.6. Versions in between get both, since V8 only prints a line to standard error for an unknown flag.
  */
 function widenVectors(): void {
   if (process.arch !== 'x64') return;
@@ -33,7 +33,7 @@ function textOf(design: KernelDesign): string {
   return design.kind === 'product' ? productKernel(design) : panelKernel(design);
 }
 
-/** The assembler knows the last, though its types do not. */
+/** wabt supports `multi_memory`, although its type declarations omit it. */
 const features = { threads: true, relaxed_simd: true, multi_memory: true };
 
 export async function openCompiler(): Promise<CompileKernel> {

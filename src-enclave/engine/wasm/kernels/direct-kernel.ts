@@ -1,5 +1,5 @@
-// A few rounded rows times a frozen matrix as it lies: where text is written, the bytes that are read decide the time. The steps of a
-// group are summed as integers, and only the sum meets the group's factor. Without groups the bits are those of product-kernel.ts.
+// Multiplies a few quantised rows by a frozen matrix in its packed form, for text generation, where memory bandwidth limits the speed. Each
+// group is summed in integers and then multiplied by its factor. Without groups, results are bit-identical to those of product-kernel.ts.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { panelBytesOf, pairShifts, stretchBytesOf, type Packing } from '../packed-matrix.ts';
@@ -14,11 +14,11 @@ export type DirectProduct = {
   readonly bank: number;
   readonly rows: number;
   readonly depth: number;
-  /** Of each panel. */
+  /** The number of columns in each panel. */
   readonly columns: number;
 };
 
-/** Strides are bytes from row to row, `addendStep` from panel to panel. */
+/** The kernel's arguments. Strides are in bytes between rows, and `addendStep` is in bytes between panels. */
 const parameters = [
   'panels',
   'left',
@@ -31,18 +31,18 @@ const parameters = [
   'addendStep',
   'scratch',
 ];
-/** With their integer and float sums for a panel, they fill the registers. */
+/** The number of rows processed at once. Their integer and float accumulators for one panel fill the registers. */
 const rowsTogether = 2;
-/** V8 joins the halves of a word that is loaded into every lane only where the load has an offset. */
+/** A constant load offset, needed because V8 merges the two halves of a splat load only if the load has an offset. */
 const bias = 4;
 
-/** Bytes from row to row: of the rounded rows, and of the sums of their groups in the scratch. */
+/** Returns the row strides in bytes of the quantised rows and of their group sums in scratch memory. */
 export function stridesOf({ packing: { groupLength }, depth }: Pick<DirectProduct, 'packing' | 'depth'>) {
   const { count, bytes, terms } = blocksOf(depth);
   return { left: count * bytes, sums: groupLength === null ? 0 : (4 * count * terms) / groupLength };
 }
 
-/** An offset is multiplied with the sum of what its group meets. */
+/** Sums the activations of each group into scratch memory. The group's offset is later multiplied by that sum. */
 function sumGroups(writer: KernelWriter, { rows, depth }: DirectProduct, groupLength: number): void {
   const { count, terms, bytes } = blocksOf(depth);
   const [from, to] = [writer.local('i32', get('left')), writer.local('i32', get('scratch'))];
@@ -65,17 +65,17 @@ function sumGroups(writer: KernelWriter, { rows, depth }: DirectProduct, groupLe
   });
 }
 
-/** V8 looks for halves to join from where they are stored in the first memory. This store never happens: there is always a panel. */
+/** Emits a store that never runs (there is always a panel), because V8 finds vector halves to merge from stores to the first memory. */
 function haveJoined(writer: KernelWriter, vector: Vector): void {
   const stores = vector.map((half, place) => `(v128.store $bank offset=${16 * place} ${get('matrix')} ${half})`);
   writer.when(`(i32.eqz ${get('panels')})`, () => writer.line(stores.join(' ')));
 }
 
-/** [row][vector] */
+/** Accumulators, indexed by [row][vector]. */
 type Sums = readonly (readonly Vector[])[];
 const sumAt = (sums: Sums, row: number, vector: number): Vector => expectDefined(sums[row]?.[vector], 'sum');
 
-/** So many rows with one panel. The pointers are those of the first row, and are moved on. */
+/** Emits the product of `rows` rows with one panel. The pointers in `at` start at the first row and are advanced past the last. */
 function strip(
   writer: KernelWriter,
   product: DirectProduct,

@@ -1,14 +1,15 @@
-// What is computed lane by lane. WebAssembly has no instructions for curves: those here are right to a few 10⁻⁷.
+// Emits element-wise functions. WebAssembly has no instructions for transcendental functions, so these approximate them to a few times
+// 10⁻⁷.
 
 import type { BinaryKind, UnaryKind } from '../../../tensor/operation.ts';
 import { int, type KernelWriter, type Vector } from './writer.ts';
 
-/** Comparisons give 1 or 0. */
+/** An element-wise function. Comparisons return 1 or 0. */
 export type Formula = BinaryKind | UnaryKind | 'equals' | 'atLeast';
 
-/** Added to a float32 below 2²², it leaves the nearest whole number in the last bits. */
+/** Adding this to a float32 below 2²² leaves the nearest integer in the low bits of the sum. */
 export const roundingShift = 1.5 * 2 ** 23;
-/** ln 2 as a part that whole numbers multiply exactly, and the rest (Cody & Waite 1980). */
+/** ln 2, split into a part whose integer multiples are exact and a remainder (Cody & Waite 1980). */
 const ln2 = [355 / 512, Math.LN2 - 355 / 512] as const;
 const signBit = 1 << 31;
 
@@ -16,17 +17,17 @@ export function multiplyAdd(writer: KernelWriter, a: Vector, b: Vector, addend: 
   return writer.apply('f32x4.relaxed_madd', a, b, addend);
 }
 
-/** @param factors The highest power's first. */
+/** Evaluates a polynomial. @param factors The coefficients, highest power first. */
 export function polynomial(writer: KernelWriter, x: Vector, factors: readonly number[]): Vector {
   return factors.map((factor) => writer.number(factor)).reduce((sum, factor) => multiplyAdd(writer, sum, x, factor));
 }
 
-/** NaN stays so: pmin and pmax hand that of their first operand on. */
+/** Clamps x. NaN is preserved, because pmin and pmax propagate a NaN in their first operand. */
 function between(writer: KernelWriter, x: Vector, least: number, most: number): Vector {
   return writer.apply('f32x4.pmin', writer.apply('f32x4.pmax', x, writer.number(least)), writer.number(most));
 }
 
-/** 2ⁿ · exp(x − n·ln 2). At the bounds the bits of 2ⁿ are those of 0 and of infinity. */
+/** Computes exp(x) as 2ⁿ · exp(x − n·ln 2). At the clamping bounds, the bit pattern of 2ⁿ is that of 0 or of infinity. */
 function exp(writer: KernelWriter, given: Vector): Vector {
   const x = between(writer, given, -88, 89);
   const shift = writer.number(roundingShift + 127);
@@ -44,7 +45,7 @@ function sigmoid(writer: KernelWriter, x: Vector): Vector {
   return reciprocal(writer, writer.apply('f32x4.add', exp(writer, negative(writer, x)), writer.number(1)));
 }
 
-/** A ratio of polynomials, fitted to within 2 · 10⁻⁸ up to 3.9, where float32 takes erf for 1. */
+/** A rational approximation with an error below 2 · 10⁻⁸ up to 3.9, beyond which erf rounds to 1 in float32. */
 function erf(writer: KernelWriter, given: Vector): Vector {
   const x = between(writer, given, -3.9, 3.9);
   const square = writer.apply('f32x4.mul', x, x);
@@ -54,7 +55,7 @@ function erf(writer: KernelWriter, given: Vector): Vector {
   return writer.apply('f32x4.div', odd, polynomial(writer, square, below));
 }
 
-/** n · ln 2 + ln m, with m from √½ to √2 and ln m = 2 artanh((m − 1) / (m + 1)). */
+/** Computes ln x as n · ln 2 + ln m, with m from √½ to √2 and ln m = 2 artanh((m − 1) / (m + 1)). */
 function log(writer: KernelWriter, given: Vector): Vector {
   const choose = (is: Vector, yes: Vector, no: Vector): Vector => writer.apply('v128.bitselect', yes, no, is);
   const isSmall = writer.apply('f32x4.lt', given, writer.number(2 ** -126));
@@ -66,7 +67,7 @@ function log(writer: KernelWriter, given: Vector): Vector {
   const t = writer.apply('f32x4.div', writer.apply('f32x4.sub', m, one), writer.apply('f32x4.add', m, one));
   const series = polynomial(writer, writer.apply('f32x4.mul', t, t), [2 / 9, 2 / 7, 2 / 5, 2 / 3, 2]);
   const ofPower = writer.apply('f32x4.mul', writer.apply('f32x4.convert_i32x4_s', n), writer.number(Math.LN2));
-  // It has the logarithms of 0, of infinity, of what is negative and of NaN, and is finite for all else.
+  // √x − 1/√x equals ln x in the special cases (0, infinity, negative values, NaN) and is finite for all other inputs.
   const root = writer.apply('f32x4.sqrt', writer.apply('f32x4.add', given, writer.number(0)));
   const edge = writer.apply('f32x4.sub', root, reciprocal(writer, root));
   const isFinite = writer.apply('f32x4.lt', writer.apply('f32x4.abs', edge), writer.number(Infinity));

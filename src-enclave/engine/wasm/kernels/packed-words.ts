@@ -1,18 +1,18 @@
-// What kernels read of a packed matrix (packed-matrix.ts): eight rows of a panel at once.
+// Helpers with which kernels decode a packed matrix (packed-matrix.ts), eight rows of a panel at a time.
 
 import { factorUnit, offsetUnit, pairShifts, type Packing } from '../packed-matrix.ts';
 import { lineBytes, stretchColumns } from '../sizes.ts';
 import { int, upTo, type KernelWriter, type Vector } from './writer.ts';
 
 export type Group = {
-  /** Bytes from where the stretch begins: of the line of factors and offsets, if it has one, and of its lines of steps. */
+  /** Byte offsets within the stretch: `head` for the line of factors and offsets (null if none), `lines` for the quantised values. */
   readonly head: number | null;
   readonly lines: readonly number[];
-  /** Which pair of the stretch's columns is its first. */
+  /** The index of the group's first column pair within the stretch. */
   readonly firstPair: number;
 };
 
-/** The groups of a stretch; one where the matrix has none. */
+/** Returns the groups in a stretch of 32 columns. A matrix without groups is treated as having one per stretch. */
 export function groupsOf({ bits, groupLength }: Packing): readonly Group[] {
   const length = groupLength ?? stretchColumns;
   const [heads, lines] = [groupLength === null ? 0 : 1, (length * bits) / 32];
@@ -26,7 +26,7 @@ export function groupsOf({ bits, groupLength }: Packing): readonly Group[] {
   });
 }
 
-/** One pair of steps of each word, as two int16. */
+/** Extracts one pair of quantised values from each word, as two int16. */
 export function pairOf(writer: KernelWriter, bits: Packing['bits'], words: Vector, pair: number): Vector {
   const shift = pairShifts[bits][pair] ?? 0;
   if (bits === 16) return words;
@@ -36,7 +36,7 @@ export function pairOf(writer: KernelWriter, bits: Packing['bits'], words: Vecto
   return shift === 12 ? down : writer.apply('v128.and', down, writer.bits(0x00_0f_00_0f));
 }
 
-/** The lower and the upper half of each word, as float32. */
+/** Returns the low and the high 16 bits of each word, converted to float32. */
 export function halvesOf(writer: KernelWriter, words: Vector): readonly [Vector, Vector] {
   const upper = (of: Vector): Vector => writer.apply('f32x4.convert_i32x4_s', writer.apply('i32x4.shr_s', of, int(16)));
   return [upper(writer.apply('i32x4.shl', words, int(16))), upper(words)];

@@ -1,15 +1,16 @@
-// Copies a piece of a product's right side into panels, where that is no frozen matrix (widening-kernel.ts).
-// Arguments: words of the sum, columns, the piece's address and stride, that of the panels and the bytes of each.
-// It reads up to `rowsBeyond` rows too many, and fills panels up to a multiple of four words.
+// Copies a tile of a product's right operand into panels. Frozen matrices use widening-kernel.ts instead. The kernel may read up to
+// `rowsBeyond` rows past the end, and pads panels to a multiple of four words.
+// Its arguments are the number of words along the summed axis, the number of columns, the tile's address and stride, the panels' address,
+// and the bytes per panel.
 
 import { elementBytes, lanes, lineBytes, panelColumns, vectorBytes, type Element } from '../sizes.ts';
 import { get, int, KernelWriter, plus, times, upTo } from './writer.ts';
 
 export type PanelCopy = {
   readonly kind: 'panels';
-  /** What lies side by side in memory: the words of a column, or the columns of a row. */
+  /** Which is contiguous in memory: the words of a column (`columns`) or the columns of a row (`rows`). */
   readonly from: 'columns' | 'rows';
-  /** Bytes can come from rows only. */
+  /** The element type. Byte elements are supported only when `from` is `rows`. */
   readonly element: Element;
 };
 
@@ -18,7 +19,7 @@ export const rowsBeyond = 3;
 export const partsOf = (name: string, size: number): string =>
   `(i32.div_u ${plus(get(name), int(size - 1))} ${int(size)})`;
 
-/** Pieces of `bytes` of two vectors in turn, from their lower or upper half. */
+/** Interleaves pieces of `bytes` bytes from the lower or the upper halves of two vectors. */
 function interleaved(a: string, b: string, bytes: number, half: number): string {
   const places = upTo(16).map((place) => {
     const piece = Math.floor(place / bytes);
@@ -27,7 +28,7 @@ function interleaved(a: string, b: string, bytes: number, half: number): string 
   return `(i8x16.shuffle ${places.join(' ')} ${a} ${b})`;
 }
 
-/** Squares of four columns and four words, turned. */
+/** Copies from contiguous columns by transposing blocks of four columns by four words. */
 function fromColumns(writer: KernelWriter): void {
   const column = writer.local('i32', int(0));
   writer.repeat(partsOf('columns', 4), () => {

@@ -1,33 +1,33 @@
-// Rows times panels (Goto & van de Geijn 2008): the sums of a few rows with one panel stay in registers. Every sum takes its terms in
-// the same order, wherever its row and column lie: so results depend neither on threads nor on the other rows of a batch.
+// The matrix product micro-kernel (Goto & van de Geijn 2008), which keeps the accumulators for a few rows and one panel in registers. Every
+// sum adds its terms in the same order regardless of position, so results depend neither on the threads nor on the other rows of a batch.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { lanes, lineBytes, vectorBytes } from '../sizes.ts';
 import { multiplyAdd } from './formulas.ts';
 import { get, int, KernelWriter, plus, times, upTo, zeros, type Vector } from './writer.ts';
 
-/** What is summed, and what the sums are multiplied with. */
+/** The type of the values being summed, and how the sums are scaled. */
 export type Sums =
-  /** With `factor`. */
+  /** The sums are multiplied by `factor`. */
   | { readonly of: 'float32' }
-  /** With `factor`, mod 2³²: result and addend are whole numbers. */
+  /** The sums are multiplied by `factor` mod 2³². The result and the addend are integers. */
   | { readonly of: 'halves' }
-  /** With the step that stands `stepOffset` bytes into each row, and with `scales` of the columns. */
+  /** The sums are multiplied by the scale stored `stepOffset` bytes into each row and, if `hasScales`, by the column scales. */
   | { readonly of: 'int16'; readonly stepOffset: number; readonly hasScales: boolean };
 
 export type PanelProduct = {
   readonly kind: 'product';
   readonly sums: Sums;
-  /** Of each panel. */
+  /** The number of columns in each panel. */
   readonly columns: number;
-  /** Bytes between the left side's rows, and between its words. */
+  /** The distances in bytes between the left operand's rows and between its words. */
   readonly rowStride: number;
   readonly wordStride: number;
-  /** In one turn of the inner loop: it divides every number of words that the kernel is given. */
+  /** The unroll factor of the inner loop. It must divide every word count that the kernel is called with. */
   readonly wordsAtOnce: number;
 };
 
-/** In this order, and `factor` after them. Strides are bytes from row to row; `addendStep` and `panelBytes` from panel to panel. */
+/** The kernel's arguments, followed by `factor`. Strides are in bytes between rows; `addendStep` and `panelBytes` are between panels. */
 const parameters = [
   'rows',
   'panels',
@@ -42,10 +42,10 @@ const parameters = [
   'addendStep',
   'scales',
 ];
-/** With the two of a panel's line, a row's word and a product, they fill the registers that V8 gives out. */
+/** The number of accumulators. With two vectors for a panel line, one for a row's word and one product, they fill V8's registers. */
 const sumVectors = 8;
 
-/** [row][vector] */
+/** Emits the inner loop and returns the accumulators, indexed by [row][vector]. */
 function sumsOf(
   writer: KernelWriter,
   product: PanelProduct,
@@ -61,7 +61,7 @@ function sumsOf(
     const words = writer.local('i32', plus(left, int(index * product.wordStride)));
     for (const [row, ofRow] of sums.entries()) {
       const word = writer.loadWord(words, row * product.rowStride);
-      // A row's integer products come before their additions, which is a fortieth faster.
+      // Computing a row's integer products before their additions is about 2.5% faster.
       const terms = isFloat ? line : line.map((other) => writer.apply('i32x4.dot_i16x8_s', word, other));
       for (const [vector, sum] of ofRow.entries()) {
         const term = expectDefined(terms[vector], 'vector');
@@ -78,7 +78,7 @@ function sumsOf(
   return sums;
 }
 
-/** So many rows with all panels. */
+/** Emits the product of `rows` rows with all panels. */
 function strip(writer: KernelWriter, product: PanelProduct, rows: number): void {
   const { sums, columns, rowStride } = product;
   const copy = (name: string): string => writer.local('i32', get(name));

@@ -1,5 +1,5 @@
-// All that happens to a row between two products, as data: a norm, a softmax, a curve, their gradients. It is computed in passes over
-// the row, one for each sum or maximum and one for the result, while the row is in the processor's nearest cache.
+// Describes the fused operations on a row between two matrix products, such as a normalisation, a softmax, an activation or their
+// gradients. The row is processed while it is in the L1 cache, with one pass for each sum or maximum and one for the result.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { roundUp } from '../../../base/round-up.ts';
@@ -7,34 +7,36 @@ import { blocksOf, lineBytes, type Element } from '../sizes.ts';
 import type { Formula } from './formulas.ts';
 
 export type Term = {
-  /** Places of earlier terms. */
+  /** The indices of earlier terms. */
   readonly inputs: readonly number[];
-  /** It differs along the row; else it is one number for the row. */
+  /** True if the term varies along the row; false if it is one scalar per row. */
   readonly isWide: boolean;
 } & (
   | { readonly kind: 'number'; readonly bits: number }
-  /** The next operand's row. With an input, that is the number of the row in a table. */
+  /** Reads a row of the next operand. If the term has an input, that input is the row's index in a table. */
   | { readonly kind: 'read'; readonly element: Element }
   | { readonly kind: 'map'; readonly formula: Formula }
   | { readonly kind: 'sum' | 'max'; readonly width: number }
 );
 
-/** How rows become blocks of int16, for a product. Halves are those of words that hold whole numbers: lower + 2¹⁶ · upper, mod 2³². */
+/**
+ * How rows are converted to blocks of int16 for a product: by rounding, or by splitting 32-bit integers into lower + 2¹⁶ · upper, mod 2³².
+ */
 export type Narrowing = 'rounded' | 'lower halves' | 'upper halves';
 
 export type RowFormula = {
   readonly kind: 'rows';
-  /** The last is the result. */
+  /** The terms in evaluation order. The last one is the result. */
   readonly terms: readonly Term[];
   readonly width: number;
   readonly storedAs: 'float32' | Narrowing;
 };
 
-/** Offsets in the memory that a thread has to itself. It begins with room for one vector. */
+/** Offsets into a thread's private scratch memory, whose start is reserved for one vector. */
 type RowScratch = {
-  /** By term: rows that one pass computes and a later one needs. */
+  /** The offsets, by term index, of rows that one pass computes and a later pass needs. */
   readonly kept: ReadonlyMap<number, number>;
-  /** The result before it is narrowed. */
+  /** The offset of the float32 result before it is converted to int16. */
   readonly wide: number;
   readonly bytes: number;
 };

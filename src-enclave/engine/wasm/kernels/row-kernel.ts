@@ -1,5 +1,5 @@
-// The kernel of a row formula. Its arguments: the number of rows, the thread's scratch, and for the result and each operand an address,
-// the bytes from row to row, and how many rows there are if it is a table. A row that a table does not have traps.
+// Generates the kernel for a row formula. Its arguments are the number of rows, the thread's scratch address and, for the result and each
+// operand, an address, a row stride in bytes and (for a table) a row count. An out-of-range table lookup traps.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { roundUp } from '../../../base/round-up.ts';
@@ -9,14 +9,14 @@ import { scratchOf, type Narrowing, type RowFormula, type Term } from './row-for
 import { int, KernelWriter, plus, times, upTo, type Vector } from './writer.ts';
 
 type Operand = { readonly address: string; readonly stride: string; readonly rows: string };
-/** Takes a vector of a pass: where it is in bytes of float32, and how many of its lanes belong to the row. */
+/** Receives each vector of a pass, with its byte offset in a float32 row and the number of its lanes that belong to the row. */
 type Take = (value: Vector, at: string, count: number) => void;
 
 const reductions = {
   sum: { instruction: 'f32x4.add', start: 0 },
   max: { instruction: 'f32x4.pmax', start: -Infinity },
 } as const;
-/** Keeps a block of zeros from being divided by zero, and outweighs squares that are too small for float32. */
+/** A floor for the sum of squares. It avoids division by zero for a block of zeros, and outweighs squares that underflow in float32. */
 const leastSquares = 1e-33;
 
 class RowKernel {
@@ -25,7 +25,7 @@ class RowKernel {
   readonly #scratch = this.#writer.parameter('scratch');
   readonly #formula: RowFormula;
   readonly #offsets: ReturnType<typeof scratchOf>;
-  /** Of the present row, by term: numbers that hold for all of it, and where rows lie. */
+  /** The current row's scalar values and row addresses, by term index. */
   readonly #numbers = new Map<number, Vector>();
   readonly #rows = new Map<number, string>();
 
@@ -78,7 +78,7 @@ class RowKernel {
     return this.#at(address, times(row, stride));
   }
 
-  /** Its first lane in all. */
+  /** Broadcasts the first lane to all lanes. */
   #spread(half: string): Vector {
     return this.#writer.twice(`(f32x4.splat (f32x4.extract_lane 0 ${half}))`);
   }
@@ -106,7 +106,7 @@ class RowKernel {
     }
   }
 
-  /** Through memory: V8 looks for halves to join from where they are stored. */
+  /** Reduces a vector across its lanes. It goes through memory, because V8 finds vector halves to merge from their stores. */
   #acrossLanes(instruction: string, vector: Vector): string {
     const writer = this.#writer;
     writer.store(this.#scratch, 0, vector);
@@ -120,7 +120,7 @@ class RowKernel {
     );
   }
 
-  /** The term's vector at `at`. @param known Those that this pass has there already. */
+  /** Returns the term's vector at offset `at`. @param known The vectors that this pass has already computed at that offset. */
   #vector(place: number, at: string, known: Map<number, Vector>): Vector {
     const found = this.#numbers.get(place) ?? known.get(place);
     if (found) return found;
@@ -181,12 +181,15 @@ class RowKernel {
     });
   }
 
-  /** For one block. To be rounded, each is scaled to the same Euclidean length; a number that is not finite makes its step so. */
+  /**
+   * Returns the conversion to integers for one block. For rounding, every block is scaled to the same Euclidean norm, and a value that is
+   * not finite makes the block's scale non-finite too.
+   */
   #wholeNumbers(narrowing: Narrowing, from: string, to: string, terms: number): (words: Vector) => Vector {
     const writer = this.#writer;
     const upper = (words: Vector): Vector => writer.apply('i32x4.shr_s', words, int(16));
     if (narrowing === 'lower halves') return (words) => upper(writer.apply('i32x4.shl', words, int(16)));
-    // The lower half has a sign.
+    // Add 2¹⁵ to compensate for the lower half being signed.
     if (narrowing === 'upper halves') return (words) => upper(writer.apply('i32x4.add', words, writer.bits(2 ** 15)));
     const step = writer.local('f32', `(f32.div ${this.#length(from, terms)} (f32.const ${activationLength}))`);
     writer.line(`(f32.store offset=${2 * terms} ${to} ${step})`);
@@ -195,7 +198,7 @@ class RowKernel {
     return (words) => writer.apply('i32x4.sub', multiplyAdd(writer, words, scale, shift), shift);
   }
 
-  /** In two sums, so that neither waits for its last term. */
+  /** Computes a block's Euclidean norm. Two accumulators are used, so that an addition need not wait for the previous one. */
   #length(block: string, terms: number): string {
     const writer = this.#writer;
     const at = writer.local('i32', block);

@@ -1,5 +1,6 @@
-// What happens to a tile of attention scores between its products. A tile has a row for each key and a lane for each query, so
-// maxima and sums over keys need nothing across lanes. Arguments: keys, panels of queries, the tile, the numbers of the queries.
+// The softmax over a tile of attention scores, and its gradient. A tile has a row per key and a lane per query, so maxima and sums over
+// keys need no cross-lane operations. The arguments are the number of keys, the number of query panels, the tile and the per-query
+// statistics.
 
 import { lineBytes, tileQueries, vectorBytes } from '../sizes.ts';
 import { multiplyAdd, polynomial, roundingShift } from './formulas.ts';
@@ -7,29 +8,29 @@ import { get, int, KernelWriter, upTo, type Vector } from './writer.ts';
 
 export type TileSoftmax = { readonly kind: 'softmax'; readonly pass: 'forward' | 'backward' };
 
-/** Of a key's row. With a line more, a panel's lines lie in all sets of a cache. */
+/** The size of one key's row. The extra cache line spreads a panel's lines over all cache sets. */
 export const tileRowBytes = 4 * tileQueries + lineBytes;
 
-/** Rows of one number for each query, by their offsets. */
+/** The byte offsets of the per-query statistics. Each is a row with one value per query. */
 export const queryNumbers = {
-  /** Forward: the largest score so far, and Σ exp(score − largest). */
+  /** Forward pass: the largest score so far, and Σ exp(score − largest). */
   largest: 0,
   sum: tileRowBytes,
-  /** What the tile has made of the weight of all before it, and 1 / sum. */
+  /** The factor by which this tile rescales the weights of all earlier tiles, and 1 / sum. */
   fading: 2 * tileRowBytes,
   inverse: 3 * tileRowBytes,
-  /** Backward: log Σ exp of all scores, and dy · o. */
+  /** Backward pass: log Σ exp over all scores, and dy · o. */
   logSum: 0,
   delta: tileRowBytes,
   bytes: 4 * tileRowBytes,
 } as const;
 
-/** 2ʳ from −½ to ½, within 2 · 10⁻⁷. */
+/** Polynomial coefficients for 2ʳ with r from −½ to ½, accurate to 2 · 10⁻⁷. */
 const powersOfTwo = [1.32647272e-3, 9.67151264e-3, 0.0555073374, 0.240222421, 0.693146978, 1];
-/** Less than e⁻⁴⁰ is 0: no sum notices, and some processors are slow with the subnormal numbers that would come of it. */
+/** Weights below e⁻⁴⁰ are set to 0. They affect no sum, and would lead to subnormal numbers, which are slow on some CPUs. */
 const leastExponent = -40;
 
-/** exp(score − top), where that is at most about 1. */
+/** Computes exp(score − top). The result must be at most about 1. */
 function weightOf(writer: KernelWriter, score: Vector, top: Vector): Vector {
   const x = writer.apply('f32x4.sub', score, top);
   const [shift, log2e] = [writer.number(roundingShift), writer.number(Math.LOG2E)];
@@ -53,7 +54,9 @@ function overKeys(writer: KernelWriter, body: (row: string) => void): void {
 
 const offsets = upTo(lineBytes / vectorBytes).map((vector) => vector * vectorBytes);
 
-/** Scores become weights, with a running maximum and sum (Milakov & Gimelshein 2018, arXiv 1805.02867). */
+/**
+ * Converts scores to weights with the online softmax, which keeps a running maximum and sum (Milakov & Gimelshein 2018, arXiv 1805.02867).
+ */
 function forward(writer: KernelWriter): void {
   const numbers = get('numbers');
   const parts = offsets.map((at) => ({ at, top: writer.load(numbers, queryNumbers.largest + at) }));
@@ -79,7 +82,7 @@ function forward(writer: KernelWriter): void {
   }
 }
 
-/** Scores become probabilities; a second tile, `slopes` bytes on, turns from the gradient of these into that of the scores. */
+/** Converts scores to probabilities. A second tile, `slopes` bytes further on, is converted from their gradient to that of the scores. */
 function backward(writer: KernelWriter): void {
   const numbers = get('numbers');
   overKeys(writer, (row) => {

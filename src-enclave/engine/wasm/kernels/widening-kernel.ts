@@ -1,5 +1,6 @@
-// Widens a tile of a frozen matrix to the panels of int16 that a product takes, so that one copy of it serves both passes. Its arguments
-// are those of panel-kernel.ts; `stride` is the bytes of a panel of the matrix. It writes whole stretches of whole panels.
+// Expands a tile of a packed frozen matrix to the int16 panels that a product needs, so that one copy of the matrix serves both passes. Its
+// arguments are those of panel-kernel.ts, with `stride` the size of one matrix panel in bytes. It always writes whole stretches of whole
+// panels.
 
 import { pairShifts, stretchBytesOf, type Packing } from '../packed-matrix.ts';
 import { lanes, lineBytes, panelColumns, stretchColumns, vectorBytes } from '../sizes.ts';
@@ -12,13 +13,13 @@ export type Widening = {
   readonly kind: 'widening';
   readonly packing: Packing;
   readonly bank: number;
-  /** The matrix's rows are the product's columns; else they are the terms of its sums. */
+  /** True if the matrix's rows become the product's columns; false if the product sums over them. */
   readonly isForward: boolean;
 };
 
 const pairsInStretch = stretchColumns / 2;
 
-/** Hands on each pair of columns of the stretch at `from`, for eight of its rows, in their order. */
+/** Decodes eight rows of the stretch at `from`, and passes each pair of columns to `take` in order. */
 function widen(
   writer: KernelWriter,
   packing: Packing,
@@ -65,7 +66,7 @@ function forward(writer: KernelWriter, packing: Packing): void {
 const shuffled = (a: string, b: string, places: readonly number[], bytes: number): string =>
   `(i8x16.shuffle ${places.flatMap((place) => upTo(bytes).map((byte) => place * bytes + byte)).join(' ')} ${a} ${b})`;
 
-/** From four rows with two pairs of columns each to four columns with two pairs of rows each. */
+/** Transposes four rows of two column pairs each into four columns of two row pairs each. */
 function turned(writer: KernelWriter, first: string, second: string): readonly string[] {
   const [a = '', b = ''] = [first, second].map((half) =>
     writer.local('v128', shuffled(half, half, [0, 2, 1, 3, 4, 6, 5, 7], 2)),

@@ -1,9 +1,9 @@
-// Writes one kernel as WebAssembly text. WebAssembly has vectors of four words; a vector here is two of them, always treated alike and
-// stored side by side. That is the pattern which V8 joins into one AVX2 instruction (compile.ts).
+// Builds one kernel as WebAssembly text. A vector here is a pair of four-lane WebAssembly vectors that are always processed alike and
+// stored side by side. V8 merges that pattern into single AVX2 instructions (compile.ts).
 
 import { lanes, type Element } from '../sizes.ts';
 
-/** Expressions of its lower and its upper half. */
+/** The expressions for a vector's lower and upper half. */
 export type Vector = readonly [string, string];
 
 export const int = (value: number): string => `(i32.const ${value})`;
@@ -19,17 +19,17 @@ type LocalType = 'i32' | 'f32' | 'v128';
 export class KernelWriter {
   readonly #parameters: string[] = [];
   readonly #locals: LocalType[] = [];
-  /** Made once, before all loops: V8 does not move them out. */
+  /** Constants are created once before all loops, because V8 does not hoist them. */
   readonly #constants = new Map<string, string>();
   readonly #lines: string[] = [];
   readonly #memories: readonly string[];
 
-  /** @param memories V8 joins loads and stores in the first alone. Frozen matrices lie in a bank. */
+  /** @param memories The memories to import. V8 merges loads and stores only in the first. Frozen matrices are stored in a `bank`. */
   constructor(memories: readonly ('memory' | 'bank')[] = ['memory']) {
     this.#memories = memories;
   }
 
-  /** The next argument. */
+  /** Declares the kernel's next parameter. */
   parameter(name: string, type: LocalType = 'i32'): string {
     this.#parameters.push(`(param $${name} ${type})`);
     return get(name);
@@ -43,7 +43,7 @@ export class KernelWriter {
     this.#lines.push(text);
   }
 
-  /** Computes an expression here, and keeps it. */
+  /** Evaluates an expression at this point and stores it in a new local. */
   local(type: LocalType, expression: string): string {
     const local = this.#declare(type);
     this.set(local, expression);
@@ -59,8 +59,8 @@ export class KernelWriter {
   }
 
   /**
-   * Vectors that the body makes end with it. Else V8 takes each for needed in the next turn, half by half, and finds that joining them
-   * does not pay (DecideVectorize in src/compiler/turboshaft/wasm-revec-reducer.cc).
+   * Emits a loop and zeroes the body's vector locals at the end of each iteration. Otherwise V8 treats their halves as live in the next
+   * iteration and decides that merging them is not worthwhile (DecideVectorize in src/compiler/turboshaft/wasm-revec-reducer.cc).
    */
   #loop(body: () => void, goesOn: string): void {
     const first = this.#locals.length;
@@ -73,7 +73,7 @@ export class KernelWriter {
     this.line(`(br_if 0 ${goesOn}))`);
   }
 
-  /** @param count At least 1. */
+  /** Repeats the body `count` times. @param count Must be at least 1. */
   repeat(count: string, body: () => void): void {
     const left = this.local('i32', count);
     this.#loop(() => {
@@ -82,7 +82,7 @@ export class KernelWriter {
     }, left);
   }
 
-  /** Once at least, and until the body has brought `pointer` to `end`. It needs no register for a count. */
+  /** Repeats the body, at least once, until it has advanced `pointer` to `end`. This needs no register for a counter. */
   until(pointer: string, end: string, body: () => void): void {
     this.#loop(body, `(i32.ne ${pointer} ${end})`);
   }
@@ -97,7 +97,7 @@ export class KernelWriter {
     return [this.local('v128', half(0)), this.local('v128', half(1))];
   }
 
-  /** A vector that `assign` may change. */
+  /** Declares a vector that `assign` may change. */
   variable(start: Vector): Vector {
     return this.vector((half) => start[half]);
   }
@@ -106,20 +106,20 @@ export class KernelWriter {
     for (const half of [0, 1] as const) this.set(variable[half], value[half]);
   }
 
-  /** Operands that are text, such as the bits of a shift, are the same for both halves. */
+  /** Applies an instruction to both halves. String operands, such as a shift count, are used for both. */
   apply(instruction: string, ...operands: readonly (Vector | string)[]): Vector {
     return this.vector(
       (half) => `(${instruction} ${operands.map((one) => (typeof one === 'string' ? one : one[half])).join(' ')})`,
     );
   }
 
-  /** The same in both halves. */
+  /** Returns a vector with the same expression in both halves. */
   twice(expression: string): Vector {
     const local = this.local('v128', expression);
     return [local, local];
   }
 
-  /** These bits in every lane. */
+  /** Returns a constant vector with this bit pattern in every lane. */
   bits(word: number): Vector {
     const expression = `(i32x4.splat ${int(word)})`;
     const local = this.#constants.get(expression) ?? this.#declare('v128');
@@ -131,7 +131,7 @@ export class KernelWriter {
     return this.bits(bitsOf(value));
   }
 
-  /** As float32. At the end of a row it reads on into what lies behind: such lanes must be neither stored nor summed. */
+  /** Loads a vector and converts it to float32. It may read past the end of a row; those lanes must not be stored or summed. */
   load(address: string, offset = 0, element: Element = 'float32'): Vector {
     if (element === 'float32')
       return this.vector((half) => `(v128.load $memory offset=${offset + 16 * half} ${address})`);
@@ -147,17 +147,17 @@ export class KernelWriter {
     return this.apply('f32x4.convert_i32x4_s', integers);
   }
 
-  /** From the bank. */
+  /** Loads a vector from the bank, the memory that holds frozen matrices. */
   loadHeld(address: string, offset = 0): Vector {
     return this.vector((half) => `(v128.load $bank offset=${offset + 16 * half} ${address})`);
   }
 
-  /** One word in every lane. */
+  /** Loads one word into every lane. */
   loadWord(address: string, offset = 0): Vector {
     return this.twice(`(v128.load32_splat $memory offset=${offset} ${address})`);
   }
 
-  /** The first `count` lanes. */
+  /** Stores the first `count` lanes. */
   store(address: string, offset: number, [lower, upper]: Vector, count = lanes): void {
     if (count === lanes)
       this.line(
@@ -170,7 +170,7 @@ export class KernelWriter {
         );
   }
 
-  /** The first `count` lanes of `value`, then those of `filling`. */
+  /** Returns the first `count` lanes of `value`, with the remaining lanes taken from `filling`. */
   first(count: number, value: Vector, filling: Vector): Vector {
     if (count === lanes) return value;
     const isKept = this.vector(
@@ -182,7 +182,7 @@ export class KernelWriter {
     return this.apply('v128.bitselect', value, filling, isKept);
   }
 
-  /** A module that exports the kernel as `run`. */
+  /** Returns the text of a module that exports the kernel as `run`. */
   text(): string {
     const locals = this.#locals.map((type, place) => `(local $local${place} ${type})`);
     return `(module

@@ -1,5 +1,5 @@
-// Where each stored value lies while a plan runs. Its place is another's from its last use on, so a step asks for no fresh memory.
-// Inputs stay, for a next run that changes only pieces of them.
+// Assigns each stored value its place in a plan's memory arena. A place is reused after the value's last use, so no step allocates memory.
+// Inputs are never overwritten, because the next run may update only parts of them.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -18,7 +18,7 @@ export function rowBytesOf(value: Value): number {
 const bytesOf = (value: Value): number => elementCount(value.shape.slice(0, -1)) * rowBytesOf(value);
 const wholeOf = (value: Value): Value => windowOf(value).whole;
 
-/** @param made The steps of each stored value, in their order. */
+/** @param made The steps that compute each stored value, in execution order. */
 export function layOutArena(
   made: ReadonlyMap<Value, readonly PlannedStep[]>,
   results: readonly Value[],

@@ -1,5 +1,5 @@
-// Attention as one value and one step for each pass (docs/decisions/0017-attention-in-tiles.md). What a pass gives lies in one buffer,
-// token by token with the heads side by side, as the linears around it have their rows.
+// Plans attention as one value and one step per pass (docs/decisions/0017-attention-in-tiles.md). A pass writes its outputs to one buffer,
+// token by token with the heads side by side, which matches the rows of the adjacent linear layers.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -21,9 +21,14 @@ import {
 } from './steps.ts';
 import { denseStrides, inputOf, widthOf, windowOf, type Value, type ValueOf, type Values } from './values.ts';
 
-/** Of a backward pass, where it has so many blocks of queries. It cannot go by the threads: the bits of the sums depend on it. */
+/**
+ * The minimum number of tasks in a backward pass, given enough query blocks. It affects rounding, so it must not depend on the thread
+ * count.
+ */
 const leastTasks = 8;
-/** From here on, rounding a head's rows to int16 takes less time than it saves in the products over their width. */
+/**
+ * With at least this many keys, quantising a head's rows to int16 saves more time in the products over the head dimension than it costs.
+ */
 const leastRoundedKeys = 256;
 
 function sizesOf([q, k]: readonly Value[]): AttentionStep['sizes'] {
@@ -32,7 +37,7 @@ function sizesOf([q, k]: readonly Value[]): AttentionStep['sizes'] {
   return { batch, heads, groups, queries, keys, width };
 }
 
-/** Where the outputs of a pass lie in its buffer, in elements. */
+/** Returns the positions of a pass's outputs in its buffer, in elements. */
 function layoutOf({ batch, heads, groups, queries, keys, width }: AttentionStep['sizes'], isBackward: boolean) {
   const blocks = (heads / groups) * Math.ceil(queries / tileQueries);
   const parts = Math.min(blocks, 2 ** Math.max(0, Math.ceil(Math.log2(leastTasks / (batch * groups)))));
@@ -50,7 +55,7 @@ function layoutOf({ batch, heads, groups, queries, keys, width }: AttentionStep[
   return { outputs, parts, length };
 }
 
-/** The outputs of `attention` or `attentionGradient`, from its inputs. @param wanted By output. */
+/** Builds the outputs of `attention` or `attentionGradient` from its inputs. @param wanted Whether each output is needed. */
 export function attentionValues(
   values: Values,
   { scale, band }: Attending,
@@ -139,7 +144,7 @@ export function attentionStep(planning: Planning, value: ValueOf<'attention'>): 
   const blocks = batch * heads * Math.ceil(queries / tileQueries);
   return {
     kind: 'attention',
-    // Blocks of queries differ in their work.
+    // Use extra tasks, because query blocks differ in their amount of work.
     tasks: isBackward ? batch * groups * parts : Math.min(blocks, 4 * mostTasks(planning)),
     scale,
     band,

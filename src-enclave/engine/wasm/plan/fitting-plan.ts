@@ -1,15 +1,19 @@
-// Nothing is computed twice that fits. A program with activation checkpointing (tensor/checkpoints.ts) reckons with an executor that
-// keeps all it makes; this one keeps a fraction. Without its `after`, a block that is computed again is the same nodes as the first time.
+// Skips the recomputation of activation checkpointing (tensor/checkpoints.ts) as far as memory allows. Checkpointing assumes an executor
+// that keeps every intermediate value, but this one keeps only a fraction. Ignoring a block's `after` node merges its recomputation with
+// the original.
 
 import { memoryBytes } from '../../../base/memory.ts';
 import type { Program } from '../../executor.ts';
 import type { Plan } from './steps.ts';
 import { translate, type Translated } from './translate.ts';
 
-/** By the computer's whole memory, never by what is free just now: a run that goes on comes to the same plan. */
+/** The arena's memory budget. It is based on total memory rather than free memory, so that a resumed run gets the same plan. */
 export const arenaRoom = (): number => Math.min(2e9, memoryBytes() / 8);
 
-/** @param lean The plan of the program as it is. Of the blocks that it computes again, the last ones are kept, as many as fit. */
+/**
+ * Returns a plan that keeps as many of the last checkpointed blocks as fit in `room`, instead of recomputing them.
+ * @param lean The plan for the unchanged program.
+ */
 export function fittingPlan(
   program: Program,
   lean: Plan,

@@ -1,4 +1,4 @@
-// From values to the steps that compute them, and the memory that they need.
+// Turns a graph of values into a plan: the steps that compute them and the memory that they need.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -57,8 +57,8 @@ function stepsOf(planning: Planning, value: Value): readonly PlannedStep[] {
 }
 
 /**
- * @param results Dense.
- * @param matrices The frozen ones, by their names.
+ * @param results The values to return, which must be dense.
+ * @param matrices The frozen matrices, by name.
  */
 export function makePlan(
   values: Values,

@@ -1,4 +1,4 @@
-// The steps that read a frozen matrix as it lies: a product with few rows, and rows that are looked up.
+// Plans the steps that read a frozen matrix directly in its packed form: products with few rows, and row lookups.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -8,13 +8,13 @@ import { panelColumns } from '../sizes.ts';
 import { mostTasks, type PlannedStep, type Planning, type Rows, type Step } from './steps.ts';
 import { inputOf, widthOf, type Value, type ValueOf } from './values.ts';
 
-/** With more, it pays to widen the matrix first. */
+/** With more rows than this, it is faster to expand the matrix to int16 first. */
 const mostDirectRows = 16;
-/** Of the matrix, times the rows: fewer are done before another thread has heard of them. */
+/** The minimum work per task, in matrix bytes times rows. Less work would finish before another thread could start on it. */
 const taskBytes = 32_768;
 const taskValues = 16_384;
 
-/** Null for any other product. */
+/** Plans a forward product of a few rows with a frozen matrix. Returns null for any other product. */
 export function directStep(planning: Planning, value: ValueOf<'product'>): PlannedStep | null {
   const { shape, inputs } = value;
   const [held, rows, columns] = [planning.held(inputOf(value, 1)), shape[0] ?? 0, widthOf(value)];
@@ -33,7 +33,7 @@ export function directStep(planning: Planning, value: ValueOf<'product'>): Plann
     others: isAligned ? inputs.slice(0, 3) : inputs,
     step: {
       kind: 'direct',
-      // Long runs of memory are fetched ahead best.
+      // Use few tasks, because long contiguous reads are prefetched best.
       tasks: Math.min(tasks, planning.threads === 1 ? 1 : 2 * planning.threads),
       kernels: [
         planning.kernel({ ...design, columns: Math.min(columns, panelColumns) }),

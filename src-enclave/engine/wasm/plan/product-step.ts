@@ -1,5 +1,5 @@
-// The step of a product: cut into tiles of rows and columns, whose panels fit a core's second cache. How its sums are cut depends on
-// their length alone, so that the bits of a result do not depend on the rest.
+// Plans a matrix product as tiles of rows and columns whose panels fit in a core's L2 cache. Sums are split based on their length alone, so
+// the bits of a result do not depend on the other dimensions or on the threads.
 
 import { elementCount } from '../../../base/named-tensors.ts';
 import { roundUp } from '../../../base/round-up.ts';
@@ -12,14 +12,14 @@ import { elementOf, inputOf, widthOf, windowOf, type Value, type ValueOf } from 
 
 const mostPanelBytes = 112 * 1024;
 const mostFloatWords = 256;
-/** With so many rows, copying the panels takes a few hundredths of a tile's time. */
+/** The target number of rows per tile. At this size, copying the panels takes a few per cent of a tile's time. */
 const usualRows = 512;
-/** Multiplications below which a tile is not worth handing to another thread. */
+/** The number of multiplications below which a tile is not worth handing to another thread. */
 const leastWork = 2 ** 18;
 
 const cutInto = (size: number, pieces: number, step: number): Cut => ({ size, piece: roundUp(size / pieces, step) });
 
-/** Tiles that the threads can share evenly. */
+/** Chooses tile sizes so that the threads can share the work evenly. */
 function tiles(threads: number, matrices: number, rows: number, columns: number, words: Cut, step: number) {
   const widest = Math.max(1, Math.floor(mostPanelBytes / (4 * words.piece * step))) * step;
   let [down, across] = [Math.max(1, Math.round(rows / usualRows)), Math.ceil(columns / widest)];
@@ -31,7 +31,9 @@ function tiles(threads: number, matrices: number, rows: number, columns: number,
   return { rows: cutInto(rows, down, 8), columns: cutInto(columns, across, step) };
 }
 
-/** Where the pieces of a frozen matrix lie. Forward its rows are the product's columns, backward the terms of its sums. */
+/**
+ * Returns the strides of a frozen matrix. Its rows are the product's columns in the forward pass, and are summed over in the backward pass.
+ */
 function heldStrides(matrix: HeldMatrix, isForward: boolean, terms: number) {
   const stride = panelBytesOf(matrix);
   const [ofRow, ofColumn] = [stride / panelColumns, stretchBytesOf(matrix.packing) / stretchColumns];
@@ -72,7 +74,7 @@ export function productStep(planning: Planning, value: ValueOf<'product'>): Plan
     words,
     step,
   );
-  // One line more keeps the panels from beginning in the same set of a cache.
+  // The extra line keeps the panels from all starting in the same cache set.
   const panelBytes = (words.piece + 1) * lineBytes;
   planning.needScratch(Math.max((columns.piece / panelColumns) * panelBytes, rowsBeyond * stride + lineBytes));
   const kernelFor = (count: number): number =>

@@ -1,4 +1,4 @@
-// The step that computes a value row by row from the stored values nearest to it.
+// Plans the step that computes a value row by row from its nearest stored inputs, fusing all operations in between.
 
 import { elementCount } from '../../../base/named-tensors.ts';
 import { scratchOf, type RowFormula, type Term } from '../kernels/row-formula.ts';
@@ -6,14 +6,14 @@ import { bitsOf } from '../kernels/writer.ts';
 import { mostTasks, type Place, type PlannedStep, type Planning } from './steps.ts';
 import { elementOf, inputOf, widthOf, windowOf, type Value } from './values.ts';
 
-/** Fewer are done before another thread has heard of them. */
+/** The minimum number of elements per task. Fewer would finish before another thread could start on them. */
 const taskElements = 16_384;
 
 type Target = Place & { readonly strides: readonly number[] };
-/** `strides` along the axes before the last. */
+/** An operand of a row kernel. Only the `strides` of the axes before the last are used. */
 type Operand = Target & { readonly table?: { readonly rows: number; readonly stride: number } };
 
-/** Axes with the stride of each operand. Neighbours that all operands go through as one are one. */
+/** Returns the axes with each operand's stride, merging adjacent axes that are contiguous in every operand. */
 function joinedAxes(sizes: readonly number[], operands: readonly Operand[]) {
   const axes: { readonly size: number; readonly strides: readonly number[] }[] = [];
   for (const [axis, size] of sizes.entries()) {
@@ -25,7 +25,7 @@ function joinedAxes(sizes: readonly number[], operands: readonly Operand[]) {
   return axes;
 }
 
-/** @param made The stored value that the step writes: `value`, or what that is narrowed to or a part of. */
+/** @param made The stored value that the step writes: `value` itself, its int16 form, or a concatenation that contains it. */
 export function rowStep(planning: Planning, made: Value, value: Value, target: Target): PlannedStep {
   const sizes = value.shape.slice(0, -1);
   const terms: Term[] = [];
