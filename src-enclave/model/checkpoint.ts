@@ -1,6 +1,5 @@
-// A model as it lies on disk, whatever its form: a folder (config.json, safetensors, tokenizer.json) or one GGUF file.
-// Opening checks that every tensor of the family is there in the shape that the configuration says; it reads headers
-// only. Weights and tokenizer are read when asked for.
+// Opens a model on disk, which is either a folder (config.json, safetensors, tokenizer.json) or one GGUF file. Opening reads only headers,
+// and checks that every tensor of the family exists with the configured shape. Weights and the tokenizer are read on demand.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
@@ -28,21 +27,21 @@ const LARGEST_CONFIG_BYTES = 16_000_000;
 
 export type Checkpoint = {
   readonly path: string;
-  /** Base name of the folder, or of the file without `.gguf`. */
+  /** The base name of the folder, or of the file without `.gguf`. */
   readonly name: string;
   readonly kind: 'folder' | 'gguf';
   readonly config: ModelConfig;
-  /** Under canonical names: see weights/renamed-store.ts. */
+  /** The weights under their canonical names (see weights/renamed-store.ts). */
   readonly weights: WeightStore;
-  /** What the file's own names lack of the canonical ones: `bert.`, `model.` or ''. */
+  /** The prefix that the file's tensor names lack compared with the canonical ones: `bert.`, `model.` or ''. */
   readonly prefix: string;
-  /** How most of the weights are stored, for people: `int8 rows`, `Q4_1`, `fp32`. */
+  /** The display name of the format in which most weights are stored, e.g. `int8 rows`, `Q4_1` or `fp32`. */
   readonly weightFormat: string;
   readonly parameters: number;
   readonly weightFiles: readonly string[];
-  /** SHA-256 of the content of the weight files, one after the other; reads them whole on the first call. */
+  /** Returns the SHA-256 of the concatenated weight files. The first call reads them in full. */
   sha256(): string;
-  /** @throws Failure tokenizer-invalid when there is none, it is damaged, or it belongs to another model. */
+  /** @throws Failure tokenizer-invalid if the tokenizer is missing, is damaged or belongs to another model. */
   tokenizer(): TextTokenizer;
   close(): void;
 };
@@ -63,12 +62,12 @@ export function openCheckpoint(path: string): Checkpoint {
   );
 }
 
-/** The same model with every matrix as int8 rows: rounded when it is read, unless it is stored so. */
+/** Returns the model with every matrix as int8 rows. Matrices that are not already stored that way are quantised when read. */
 export function withInt8Weights(checkpoint: Checkpoint): Checkpoint {
   return { ...checkpoint, weights: withInt8Rows(checkpoint.weights), weightFormat: formatForPeople('INT8_ROWS') };
 }
 
-/** The same model with every linear in groups of 4 bits and every other matrix as int8 rows, unless it is stored so. */
+/** Returns the model with its linear layers in 4-bit groups and all other matrices as int8 rows, quantising where necessary. */
 export function withInt4Weights(checkpoint: Checkpoint): Checkpoint {
   const linears = adaptableLinears(checkpoint.config, 'languageModel').map(({ path }) => `${path}.weight`);
   const weights = withInt4Groups(checkpoint.weights, new Set(linears));
@@ -101,7 +100,7 @@ function openGgufCheckpoint(path: string): Checkpoint {
   });
 }
 
-/** An encoder reads [CLS] first [SEP] second [SEP], or the like: a tokenizer that puts nothing around a text is another model's. */
+/** Checks that an encoder's tokenizer adds special tokens such as [CLS] and [SEP]. One that does not belongs to another model. */
 function expectMarks(tokenizer: TextTokenizer, config: ModelConfig, name: string): TextTokenizer {
   if (!isEncoder(config)) return tokenizer;
   if (tokenizer.encode('', { addSpecialTokens: true }).ids.length >= 2) return tokenizer;
@@ -152,7 +151,7 @@ function expectFamilyTensors(weights: CanonicalStore, config: ModelConfig, model
     const found = weights.tensors.get(name);
     if (found === undefined) {
       if (isOptional) continue;
-      // A store says why when it has the tensor and cannot read it (a block format that is not supported).
+      // If the tensor exists in an unsupported block format, reading it makes the store report that.
       expectReadableOrMissing(weights, name, modelName);
     } else if (found.shape.length !== shape.length || found.shape.some((size, i) => size !== shape[i])) {
       throw new Failure(

@@ -1,5 +1,5 @@
-// A training step whose gradients say only so much about each person: those of a person's texts are added up and shortened before
-// they meet the others'. The noise that belongs to them is the trainer's.
+// Adds per-person gradient clipping for DP-SGD to a training program. The gradients of each person's texts are summed and clipped before
+// they are added to the others. The trainer adds the noise.
 
 import type { Program } from '../engine/executor.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -9,9 +9,10 @@ import { operators } from '../tensor/operators.ts';
 type Sizes = { readonly batch: number; readonly tokens: number; readonly packed?: number };
 
 /**
- * More inputs, float32: `people` [batch, batch], a row for each person with a 1 at each of their texts, and `clipNorm` [1, 1].
- * More outputs: `lengths` [batch, 1], those that the people's gradients had. The loss must be a sum over texts.
- * @throws TypeError for an adapter whose gradients cannot be told apart by text.
+ * Returns the program with clipped gradients. The loss must be a sum over texts.
+ * It gains two float32 inputs: `people` [batch, batch], with one row per person and a 1 for each of their texts, and `clipNorm` [1, 1]. It
+ * gains the output `lengths` [batch, 1], the norm of each person's gradient before clipping.
+ * @throws TypeError if per-text gradients cannot be computed for the adapter.
  */
 export function withClippedGradients(program: Program, { batch, tokens, packed }: Sizes): Program {
   const { graph, layout, outputs } = program;

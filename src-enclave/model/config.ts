@@ -1,12 +1,12 @@
-// The model configurations the families understand, in one spelling of our own. A family's file reads config.json (of
-// transformers 4 or 5) or GGUF metadata into one of four architectures; what tells families of one architecture apart
-// is data here, so that the forward passes need no list of families.
+// Our own representation of model configurations. Each family's file parses config.json (from transformers 4 or 5) or GGUF metadata into
+// one of four architectures. Differences between families of one architecture are expressed as data, so the forward passes need no list of
+// families.
 
-/** A linear's short name on the command line: query, key, value, output. */
+/** Maps the command line's short names for the query, key, value and output projections to module names. */
 type AttentionModules = Readonly<Record<'q' | 'k' | 'v' | 'o', string>>;
 
 type SharedConfig = {
-  /** As config.json has it: `llama`, `qwen2`, `roberta`. */
+  /** The `model_type` in config.json, e.g. `llama`, `qwen2` or `roberta`. */
   readonly modelType: string;
   readonly vocabSize: number;
   readonly hiddenSize: number;
@@ -15,19 +15,19 @@ type SharedConfig = {
   readonly keyValueHeads: number;
   readonly headDim: number;
   readonly intermediateSize: number;
-  /** Most tokens of a text, a prefix included. */
+  /** The maximum number of tokens in a text, including any prefix. */
   readonly maxPositions: number;
   readonly hiddenDropout: number;
   readonly padTokenId: number | null;
   readonly eosTokenIds: readonly number[];
-  /** What a checkpoint of the bare model leaves out of the names of its weights: `bert.`, `model.`. */
+  /** The prefix that a checkpoint of the bare model omits from its weight names, e.g. `bert.` or `model.`. */
   readonly weightPrefix: string;
-  /** Name of the table of token embeddings, [vocabulary, hidden]. */
+  /** The name of the token embedding table, [vocabulary, hidden]. */
   readonly embeddingName: string;
   readonly attentionModules: AttentionModules;
 };
 
-/** Names of an encoder's modules: those of a layer follow `layer` and its number. */
+/** The names of an encoder's modules. Per-layer names are appended to `layer` and the layer's number. */
 export type EncoderNames = {
   readonly layer: string;
   readonly query: string;
@@ -38,17 +38,17 @@ export type EncoderNames = {
   readonly widen: string;
   readonly narrow: string;
   readonly outputNorm: string;
-  /** The masked-language head: a linear, its norm, and the bias of the vocabulary. */
+  /** The masked-language-model head: a linear layer, its norm, and the vocabulary bias. */
   readonly transform: string;
   readonly transformNorm: string;
   readonly vocabularyBias: string;
-  /** Reads the first token for classification; null where the family has none. */
+  /** The pooler, which reads the first token for classification. Null if the family has none. */
   readonly pooler: string | null;
 };
 
 /**
- * What the classifier of an encoder's family has before its last linear, where that is not BERT's pooler: one hidden row a text, a
- * linear, an activation and sometimes a norm. Module names are those of transformers' ForSequenceClassification.
+ * Describes an encoder family's classifier if it does not use BERT's pooler. It takes one hidden vector per text and applies a dense layer,
+ * an activation and sometimes a norm before the output layer. Module names are those of transformers' ForSequenceClassification.
  */
 export type OwnClassifier = {
   readonly reads: 'first' | 'mean';
@@ -60,22 +60,22 @@ export type OwnClassifier = {
 };
 
 type EncoderTraits = {
-  /** 0 for a family without segments. */
+  /** The number of segment types, or 0 if the family has no segment embeddings. */
   readonly typeVocabSize: number;
-  /** Null where the classifier reads the pooler. */
+  /** Null if the classifier uses the pooler. */
   readonly classifier: OwnClassifier | null;
 };
 
-/** How far two tokens are apart, as attention sees it beside or in place of the table of positions. */
+/** Relative position encoding in attention, used in addition to or instead of absolute position embeddings. */
 export type RelativePositions =
-  /** A number a head for each distance (MPNet): the table is [buckets, heads]. */
+  /** One bias per head for each distance bucket (MPNet). The table is [buckets, heads]. */
   | { readonly kind: 'bias'; readonly table: string; readonly buckets: number }
-  /** A vector for each distance, compared with queries and with keys (DeBERTa): the table is [2·span, hidden]. */
+  /** One vector per distance, which is multiplied with queries and keys (DeBERTa). The table is [2·span, hidden]. */
   | {
       readonly kind: 'disentangled';
       readonly table: string;
       readonly norm: string | null;
-      /** Distances of up to half of it have a row each, farther ones share one; null where all have their own. */
+      /** Distances up to half this number have their own rows, and larger ones share rows. Null if every distance has its own. */
       readonly buckets: number | null;
       readonly span: number;
       readonly farthest: number;
@@ -83,12 +83,12 @@ export type RelativePositions =
       readonly comparesKeys: boolean;
     };
 
-/** BERT and what came of it: post-norm. */
+/** BERT and its descendants, which are post-norm encoders. */
 export type BertConfig = SharedConfig &
   EncoderTraits & {
     readonly architecture: 'encoder';
     readonly names: EncoderNames;
-    /** Rows of the position table before that of the first token; null without such a table. */
+    /** The index of the first token's row in the position embedding table. Null if there is no such table. */
     readonly positionOffset: number | null;
     readonly relativePositions: RelativePositions | null;
     readonly layerNormEpsilon: number;
@@ -96,7 +96,7 @@ export type BertConfig = SharedConfig &
     readonly attentionDropout: number;
   };
 
-/** ModernBERT: an encoder with norms before each part, rotary positions, and most layers seeing near tokens only. */
+/** ModernBERT: a pre-norm encoder with rotary positions and local attention in most layers. */
 export type ModernBertConfig = SharedConfig &
   EncoderTraits & {
     readonly architecture: 'modernbert';
@@ -107,9 +107,9 @@ export type ModernBertConfig = SharedConfig &
     readonly hasMlpBias: boolean;
     readonly hasHeadBias: boolean;
     readonly hasDecoderBias: boolean;
-    /** By layer. */
+    /** Whether each layer uses local attention. */
     readonly isLocal: readonly boolean[];
-    /** How far a token sees in a local layer, to each side. */
+    /** The number of tokens on each side that a token attends to in a local layer. */
     readonly reach: number;
     readonly ropeTheta: { readonly local: number; readonly global: number };
   };
@@ -122,23 +122,23 @@ export type RopeScaling =
       readonly highFrequencyFactor: number;
       readonly originalMaxPositions: number;
     }
-  /** Every frequency is divided by a factor of its own; `amplitude` multiplies cosines and sines (LongRoPE). */
+  /** Each frequency is divided by its own factor, and `amplitude` multiplies the cosines and sines (LongRoPE). */
   | { readonly kind: 'factors'; readonly factors: readonly number[]; readonly amplitude?: number };
 
-/** Layers in which a token sees the last `window` tokens only, itself among them. Their positions are not scaled. */
+/** Layers with sliding-window attention: a token attends to the last `window` tokens, including itself. RoPE scaling is not applied. */
 type SlidingLayers = { readonly isSliding: readonly boolean[]; readonly window: number; readonly ropeTheta: number };
 
-/** Llama and what came of it: pre-norm, rotary positions, grouped queries, SwiGLU. */
+/** Llama and its descendants: pre-norm, rotary positions, grouped-query attention and SwiGLU. */
 export type LlamaConfig = SharedConfig & {
   readonly architecture: 'rotary';
   readonly rmsNormEpsilon: number;
   readonly ropeTheta: number;
   readonly ropeScaling: RopeScaling | null;
-  /** How many values of a head are rotated, from the first on. */
+  /** The number of leading dimensions of each head that are rotated. */
   readonly rotaryDim: number;
-  /** Pairs that are rotated together lie side by side, not half a head apart. */
+  /** True if the two values of a rotated pair are adjacent, rather than half a head apart. */
   readonly isRotaryInterleaved: boolean;
-  /** Queries and keys of each head are normed before they are rotated. */
+  /** True if each head's queries and keys are normalised before rotation. */
   readonly hasHeadNorms: boolean;
   readonly hasQueryKeyValueBias: boolean;
   readonly hasAttentionOutputBias: boolean;
@@ -148,20 +148,20 @@ export type LlamaConfig = SharedConfig & {
   /** `qkv_proj` instead of `q_proj`, `k_proj` and `v_proj`. */
   readonly isQueryKeyValueFused: boolean;
   readonly isTied: boolean;
-  /** Of the gate. */
+  /** The activation of the MLP's gate. */
   readonly activation: 'silu' | 'gelu_tanh';
-  /** Multiplies the products of queries and keys. */
+  /** The factor applied to the dot products of queries and keys. */
   readonly attentionScale: number;
-  /** Multiplies the embeddings of tokens. */
+  /** The factor applied to the token embeddings. */
   readonly embeddingScale: number;
-  /** Added to the weights of every norm. */
+  /** The constant added to the weights of every norm. */
   readonly normOffset: 0 | 1;
-  /** What attention and MLP give is normed too, before it is added. */
+  /** True if the outputs of attention and the MLP are also normalised before they are added to the residual stream. */
   readonly hasOutputNorms: boolean;
   readonly sliding: SlidingLayers | null;
 };
 
-/** GPT-2: pre-norm, learned positions, one linear for queries, keys and values. */
+/** GPT-2: pre-norm, learned positions, and one fused linear layer for queries, keys and values. */
 export type Gpt2Config = SharedConfig & {
   readonly architecture: 'gpt2';
   readonly layerNormEpsilon: number;
@@ -170,7 +170,7 @@ export type Gpt2Config = SharedConfig & {
 
 export type ModelConfig = BertConfig | ModernBertConfig | LlamaConfig | Gpt2Config;
 
-/** Encoders read a text from both sides and write none. */
+/** Returns whether the model is a bidirectional encoder, which cannot generate text. */
 export function isEncoder(config: ModelConfig): config is BertConfig | ModernBertConfig {
   return config.architecture === 'encoder' || config.architecture === 'modernbert';
 }

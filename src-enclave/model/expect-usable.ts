@@ -1,4 +1,4 @@
-// What can be said of a model before its weights are there: its family, and its tokenizer.
+// Checks a model's family and tokenizer before its weights are available.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,8 +9,8 @@ import { parseModelConfig } from './parse-config.ts';
 import { loadFolderTokenizer } from './tokenizer/load.ts';
 
 /**
- * @param folder With config.json and the tokenizer's files.
- * @throws Failure model-unsupported, tokenizer-invalid. What is wrong with it otherwise, the store says better.
+ * @param folder A folder with config.json and the tokenizer's files.
+ * @throws Failure model-unsupported, tokenizer-invalid. Other problems are left to the model store, which reports them better.
  */
 export function expectUsable(folder: string): void {
   const path = join(folder, 'config.json');

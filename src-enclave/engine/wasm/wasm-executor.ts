@@ -1,5 +1,6 @@
-// The executor of `--arithmetic int16`: frozen matrices are multiplied in 16-bit integers, all else in float32, by WebAssembly kernels that are written
-// for each program (docs/decisions/0014-kernels-of-our-own.md). Results are the same to the bit on any number of threads.
+// The executor for `--arithmetic int16`. It multiplies frozen matrices in 16-bit integers and computes everything else in float32, with
+// WebAssembly kernels generated for each program (docs/decisions/0014-kernels-of-our-own.md). Results are bit-identical for any number of
+// threads.
 
 import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 import { createInTurn } from '../../base/in-turn.ts';
@@ -37,7 +38,7 @@ export class WasmExecutor implements Executor {
 
   async #send({ name, part }: Extract<Source, { kind: 'weight' }>, shape: Shape): Promise<void> {
     const key = `${part} ${name}`;
-    // Scales come with their integers.
+    // Scales are sent together with their integers.
     if (part === 'scales' || this.#sent.has(key)) return;
     const weights = this.#weights;
     if (part === 'floats')
@@ -68,7 +69,7 @@ export class WasmExecutor implements Executor {
     });
   }
 
-  /** It keeps nothing of the graph. */
+  /** This is a separate method so that its closures do not keep the graph in memory. */
   #compiled(id: number, signature: Signature): CompiledProgram {
     if (signature.gradients > this.#gradients.length) this.#gradients = sharedFloats(signature.gradients);
     return {
@@ -94,7 +95,7 @@ export class WasmExecutor implements Executor {
   }
 }
 
-/** What a program takes and gives; of parameters and gradients, how many numbers. */
+/** A program's inputs and outputs, and the numbers of values in its parameters and gradients. */
 type Signature = {
   readonly inputs: readonly { readonly name: string; readonly shape: Shape }[];
   readonly outputs: readonly string[];

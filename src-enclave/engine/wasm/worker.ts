@@ -1,4 +1,4 @@
-// The thread that owns the machine of a WebAssembly executor. With it ends all memory that weights and steps took.
+// The worker thread that owns a WebAssembly executor's machine. Ending the thread frees all memory used for weights and computation.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../base/expect.ts';
@@ -21,15 +21,15 @@ export type WasmRequest =
       readonly kind: 'run';
       readonly id: number;
       readonly given: RunInputs;
-      /** Over shared memory, where each output is written; null for one that is to come back as the answer. */
+      /** The shared-memory array to write each output into, or null to return that output in the reply. */
       readonly targets: readonly (Float32Array | null)[];
-      /** Over shared memory: the results after these, one behind the other. */
+      /** The shared-memory array that receives the remaining results (the gradients), concatenated. */
       readonly gradients: Float32Array;
     };
 export type WasmAnswer = { readonly outputs?: readonly (Float32Array | null)[]; readonly held?: HeldMatrix };
 export type WasmOptions = {
   readonly threads: number;
-  /** Less than there can be: for tests. */ readonly bankBytes?: number | undefined;
+  /** A smaller bank size, for tests. */ readonly bankBytes?: number | undefined;
 };
 
 declare global {
@@ -38,11 +38,11 @@ declare global {
   }
 }
 
-// WebAssembly can be ended wherever it is.
+// Unlike ONNX Runtime, WebAssembly can safely be terminated at any point.
 leaveRuntime();
 const { threads, bankBytes }: WasmOptions = workerData;
 const port = expectDefined(parentPort, 'parent port');
-// Nothing listens yet. Without a timer the thread's event loop would be empty while V8 compiles, and it may never be woken.
+// There is no listener yet. Without a timer, the event loop would be empty while V8 compiles, and the thread might never wake up.
 const awake = setInterval(() => {}, 100);
 const machine = await Machine.open(threads).finally(() => clearInterval(awake));
 
@@ -77,7 +77,7 @@ function answer(request: WasmRequest): WasmAnswer {
       const packed = { packing: packingOf(matrix), rows, columns };
       const { bank, words } = machine.keepMatrix(name, matrixBytesOf(packed), bankBytes);
       pack(matrix, packed, words, machine.keepFloats(name, 'scales', rows));
-      // Else it would wait for a collection, beside the next matrix.
+      // Free the source now. Otherwise it would stay in memory alongside the next matrix until garbage collection.
       for (const buffer of ownBuffersOf(matrix)) buffer.transfer(0);
       return { held: { ...packed, bank } };
     }
@@ -90,7 +90,7 @@ function answer(request: WasmRequest): WasmAnswer {
   return {};
 }
 
-// A request that cannot be read would be waited for without end.
+// Fail loudly, or the sender of an unreadable request would wait for ever.
 port.on('messageerror', (error) => {
   throw error;
 });

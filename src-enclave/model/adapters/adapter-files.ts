@@ -1,5 +1,5 @@
-// An adapter on disk, as PEFT saves it: adapter_config.json and adapter_model.safetensors, with cloister.json beside them
-// for what PEFT has no field for (pooling, label names, input length). docs/adapter-format.md describes it.
+// Saves and loads an adapter in PEFT's format: adapter_config.json and adapter_model.safetensors. A cloister.json beside them holds what
+// PEFT has no field for (pooling, label names, input length). See docs/adapter-format.md.
 
 import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -29,7 +29,7 @@ const largestJsonBytes = 16_000_000;
 const frozenEnding = '.base_layer.weight';
 const prefixKey = 'prompt_embeddings';
 const prefixParameter = 'prompt_encoder.embedding.weight';
-/** PEFT saves the lengths that DoRA trains without the last part of their name. */
+/** PEFT saves DoRA's magnitude vectors without the trailing `.weight` in their names. */
 const lengthsKey = '.lora_magnitude_vector';
 const trainedName = (key: string): string =>
   key === prefixKey ? prefixParameter : key.endsWith(lengthsKey) ? `${key}.weight` : key;
@@ -40,7 +40,7 @@ const sidecarSchema = z.object({
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'first', 'pooler', 'last', 'own', 'tokens']).nullable(),
-  /** For transformers' from_pretrained, where a text may have several labels. */
+  /** Set for multi-label classification, for use with transformers' `from_pretrained`. */
   problem_type: z.literal('multi_label_classification').optional(),
   labels: z.array(z.string().max(10_000)).max(100_000),
   ...readingFields,
@@ -48,19 +48,19 @@ const sidecarSchema = z.object({
     .int()
     .positive()
     .max(1 << 24),
-  /** Of a head alone, which has no adapter_config.json to name it. */
+  /** The base model's name. Set only for a head-only adapter, which has no adapter_config.json to record it. */
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */
   baseModelSha256: z.string().max(64),
-  /** Its head counts words, too (./word-file.ts). */
+  /** True if the head also uses word counts (./word-file.ts). */
   words: z.literal(true).optional(),
-  /** It comes from a simulated federation, whose attestation proves nothing. */
+  /** True if the adapter comes from a simulated federation, which has no real attestation. */
   simulated: z.boolean().optional(),
-  /** Of the texts that it was trained on. Null: none that is known of. Left out by versions that did not say. */
+  /** The redaction applied to the training texts. Null if none is known; absent if an earlier version saved the adapter. */
   masking: maskingSchema.nullable().optional(),
-  /** How a ratio divided its rows, so that `evaluate` finds the same test rows. */
+  /** True if a split by ratio assigned the rows by hash. `evaluate` needs this to find the same test set. */
   splitsByHash: z.literal(true).optional(),
-  /** Adapters of earlier releases have none. */
+  /** Absent for adapters from earlier releases. */
   provenance: provenanceSchema.optional(),
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
@@ -72,7 +72,7 @@ const storedSidecarSchema = sidecarSchema
     maxTokens: maxTextTokens ?? sidecar.maxTokens,
   }));
 
-/** Programs that know no windows pass `maxTokens` to their tokenizer, so in the file it never exceeds what the model reads at once. */
+/** Caps the stored `maxTokens` at the model's context length, because programs that do not support windows pass it to their tokenizer. */
 function storedSidecar(sidecar: AdapterSidecar, { config, virtualTokens }: ModelDefinition): object {
   const { maxTokens, window, pooling } = sidecar;
   const room = config.maxPositions - virtualTokens;
@@ -88,7 +88,7 @@ type SaveAdapter = {
   readonly sidecar: AdapterSidecar | null;
   readonly decision?: Decision | null;
   readonly fields?: Readonly<Record<string, unknown>>;
-  /** As loadAdapter gave them. */
+  /** `frozen` and `taskType` are passed on from `loadAdapter` when an adapter is saved again. */
   readonly frozen?: NamedTensors;
   readonly taskType?: string | null;
 };
@@ -120,7 +120,7 @@ function adapterFileTensors(save: Pick<SaveAdapter, 'definition' | 'parameters' 
 }
 
 /**
- * Writes an adapter folder; each file is there whole or not at all.
+ * Writes an adapter folder. Each file is written atomically.
  * @throws Failure disk-full or no-permission.
  */
 export async function saveAdapter(folder: string, save: SaveAdapter): Promise<void> {
@@ -128,7 +128,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
   const { adapterConfig } = definition;
   try {
     mkdirSync(folder, { recursive: true });
-    // An earlier adapter's never stands beside this one.
+    // Remove any old decision.json first, so that it is never paired with the new weights.
     await writeDecision(folder, null);
     const tensors = new Map([...adapterFileTensors(save), ...(save.frozen ?? [])]);
     await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), tensors, { format: 'pt' });
@@ -163,13 +163,13 @@ export type LoadedAdapter = {
   readonly definition: ModelDefinition;
   readonly parameters: NamedTensors;
   readonly sidecar: AdapterSidecar | null;
-  /** Null: it gives the softmax of its logits, and the likeliest label. */
+  /** The calibration and threshold. If null, predictions use the plain softmax of the logits and the most likely label. */
   readonly decision: Decision | null;
   readonly taskType: string | null;
   readonly fields: Readonly<Record<string, unknown>>;
-  /** Tensors of the base model that PEFT saved with the adapter, by the names of its file. */
+  /** The base model tensors that PEFT saved with the adapter, under their names in the adapter file. */
   readonly frozen: NamedTensors;
-  /** Those of them that were trained, by the base model's own names: they take the place of its own. */
+  /** The tensors in `frozen` that were trained, under the base model's names. They replace the base model's own. */
   readonly changed: NamedTensors;
 };
 
@@ -183,7 +183,7 @@ function readJson(folder: string, file: string): unknown {
   );
 }
 
-/** Null where there is none. @throws Failure adapter-invalid. */
+/** Reads cloister.json. Returns null if there is none. @throws Failure adapter-invalid. */
 export function readSidecar(folder: string): AdapterSidecar | null {
   const json = readJson(folder, 'cloister.json');
   if (json === null) return null;
@@ -194,7 +194,7 @@ export function readSidecar(folder: string): AdapterSidecar | null {
       `cloister.json in ${basename(folder)} does not have the expected fields. Export the adapter again.`,
     );
   if (parsed.data.masking !== undefined) return parsed.data;
-  // Where it still lies in the folder of its run.
+  // An older adapter does not record its redaction. If it is still in its run folder, read that from the run's options.
   const masking =
     basename(folder) === 'adapter' ? maskingOfEarlierRun(readJson(join(folder, '..'), 'options.json')) : null;
   return masking === null ? parsed.data : { ...parsed.data, masking };
@@ -220,7 +220,7 @@ function checkTensors(
   );
 }
 
-/** Module paths of the linears that have a LoRA or IA3 in the file, without what PEFT puts in front. */
+/** Returns the module paths, without PEFT's prefix, of the linear layers that have LoRA or IA3 tensors in the file. */
 function adaptedModules(names: Iterable<string>): readonly string[] {
   return [...names].flatMap(
     (name) => /^base_model\.model\.(.+)\.(?:lora_A\.weight|lora_embedding_A|ia3_l)$/.exec(name)?.[1] ?? [],
@@ -228,9 +228,9 @@ function adaptedModules(names: Iterable<string>): readonly string[] {
 }
 
 /**
- * Reads an adapter folder for a base model. A prefix that was trained through a projection comes without it: what PEFT
- * stores is the projection's output.
- * @param weights Of the base model, for a layer of its classifier that the adapter left as it was.
+ * Loads an adapter folder for a base model. A prefix that was trained through a projection is loaded without it, because PEFT stores only
+ * the projection's output.
+ * @param weights The base model's weights, needed if the adapter left a layer of the classifier unchanged.
  * @throws Failure adapter-invalid, adapter-mismatch or model-corrupt.
  */
 export function loadAdapter(folder: string, config: ModelConfig, weights: WeightStore | null = null): LoadedAdapter {

@@ -1,12 +1,12 @@
-// What every adapter is: trained tensors under the names PEFT trains them by, their initial values, and the hooks it
-// puts into a family's forward pass.
+// The interface that all adapters share: trainable tensors under their PEFT names, their initial values, and the hooks that the adapter
+// inserts into a model's forward pass.
 
 import type { Random } from '../../base/random.ts';
 import type { Graph } from '../../tensor/graph.ts';
 import type { AdapterHooks } from '../families/forward.ts';
 
 export type AdapterParameter = {
-  /** As PEFT names the trained tensor. */
+  /** PEFT's name for the trainable tensor. */
   readonly name: string;
   readonly shape: readonly number[];
   readonly init: Initializer;
@@ -17,19 +17,19 @@ export type Initializer =
   | { readonly kind: 'normal'; readonly deviation: number }
   /** Uniform on [-bound, bound]. */
   | { readonly kind: 'uniform'; readonly bound: number }
-  /** As the base model has it. */
+  /** A copy of a base model tensor. */
   | { readonly kind: 'weight'; readonly weight: string }
-  /** The length of each row, or column, of a matrix of the base model. */
+  /** The Euclidean norm of each row or column of a base model matrix. */
   | { readonly kind: 'lengths'; readonly weight: string; readonly of: 'rows' | 'columns' };
 
 export type Adapter = {
   readonly parameters: readonly AdapterParameter[];
   readonly virtualTokens: number;
-  /** `training` turns the adapter's own dropout on. */
+  /** Returns the hooks for a graph. `training` enables the adapter's own dropout. */
   hooks(graph: Graph, training: boolean): AdapterHooks;
 };
 
-/** Lengths of so many rows or columns of a matrix, summed in float64. */
+/** Returns the Euclidean norms of a matrix's `count` rows or columns, summed in float64. */
 export function vectorLengths(matrix: Float32Array, count: number, of: 'rows' | 'columns'): Float32Array {
   const size = matrix.length / count;
   const [next, step] = of === 'rows' ? [size, 1] : [1, count];
@@ -45,8 +45,8 @@ function withoutBase(name: string): never {
 }
 
 /**
- * Initial values of one parameter, from the stream of its own name: the same whatever else is drawn. `readWeight` gives tensors
- * of the base model.
+ * Returns a parameter's initial values. `random` should be the stream for the parameter's name, so that other draws do not affect them.
+ * `readWeight` reads base model tensors.
  */
 export function initialValues(
   parameter: AdapterParameter,

@@ -1,22 +1,22 @@
-// What an adapter's file has of the base model itself, because it was trained: whole modules (`modules_to_save`) and biases
-// (`bias: all`). PEFT saves them under the module's name, without the wrapper that held them.
+// Finds the base model tensors that an adapter file contains because they were trained: whole modules (`modules_to_save`) and biases
+// (`bias: all`). PEFT saves them under the module's name, without its wrapper.
 
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { expectedTensors } from '../family-tensors.ts';
 import type { ModelDefinition } from '../model-definition.ts';
 import { isStoredTurned } from '../weights/renamed-store.ts';
 
-/** With `bias: all`, the wrapper's two copies of a bias are saved beside the one that counts. */
+/** With `bias: all`, PEFT saves the wrapper's two copies of a bias in addition to the one that is used. */
 const copy = /\.(?:modules_to_save|original_module)\./;
 
 type BaseTensors = {
-  /** By the names of the adapter's file. */
+  /** Keyed by their names in the adapter file. */
   readonly files: NamedTensors;
-  /** By the names of the base model. */
+  /** Keyed by their names in the base model. */
   readonly changed: NamedTensors;
 };
 
-/** @param trained The tensors of the adapter itself, which are left out. */
+/** @param trained The adapter's own tensors, which are skipped. */
 export function baseTensorsOf(
   tensors: NamedTensors,
   trained: ReadonlyMap<string, unknown>,

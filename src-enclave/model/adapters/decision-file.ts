@@ -1,4 +1,5 @@
-// decision.json beside an adapter: its calibration and threshold, which PEFT has no field for and does not read.
+// Reads and writes decision.json, which holds an adapter's calibration and decision threshold. PEFT has no fields for these and ignores the
+// file.
 
 import { readFileSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -10,7 +11,7 @@ import { decisionSchema, type Decision } from '../../protocol/results/decision.t
 export const decisionFileName = 'decision.json';
 const largestBytes = 1_000_000;
 
-/** Null removes what an earlier adapter in this folder has left. */
+/** Writes decision.json. Passing null removes any file that an earlier adapter left in this folder. */
 export async function writeDecision(folder: string, decision: Decision | null): Promise<void> {
   const path = join(folder, decisionFileName);
   if (decision === null) await rm(path, { force: true });
@@ -18,8 +19,8 @@ export async function writeDecision(folder: string, decision: Decision | null): 
 }
 
 /**
- * Null where the adapter has none.
- * @param classes That the adapter tells apart, where that is known.
+ * Reads decision.json. Returns null if the adapter has none.
+ * @param classes The adapter's number of classes, if known. The file must match it.
  * @throws Failure adapter-invalid.
  */
 export function readDecision(folder: string, classes?: number): Decision | null {

@@ -1,5 +1,5 @@
-// IA3 (Liu et al. 2022): a linear's outputs, or the inputs of a feed-forward one, each multiplied by a trained number, as PEFT
-// computes it.
+// Implements IA3 (Liu et al. 2022) as PEFT does. Each output of a linear layer, or each input of a feed-forward layer, is multiplied by a
+// trained factor.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
@@ -8,7 +8,7 @@ import type { Adapter } from './adapter.ts';
 
 export type Ia3Config = {
   readonly kind: 'ia3';
-  /** Paths of the linears as PEFT sees them, with whose inputs are multiplied. */
+  /** The PEFT module path of each target layer, and whether its inputs or its outputs are scaled. */
   readonly targets: readonly { readonly module: string; readonly scales: 'inputs' | 'outputs' }[];
 };
 

@@ -1,6 +1,6 @@
-// LoRA (Hu et al. 2021): y = W·x + s·B·A·x on chosen linears, s = alpha / r, or alpha / √r for rsLoRA (Kalajdzievski
-// 2023). DoRA (Liu et al. 2024) takes the direction only of each output's weights W + s·B·A, and trains their length: m.
-// Targets, patterns and layers select as PEFT does.
+// Implements LoRA (Hu et al. 2021): y = W·x + s·B·A·x on selected linear layers, with s = alpha / r, or alpha / √r for rsLoRA
+// (Kalajdzievski 2023). DoRA (Liu et al. 2024) uses only the direction of each output's weights in W + s·B·A, and trains their magnitude m
+// separately. Targets, patterns and layers are matched as in PEFT.
 
 import { Failure } from '../../base/failure.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
@@ -15,14 +15,14 @@ export type LoraConfig = {
   readonly alpha: number;
   readonly dropout: number;
   readonly isRankStabilized: boolean;
-  /** Module names or ends of paths; `all-linear` takes every linear. */
+  /** Module names or path suffixes. `all-linear` selects every linear layer. */
   readonly targets: readonly string[] | 'all-linear';
-  /** Rank by a module's path, as module-pattern.ts reads the keys; the first that matches wins. */
+  /** Rank overrides, keyed by module pattern (module-pattern.ts). The first match wins. */
   readonly rankPattern: Readonly<Record<string, number>>;
   readonly alphaPattern: Readonly<Record<string, number>>;
   readonly layersToTransform: readonly number[] | null;
   readonly trainsBiases?: boolean;
-  /** DoRA: the lengths of the weights are trained apart from their directions. */
+  /** True for DoRA, which trains the magnitudes of the weights separately from their directions. */
   readonly trainsLengths?: boolean;
 };
 
@@ -36,15 +36,15 @@ function fromPattern(pattern: Readonly<Record<string, number>>, path: string, ot
   return Object.entries(pattern).find(([key]) => moduleMatcher(key)?.(path) === true)?.[1] ?? otherwise;
 }
 
-/** The layer that a module belongs to, counted from 0; null for one outside the layers. */
+/** Returns the zero-based index of the layer that contains a module, or null if the module is outside the layers. */
 export function layerOf(path: string): number | null {
   const match = /\.(?:layers|layer|h|blocks)\.(\d+)\./.exec(path);
   return match?.[1] === undefined ? null : Number(match[1]);
 }
 
 /**
- * The linears that a configuration acts on, with rank and scale.
- * @throws Failure adapter-invalid when a target names no linear of the model, or nothing is selected.
+ * Returns the linear layers that a configuration adapts, each with its rank and scale.
+ * @throws Failure adapter-invalid if a target matches no linear layer of the model, or if nothing is selected.
  */
 export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite[]): readonly LoraTarget[] {
   const { targets, layersToTransform } = config;
@@ -75,7 +75,7 @@ export function selectLoraTargets(config: LoraConfig, sites: readonly LinearSite
 
 type LoraNames = { readonly a: string; readonly b: string; readonly bias: string; readonly lengths: string };
 
-/** Of the trained tensors of a module; `path` as PEFT sees it. */
+/** Returns the names of a module's trainable tensors. `path` is the PEFT module path. */
 export function loraNames(path: string, isEmbedding = false): LoraNames {
   const module = `base_model.model.${path}`;
   return {
@@ -87,8 +87,8 @@ export function loraNames(path: string, isEmbedding = false): LoraNames {
 }
 
 /**
- * W' as m · (W + s·B·A) / ‖W + s·B·A‖, each output by itself: what multiplies the outputs, [1, out]. The gradient takes the
- * norm for a constant (section 4.3). `direction` is [out, in], or [in, out] for a table of embeddings.
+ * Returns DoRA's factor m / ‖W + s·B·A‖ for each output, [1, out]. The gradient treats the norm as a constant (section 4.3 of the paper).
+ * `direction` is [out, in], or [in, out] for an embedding table.
  */
 function lengthFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmbedding = false): Tensor {
   const op = operators(graph);
@@ -97,7 +97,9 @@ function lengthFactor(graph: Graph, direction: Tensor, lengths: Tensor, isEmbedd
   return op.div(op.reshape(lengths, shape), op.stopGradient(op.reshape(norm, shape)));
 }
 
-/** A linear with what LoRA adds to its output and to its matrix, each output brought to its trained length; the bias stays. */
+/**
+ * Applies DoRA to a linear layer, given LoRA's additions to its output (`added`) and to its matrix (`change`). The bias is not rescaled.
+ */
 function withLengths(graph: Graph, { node }: Tensor, added: Tensor, change: Tensor, lengths: Tensor): Tensor {
   const op = operators(graph);
   const [input, weight, bias] = node.inputs;
@@ -108,9 +110,8 @@ function withLengths(graph: Graph, { node }: Tensor, added: Tensor, change: Tens
 }
 
 /**
- * Both start as in PEFT: for a linear A [r, in] as kaiming_uniform(a = √5) draws it and B [out, r] at zero; for embeddings A at
- * zero and B normal.
- * `moduleName` turns a checkpoint's module path into the one PEFT sees.
+ * Creates a LoRA adapter, initialised as in PEFT. For a linear layer, A [r, in] is drawn with kaiming_uniform(a = √5) and B [out, r] is
+ * zero; for embeddings, A is zero and B is normal. `moduleName` converts a checkpoint's module path to PEFT's.
  */
 export function loraAdapter(
   config: LoraConfig,
@@ -164,7 +165,7 @@ export function loraAdapter(
         const low = op.matmul(dropped, a, { transposeB: true }); // [rows, rank]
         const added = op.matmul(low, b, { transposeB: true, alpha });
         const adapted = lengths
-          ? // The matrices are not needed before the layer's turn, and would all be made at once.
+          ? // Delay B·A until this layer runs. Otherwise it would be computed for all layers at once.
             withLengths(graph, baseOutput, added, op.matmul(b, op.after(a, low), { alpha }), lengths)
           : op.add(baseOutput, added);
         return biasChange ? op.add(adapted, biasChange) : adapted;

@@ -1,5 +1,5 @@
-// adapter_config.json as PEFT 0.21 writes it: read with bounds, written with every field PEFT expects. What we do not
-// build yet is refused by name instead of being ignored.
+// Reads and writes adapter_config.json in the format of PEFT 0.21. Values are bounds-checked on reading, and every field that PEFT expects
+// is written. Unsupported features are rejected by name rather than ignored.
 
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
@@ -48,12 +48,12 @@ const schema = z.discriminatedUnion('peft_type', [lora, prefix, prompt, ia3]);
 
 const otherStart =
   'The adapter was trained from weights that its initialisation had changed. Convert it with PEFT first (save_pretrained with path_initial_model_for_weight_conversion).';
-/** What can be done about a field, where leaving it out is not it. */
+/** Advice for unsupported fields where saving the adapter without the field would not help. */
 const remedies: Readonly<Record<string, string>> = {
   init_lora_weights: otherStart,
 };
 
-/** What must have its neutral value, because another one changes what the adapter computes. */
+/** The allowed values of each of these fields. Any other value would change what the adapter computes. */
 const neutral: Readonly<Record<string, readonly unknown[]>> = {
   bias: ['none', 'lora_only', 'all', undefined, null],
   lora_bias: [false, undefined, null],
@@ -67,24 +67,25 @@ const neutral: Readonly<Record<string, readonly unknown[]>> = {
   arrow_config: [null, undefined],
   kasa_config: [null, undefined],
   monteclora_config: [null, undefined],
-  // The other initialisations change the base weights too.
+  // The other initialisations also change the base weights.
   init_lora_weights: [true, false, 'gaussian', 'orthogonal', 'eva', undefined, null],
 };
 
 type PeftConfig = {
   readonly adapter: Exclude<AdapterConfig, { kind: 'head' }>;
   readonly taskType: string | null;
-  /** The file's own fields, so that saving an adapter again loses nothing. */
+  /** All fields of the file, kept so that saving the adapter again loses nothing. */
   readonly fields: Readonly<Record<string, unknown>>;
 };
 
-/** PEFT takes no entries for none. */
+/** PEFT treats an empty list like null. */
 const isNeutral = (allowed: readonly unknown[], value: unknown): boolean =>
   allowed.includes(value) || (Array.isArray(value) && value.length === 0 && allowed.includes(null));
 
 /**
- * @param modules Paths of the modules that the adapter's file has tensors of: an expression for targets has chosen these.
- * @throws Failure adapter-invalid with the field that does not fit.
+ * Parses adapter_config.json.
+ * @param modules The paths of the modules that have tensors in the adapter file. They stand in for a regular expression of targets.
+ * @throws Failure adapter-invalid, naming the offending field.
  */
 export function parsePeftConfig(json: unknown, modules: readonly string[] = []): PeftConfig {
   const parsed = schema.safeParse(json);
@@ -139,7 +140,7 @@ export function parsePeftConfig(json: unknown, modules: readonly string[] = []):
   };
 }
 
-/** As PEFT chooses them: by the end of a module's path, or by an expression for all of it. */
+/** Matches feed-forward modules as PEFT does: by a list of path suffixes, or by a regular expression. */
 function feedForwardMatcher(chosen: readonly string[] | string): (module: string) => boolean {
   if (typeof chosen === 'string') return moduleMatcher(chosen) ?? (() => false);
   return (module) => chosen.some((name) => module === name || module.endsWith(`.${name}`));
@@ -182,16 +183,19 @@ type PeftSave = {
   readonly baseModel: string;
   readonly taskType: string | null;
   readonly modulesToSave: readonly string[] | null;
-  /** The base model stores its linears [in, out], as GPT-2 does. */
+  /** True if the base model stores its linear weights transposed, as [in, out], like GPT-2. */
   readonly hasTurnedLinears: boolean;
   readonly heads: number;
   readonly hiddenSize: number;
   readonly keyValue: { readonly layers: number; readonly keyValueHeads: number; readonly headDim: number };
-  /** Fields of the file the adapter was loaded from, kept; a prefix stays marked as projected though it comes without. */
+  /**
+   * The fields of the file that the adapter was loaded from, to be preserved. A projected prefix stays marked so, despite being loaded
+   * without its projection.
+   */
   readonly fields?: Readonly<Record<string, unknown>>;
 };
 
-/** The object that goes into adapter_config.json, keys sorted as PEFT sorts them. */
+/** Returns the contents of adapter_config.json, with the keys sorted as PEFT sorts them. */
 export function peftConfigFields(save: PeftSave): Readonly<Record<string, unknown>> {
   return Object.fromEntries(Object.entries(ownFields(save)).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -1,5 +1,5 @@
-// P-tuning v2 (Liu et al. 2021), which PEFT calls prefix tuning: trained keys and values before every layer's own. They
-// carry no rotary position; real tokens are counted from the number of virtual tokens on.
+// Implements P-tuning v2 (Liu et al. 2021), which PEFT calls prefix tuning: trained keys and values are prepended in every layer. They get
+// no rotary embedding, and the positions of real tokens start at the number of virtual tokens.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
@@ -8,7 +8,7 @@ import type { Adapter, AdapterParameter } from './adapter.ts';
 export type PrefixConfig = {
   readonly kind: 'prefix';
   readonly virtualTokens: number;
-  /** Width of the reparameterising MLP, or null without. */
+  /** The width of the reparameterising MLP, or null if there is none. */
   readonly projectionSize: number | null;
 };
 
@@ -22,7 +22,7 @@ const mlp = {
   secondBias: 'prompt_encoder.transform.2.bias',
 } as const;
 
-/** All prefixes of a model: [virtual tokens, layers · 2 · kv heads · head size], key before value in a layer. */
+/** Returns the prefixes of all layers as [virtual tokens, layers · 2 · kv heads · head size], with each layer's keys before its values. */
 export function prefixTable(graph: Graph, config: PrefixConfig, shape: KeyValueShape): Tensor {
   const op = operators(graph);
   const tokenSize = shape.keyValueHeads * shape.headDim;
@@ -44,7 +44,7 @@ export function prefixTable(graph: Graph, config: PrefixConfig, shape: KeyValueS
   );
 }
 
-/** Initial values as torch.nn.Embedding and torch.nn.Linear draw them. */
+/** Creates a prefix adapter, initialised like torch.nn.Embedding and torch.nn.Linear. */
 export function prefixAdapter(config: PrefixConfig, shape: KeyValueShape): Adapter {
   const tokenSize = shape.keyValueHeads * shape.headDim;
   const width = shape.layers * 2 * tokenSize;

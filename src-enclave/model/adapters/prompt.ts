@@ -1,5 +1,5 @@
-// Prompt tuning (Lester et al. 2021): trained embeddings of virtual tokens that begin every text. They are read like words,
-// with positions from 0 on and, in BERT, the first segment.
+// Implements prompt tuning (Lester et al. 2021): trained embeddings of virtual tokens are prepended to every text. They are treated like
+// ordinary tokens, with positions from 0 and, in BERT, in the first segment.
 
 import type { Adapter } from './adapter.ts';
 
@@ -7,7 +7,7 @@ export type PromptConfig = { readonly kind: 'prompt'; readonly virtualTokens: nu
 
 const promptParameter = 'prompt_encoder.embedding.weight';
 
-/** Starts as small as embeddings are; PEFT's normal values of deviation 1 take most of a short training to shrink. */
+/** Initialises the prompt at the scale of real embeddings. PEFT's standard deviation of 1 would take most of a short run to shrink. */
 export function promptAdapter({ virtualTokens }: PromptConfig, hiddenSize: number): Adapter {
   const shape = [virtualTokens, hiddenSize];
   return {

@@ -7,7 +7,9 @@ export const weightsFileName = 'adapter_model.safetensors';
 
 export type AdapterContents = {
   readonly isGenerative: boolean;
-  /** Only the embeddings of tokens that occur in the training texts are changed by training. */
+  /**
+   * True if the adapter trains token embeddings. Training changes only those of tokens in the training texts, which reveals these tokens.
+   */
   readonly hasEmbeddings: boolean;
   readonly hasWords: boolean;
 };

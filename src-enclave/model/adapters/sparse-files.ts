@@ -1,5 +1,5 @@
-// Trained changes of rows of the base model, beside the adapter: sparse_deltas.safetensors. PEFT has no place for them; a
-// few lines of Python add them to the base (docs/split.md).
+// Reads and writes sparse_deltas.safetensors, which holds the trained changes to selected rows of the base model. PEFT has no place for
+// them; docs/split.md shows a few lines of Python that add them to the base model.
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -12,7 +12,7 @@ import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weig
 import { sparseName, type SparseRows } from './sparse.ts';
 
 const sparseFile = 'sparse_deltas.safetensors';
-/** In the file's metadata, as JSON: output rows by module. */
+/** The changed output rows of each module, stored as JSON in the file's metadata. */
 const rowsSchema = z.record(z.string(), z.array(z.int().nonnegative()).min(1));
 
 export async function writeSparseDeltas(
@@ -33,7 +33,7 @@ export async function writeSparseDeltas(
   await writeSafetensorsFile(join(folder, sparseFile), tensors, metadata);
 }
 
-/** Null where the adapter has none. @throws Failure adapter-invalid, adapter-mismatch, model-corrupt. */
+/** Returns null if the adapter has no sparse deltas. @throws Failure adapter-invalid, adapter-mismatch, model-corrupt. */
 export function readSparseDeltas(
   folder: string,
   definition: ModelDefinition,

@@ -1,6 +1,6 @@
-// SPF, sparsification parameter fine-tuning (arXiv 2401.09796): the attention heads and the rows of the first FFN linear whose
-// weights have the largest L1 norm are trained themselves, the rest of the base stays frozen. What is trained is the change
-// of those rows, which starts at zero: nothing of the base is copied, and the change is what is kept.
+// Implements SPF, sparsification parameter fine-tuning (arXiv 2401.09796). It trains the attention heads and the rows of the first FFN
+// layer whose weights have the largest L1 norms, and leaves the rest frozen. The trained and saved parameter is a delta to those rows that
+// starts at zero, so no base weights are copied.
 
 import { Failure } from '../../base/failure.ts';
 import { operators } from '../../tensor/operators.ts';
@@ -9,22 +9,22 @@ import type { Adapter, AdapterParameter } from './adapter.ts';
 import { layerOf } from './lora.ts';
 
 export type SparseConfig = {
-  /** Share of heads, and of FFN rows, of each layer; at least one of each. */
+  /** The fraction of each layer's heads and FFN rows to train. At least one of each is trained. */
   readonly ratio: number;
-  /** `separate` ranks the heads of Q, K and V each among themselves; `joint` by the sum over all three. */
+  /** `separate` ranks the heads of Q, K and V independently. `joint` ranks them by the sum over all three. */
   readonly ranking: 'separate' | 'joint';
 };
 
-/** Trained output rows by the module path of their linear, ascending. */
+/** The indices of the trained output rows in ascending order, keyed by the module path of their linear layer. */
 export type SparseRows = ReadonlyMap<string, readonly number[]>;
 
-/** Ends of module paths: linears whose rows are heads in the order query, key, value, and those that widen the FFN together. */
+/** Path suffixes of the query, key and value projections, and of the FFN's up-projections (which are ranked together). */
 const headModules = ['query', 'key', 'value', 'q_proj', 'k_proj', 'v_proj', 'q_lin', 'k_lin', 'v_lin'];
 const wideningModules = ['intermediate.dense', 'gate_proj', 'up_proj', 'ffn.lin1'];
 
 const isOneOf = (names: readonly string[], path: string): boolean => names.some((name) => path.endsWith(`.${name}`));
 
-/** L1 norms of `rows` consecutive rows each, in float64. */
+/** Returns the L1 norm of each group of `rows` consecutive rows, in float64. */
 function groupNorms(weight: Float32Array, rowLength: number, rows: number): Float64Array {
   const norms = new Float64Array(weight.length / (rowLength * rows));
   for (const [index, value] of weight.entries()) {
@@ -34,7 +34,7 @@ function groupNorms(weight: Float32Array, rowLength: number, rows: number): Floa
   return norms;
 }
 
-/** The highest `ratio` of the scores, at least one: their indices, ascending; of equal scores the first. */
+/** Returns the indices of the top `ratio` of the scores (at least one), in ascending order. Ties go to the lower index. */
 export function highest(scores: Float64Array, ratio: number): readonly number[] {
   const count = Math.max(1, Math.floor(ratio * scores.length + 1e-9));
   return Array.from(scores, (_, index) => index)
@@ -52,10 +52,10 @@ const rowsOfGroups = (groups: readonly number[], size: number): readonly number[
   groups.flatMap((group) => Array.from({ length: size }, (_, row) => group * size + row));
 
 /**
- * Ranks the pretrained weights of the given linears, layer by layer. With grouped queries, key and value heads are ranked
- * among themselves; jointly, a key-value head goes with all its queries.
- * @param sites Linears in the order of the forward pass, of the layers that are trained.
- * @throws Failure adapter-invalid for a family whose heads are not linears of their own.
+ * Selects the rows to train by ranking the pretrained weights of each layer. With grouped-query attention, `separate` ranks the key and
+ * value heads among themselves, and `joint` selects a key-value head together with all its query heads.
+ * @param sites The linear layers of the trained part of the model, in forward order.
+ * @throws Failure adapter-invalid if the family fuses query, key and value into one matrix.
  */
 export function selectSparseRows(
   { ratio, ranking }: SparseConfig,
@@ -92,7 +92,7 @@ export function selectSparseRows(
 
 export const sparseName = (module: string): string => `${module}.delta`;
 
-/** `moduleName` as for LoRA. */
+/** Creates an SPF adapter. `moduleName` converts a checkpoint's module path to PEFT's. */
 export function sparseAdapter(
   rows: SparseRows,
   sites: readonly LinearSite[],

@@ -1,4 +1,5 @@
-// The classifier that an adapter's tensors belong to: as cloister.json says, else as PEFT's sequence classification has it.
+// Works out which head a saved adapter has, from cloister.json if present and otherwise from PEFT's conventions for sequence
+// classification.
 
 import { Failure } from '../../base/failure.ts';
 import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
@@ -15,7 +16,7 @@ type StoredFacts = {
   readonly labels: readonly string[];
 };
 
-/** How transformers' ForSequenceClassification of a family reads a text. */
+/** Returns the pooling that the family's ForSequenceClassification class uses in transformers. */
 export function publishedPooling(config: ModelConfig): ClassificationHead['pooling'] {
   if (!isEncoder(config)) return 'last';
   return config.classifier === null ? 'pooler' : 'own';
@@ -70,9 +71,9 @@ export function headOf(
 }
 
 /**
- * Adds what the adapter's file lacks of a family's own classifier and the base model has: PEFT saves the modules that
- * `modules_to_save` names, and leaves the others as they were.
- * @throws Failure adapter-invalid where neither has it.
+ * Fills in the tensors of a family's own classifier that the adapter file lacks, using the base model's. PEFT saves only the modules listed
+ * in `modules_to_save` and leaves the others unchanged.
+ * @throws Failure adapter-invalid if neither has a required tensor.
  */
 export function withHeadOfBase(
   tensors: NamedTensors,

@@ -1,5 +1,5 @@
-// word_head.safetensors, which lies beside an adapter whose head also counts words. PEFT does not read it; docs/adapter-format.md has
-// the format and the Python that does.
+// Reads and writes word_head.safetensors, which is saved with an adapter whose head also uses word counts. PEFT ignores it;
+// docs/adapter-format.md describes the format and has Python code to read it.
 
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -17,7 +17,7 @@ const charPrefix = 'char_';
 export const hasWordPairs = (folder: string): boolean =>
   !readSafetensorsFile(join(folder, wordFileName)).tensors.has(`${charPrefix}terms`);
 
-/** Says in Markdown what such a word head reveals. */
+/** A Markdown warning about what a word head with word pairs can reveal. */
 export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they go with. Train the model again before you share it.`;
 
 /** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
@@ -45,7 +45,7 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
   return words && bias?.length === classes && hasChars === (chars !== null) ? { ...words, bias, chars } : null;
 }
 
-/** Null removes the file that an earlier adapter left in this folder. */
+/** Writes the word head. Passing null removes any file that an earlier adapter left in this folder. */
 export async function writeWordHead(folder: string, words: WordHead | null): Promise<void> {
   const path = join(folder, wordFileName);
   if (words === null) return await rm(path, { force: true });

@@ -1,5 +1,5 @@
-// What threads carry out, as plain data. Steps follow each other; the tasks of one step write different bytes, and any thread takes any.
-// Kernels and buffers are named by their places in the plan. Offsets and strides are bytes.
+// Describes the work of the threads as plain data. Steps run in sequence; the tasks of one step write disjoint bytes, so any thread can
+// take any of them. Kernels and buffers are identified by their indices in the plan, and offsets and strides are in bytes.
 
 import type { Attending } from '../../../tensor/operation.ts';
 import type { KernelDesign } from '../kernels/compile.ts';
@@ -7,36 +7,36 @@ import type { HeldMatrix } from '../packed-matrix.ts';
 import type { Source, Value } from './values.ts';
 
 export type Place = { readonly buffer: number; readonly offset: number };
-/** With a stride for each of the step's `outer` axes. */
+/** The location of some rows, with a row stride and one stride for each of the step's `outer` axes. */
 export type Rows = Place & { readonly outer: readonly number[]; readonly stride: number };
 
 export type RowStep = {
   readonly kind: 'rows';
   readonly kernel: number;
-  /** The kernel goes along `rows`, once for each place on the `outer` axes. */
+  /** The sizes of the outer axes. The kernel processes `rows` rows for each index on these axes. */
   readonly outer: readonly number[];
   readonly rows: number;
-  /** The result first. */
+  /** The result, followed by the inputs. */
   readonly operands: readonly (Rows & { readonly tableRows: number })[];
 };
 
-/** An axis of a product, and how much of it is worked on at once. */
+/** The size of one axis of a product, and how much of it is processed at once. */
 export type Cut = { readonly size: number; readonly piece: number };
 export const piecesOf = ({ size, piece }: Cut): number => Math.ceil(size / piece);
 
 export type ProductStep = {
   readonly kind: 'product';
-  /** For copying into panels, for whole panels, and for the columns that are left over. */
+  /** The kernels for copying into panels, for full panels, and for the remaining columns. */
   readonly kernels: readonly [copy: number, whole: number, rest: number];
   readonly outer: readonly number[];
-  /** Of rows and columns, over all places on the `outer` axes. */
+  /** The total number of row-by-column tiles, over all indices on the `outer` axes. */
   readonly tiles: number;
   readonly rows: Cut;
   readonly columns: Cut;
   readonly words: Cut;
   readonly panelBytes: number;
   readonly factor: number;
-  /** `pieceStride`: from one piece of the words to the next. */
+  /** `pieceStride` is the distance between consecutive pieces of the summed axis (`words`). */
   readonly left: Rows & { readonly pieceStride: number };
   readonly right: Rows & { readonly pieceStride: number; readonly columnStride: number };
   readonly result: Rows;
@@ -44,14 +44,14 @@ export type ProductStep = {
   readonly scales: Place | null;
 };
 
-/** A few rows times a frozen matrix as it lies. */
+/** Multiplies a few rows by a frozen matrix in its packed form. */
 export type DirectStep = {
   readonly kind: 'direct';
-  /** For whole panels, and for the columns that are left over. */
+  /** The kernels for full panels and for the remaining columns. */
   readonly kernels: readonly [whole: number, rest: number];
   readonly columns: number;
   readonly left: Place;
-  /** With the bytes of each of its panels. */
+  /** The location of the matrix. `stride` is the size of one panel. */
   readonly matrix: Place & { readonly stride: number };
   readonly scales: Place;
   readonly result: Rows;
@@ -80,12 +80,12 @@ export type DrawStep = {
   readonly count: number;
 };
 
-/** Of [batch, heads, rows, width]. */
+/** The location and strides of a tensor [batch, heads, rows, width]. */
 export type Heads = Place & { readonly strides: readonly number[] };
-/** Kernels of a product: for whole panels, and for the columns that are left over. */
+/** The kernels of a product: one for full panels and one for the remaining columns. */
 export type Multiplier = readonly [whole: number, rest: number];
 
-/** The products of rows of keys with rows of queries. `stepOffset`: where rows that are rounded to int16 have their step. */
+/** The dot products of key rows with query rows. `stepOffset` is the position of the scale in an int16 row, or null for float32 rows. */
 export type Comparison = {
   readonly kernel: number;
   readonly ofQueries: Heads;
@@ -97,31 +97,31 @@ export type Comparison = {
 export type AttentionStep = Attending & {
   readonly kind: 'attention';
   readonly sizes: Readonly<Record<'batch' | 'heads' | 'groups' | 'queries' | 'keys' | 'width', number>>;
-  /** Tiles have a multiple of so many queries and keys. */
+  /** The numbers of queries and keys in a tile are multiples of this. */
   readonly multiple: number;
   readonly kernels: Readonly<Record<'turn' | 'copy' | 'softmax' | 'scale' | 'clear' | 'logSum', number>>;
-  /** Of a tile with rows that belong to its keys. */
+  /** The kernels that multiply a tile by one row per key, summing over the keys. */
   readonly overKeys: Multiplier;
-  /** Of a tile, and of the rows of its queries or keys as panels. */
+  /** The size of a tile, and the size of its query or key rows when copied into panels. */
   readonly tileBytes: number;
   readonly panelsBytes: number;
   readonly scores: Comparison;
-  /** What the result is a weighted sum of: the values, or backward the keys. */
+  /** The rows of which the result is a weighted sum: the values in the forward pass, and the keys in the backward pass. */
   readonly mixed: Heads;
   readonly bias: Heads;
-  /** The output, or the gradient of the queries. */
+  /** The attention output in the forward pass, or the gradient of the queries in the backward pass. */
   readonly result: Heads;
-  /** Null where no backward pass follows. */
+  /** Each query's log Σ exp of its scores. Null if no backward pass follows. */
   readonly logSums: Heads | null;
   readonly backward: {
     readonly q: Heads;
     readonly dy: Heads;
     readonly delta: Heads;
-    /** Of the values with dy. */
+    /** The dot products of the values with dy, which are the gradients of the probabilities. */
     readonly slopes: Comparison;
-    /** Of a tile with rows that belong to its queries. */
+    /** The kernels that multiply a tile by one row per query, summing over the queries. */
     readonly overQueries: Multiplier;
-    /** A group's queries are dealt to so many parts, each with its own sums: [parts · batch, groups, keys, width]. */
+    /** A group's queries are split into this many parts, each with its own sums for dk and dv: [parts · batch, groups, keys, width]. */
     readonly parts: number;
     readonly dk: Heads | null;
     readonly dv: Heads | null;
@@ -135,30 +135,30 @@ export type Step = (RowStep | ProductStep | DirectStep | UnpackStep | AttentionS
 export type Plan = {
   readonly kernels: readonly KernelDesign[];
   readonly steps: readonly Step[];
-  /** Weights lie where they are kept, all others at `offset` in the arena. */
+  /** Weights stay where they were loaded. Every other buffer is at `offset` in the arena. */
   readonly buffers: readonly { readonly offset: number; readonly source: Source | null }[];
   readonly results: readonly (Place & { readonly length: number })[];
   readonly arenaBytes: number;
-  /** What each thread needs for itself. It lies behind all else, so that kernels may read so much beyond any buffer. */
+  /** The size of each thread's private scratch memory. It comes after all buffers, so kernels can safely read this far past any of them. */
   readonly scratchBytes: number;
 };
 
-/** What steps are made with. */
+/** The context in which steps are planned. */
 export type Planning = {
   readonly threads: number;
   readonly isStored: (value: Value) => boolean;
-  /** Of a stored value or a view, broadcast to `shape`. */
+  /** Returns the location of a stored value or a view, broadcast to `shape`. */
   readonly locate: (value: Value, shape?: readonly number[]) => Place & { readonly strides: readonly number[] };
-  /** How a value lies that is a frozen matrix's integers, or a view of them; null for all others. */
+  /** Returns the packed layout if the value is a frozen matrix's integers or a view of them, otherwise null. */
   readonly held: (value: Value) => HeldMatrix | null;
   readonly kernel: (design: KernelDesign) => number;
   readonly needScratch: (bytes: number) => void;
 };
 
-/** Enough for threads to end together; each costs a look at a counter that all share. */
+/** The maximum number of tasks per step. It is enough for threads to finish together; each task costs an access to a shared counter. */
 export const mostTasks = ({ threads }: Planning): number => 16 * threads;
 
-/** A step with what it reads; the result may take the place of an `aligned` value, whose every element is read just before it is written. */
+/** A step and the values that it reads. The result may overwrite an `aligned` value, as each element is read just before it is written. */
 export type PlannedStep = {
   readonly step: Step;
   readonly aligned: readonly Value[];

@@ -1,6 +1,6 @@
-// Which values are written to memory. All others are computed inside the row kernel that needs them. One that several kernels need is
-// computed in each where it follows from a single tensor, as a normed row or a sigmoid does: that takes less time than to store and
-// read it, and the backward pass keeps less.
+// Decides which values are written to memory; all others are computed inside the row kernel that needs them. A value that several kernels
+// need is recomputed in each if it derives from a single tensor, as a normalised row or a sigmoid does. That is faster than storing and
+// reading it, and less is kept for the backward pass.
 
 import { inputOf, type Value } from './values.ts';
 
@@ -16,7 +16,7 @@ function canBeInside(user: Value, input: Value): boolean {
   return input.kind === 'number' || (isOfRows(input) && haveSameRows(user, input));
 }
 
-/** For each value the single tensor that it follows from, which may be itself; null for numbers and dropout masks. */
+/** Maps each value to the single tensor that it derives from, which may be itself. Constants and dropout masks map to null. */
 function originsOf(values: readonly Value[]): ReadonlyMap<Value, Value | null> {
   const origins = new Map<Value, Value | null>();
   const originOf = (value: Value): Value | null => {
@@ -32,11 +32,11 @@ function originsOf(values: readonly Value[]): ReadonlyMap<Value, Value | null> {
   return origins;
 }
 
-/** Those that `results` need, in their order. Views are not among them: they lie in another. */
+/** Returns the values that must be stored to compute `results`, in execution order. Views are omitted, as they need no storage. */
 export function storedValues(values: readonly Value[], results: readonly Value[]): readonly Value[] {
   const origins = originsOf(values);
   const stored = new Set(results);
-  /** The stored value in whose kernel it is needed. */
+  /** For each fused value, the stored value whose kernel needs it. */
   const kernelOf = new Map<Value, Value | 'several'>();
   for (const value of values.toReversed()) {
     if (kernelOf.get(value) === 'several' && origins.get(value) === value) stored.add(value);

@@ -1,4 +1,5 @@
-// The primitives of a tensor graph as values of this engine. Frozen matrices become integers here.
+// Translates the primitives of a tensor graph into the values of the WebAssembly engine. This is where frozen matrices are switched to
+// integers.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -11,7 +12,7 @@ import type { ParameterLayout } from '../../parameter-layout.ts';
 import { attentionValues } from './attention-step.ts';
 import { denseStrides, inputOf, isDense, Values, widthOf, windowOf, type Value } from './values.ts';
 
-/** From so many values on, a matrix is held in integers whatever is done with it. */
+/** A matrix with at least this many values is stored as integers, however it is used. */
 const smallestHeldMatrix = 750_000;
 
 class Translation {
@@ -21,7 +22,7 @@ class Translation {
   readonly #parameters: Value;
   readonly #uses = new Map<Tensor, number>();
   readonly #made = new Map<Tensor, Value>();
-  /** Queries, keys and values are made of the same rounded rows. */
+  /** Caches quantised rows, because the query, key and value projections share the same input. */
   readonly #rounded = new Map<Value, Value>();
 
   constructor(graph: Graph, outputs: readonly Tensor[], layout: ParameterLayout) {
@@ -47,7 +48,7 @@ class Translation {
     };
   }
 
-  /** The rows that `ids` name, or all. Of what is held in fewer bits, only they are made float32. */
+  /** Returns the rows that `ids` select, or all rows. If the tensor is stored in fewer bits, only those rows are converted to float32. */
   #rowsOf(tensor: Tensor, ids?: Value): Value {
     const { values } = this;
     const pick = (table: Value): Value => (ids ? values.lookup(table, ids) : table);
@@ -84,13 +85,13 @@ class Translation {
     if (operation.kind !== 'weight' || weight.shape.includes(1))
       return values.product(x, isTransposed ? this.of(weight) : values.turned(this.of(weight)));
     const { integers, scales } = this.#matrix(operation);
-    // Each output of the layer has a scale of its own: on the way back these are terms of one sum.
+    // Each output of the layer has its own scale. The backward pass sums over the outputs, so it must apply the scales first.
     return isTransposed
       ? values.product(this.#round(values.map('mul', x, scales)), integers)
       : values.product(this.#round(x), values.turned(integers), 1, scales);
   }
 
-  /** The later of two products takes the other in. */
+  /** Translates an addition, fusing it into an input that is a product with no other use. Of two such products, the later one is chosen. */
   #add({ inputs }: GraphNode): Value {
     const isFree = (tensor: Tensor): boolean =>
       this.#uses.get(tensor) === 1 && ['matmul', 'frozenLinear'].includes(tensor.node.operation.kind);
@@ -102,7 +103,7 @@ class Translation {
 
   #softmax(x: Value): Value {
     const { values } = this;
-    // The same rows in another shape: it is computed with what made them.
+    // If x is only a reshape with the same rows, work on the original, so that the softmax is fused with the kernel that produces it.
     const whole = x.kind === 'view' && isDense(x) ? inputOf(x, 0) : x;
     const rows =
       widthOf(whole) === widthOf(x) && elementCount(whole.shape) === elementCount(x.shape) && whole.shape.length > 0
@@ -168,7 +169,7 @@ class Translation {
       case 'toFloat':
       case 'reshape':
         return values.reshape(input(0), shape);
-      // What follows an `after` is late in the graph, and so here.
+      // `after` needs no dependency here: values are computed in graph order, in which its consumers already come late.
       case 'after':
       case 'expand':
         return values.expand(input(0), shape);
@@ -211,7 +212,7 @@ class Translation {
   }
 }
 
-/** The composites that have kernels. A single token has one row of scores, which is no tile. */
+/** Returns the composites to keep as tiled kernels. There are none for a single query token, whose one row of scores fills no tile. */
 export function tiledKindsOf({ graph }: Program): ReadonlySet<string> {
   const kinds = new Set(['attention', 'attentionGradient']);
   const isTiled = graph.nodes.some(({ operation, inputs }) => kinds.has(operation.kind) && inputs[0]?.shape[2] !== 1);
@@ -221,7 +222,7 @@ export function tiledKindsOf({ graph }: Program): ReadonlySet<string> {
 /** `results` are the program's outputs, then its gradients. */
 export type Translated = { readonly values: Values; readonly results: readonly Value[] };
 
-/** @param needless As of lowerGraph. */
+/** @param needless The `after` nodes to ignore (see `lowerGraph`). */
 export function translate(program: Program, needless?: ReadonlySet<GraphNode>): Translated {
   const wanted = [...program.outputs.values(), ...program.gradients];
   const { graph, outputs } = lowerGraph(program.graph, wanted, tiledKindsOf(program), needless);

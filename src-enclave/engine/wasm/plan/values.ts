@@ -1,5 +1,5 @@
-// A program as this engine sees it. Transposes, slices and broadcasts are views that copy nothing; ids are float32 like all else, which
-// holds whole numbers up to 2²⁴.
+// The WebAssembly engine's intermediate representation of a program. Transposes, slices and broadcasts are views that copy nothing. IDs are
+// stored as float32 like other values, which is exact for integers up to 2²⁴.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { elementCount } from '../../../base/named-tensors.ts';
@@ -14,10 +14,10 @@ export type Source =
   | { readonly kind: 'input'; readonly name: string }
   | { readonly kind: 'parameters' }
   | { readonly kind: 'table'; readonly values: TableValues }
-  /** A matrix in integers has two parts. */
+  /** A quantised matrix has two parts, `integers` and `scales`. */
   | { readonly kind: 'weight'; readonly name: string; readonly part: 'floats' | 'integers' | 'scales' };
 
-/** In elements. */
+/** An offset and strides, counted in elements. */
 type Window = { readonly offset: number; readonly strides: readonly number[] };
 
 export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] } & (
@@ -25,23 +25,23 @@ export type Value = { readonly shape: Shape; readonly inputs: readonly Value[] }
   | { readonly kind: 'number'; readonly number: number }
   /** The random bytes of a dropout mask. */
   | { readonly kind: 'draws'; readonly site: string }
-  /** Into its input, which is no view. */
+  /** A view into its input, which is never a view itself. */
   | ({ readonly kind: 'view' } & Window)
   | { readonly kind: 'map'; readonly formula: Formula }
-  /** Over the last axis. */
+  /** A reduction over the last axis. */
   | { readonly kind: 'sum' | 'max' }
-  /** (table [rows, width], ids […, 1]) */
+  /** Looks up rows. Inputs: table [rows, width], ids […, 1]. */
   | { readonly kind: 'lookup' }
-  /** (a frozen matrix's integers, ids […]): its rows, still to be multiplied with their scales. */
+  /** Rows of a frozen matrix, not yet multiplied by their scales. Inputs: the matrix's integers, ids […]. */
   | { readonly kind: 'unpacked' }
-  /** (ids [n], rows [n, width]) */
+  /** Adds each row to the result row that its ID selects. Inputs: ids [n], rows [n, width]. */
   | { readonly kind: 'scatter' }
   | { readonly kind: 'joined'; readonly axis: number }
-  /** Rows as the left side of a product in integers. */
+  /** Rows converted to int16, as the left operand of an integer product. */
   | { readonly kind: 'narrowed'; readonly narrowing: Narrowing }
-  /** All that a pass of attention gives, one behind the other (attention-step.ts). */
+  /** All outputs of one attention pass, concatenated (attention-step.ts). */
   | ({ readonly kind: 'attention'; readonly isBackward: boolean; readonly wanted: readonly boolean[] } & Attending)
-  /** (left, right[, scales of the columns][, addend]) */
+  /** A matrix product. Inputs: left, right, optionally the column scales, optionally an addend. */
   | { readonly kind: 'product'; readonly factor: number; readonly hasScales: boolean }
 );
 export type ValueOf<Kind extends Value['kind']> = Value & { readonly kind: Kind };
@@ -60,7 +60,7 @@ export function denseStrides(shape: Shape): readonly number[] {
   return strides;
 }
 
-/** Where a value lies, broadcast to `shape`. An axis of one has the stride 0. */
+/** Returns a value's underlying storage, offset and strides when broadcast to `shape`. An axis of size 1 has stride 0. */
 export function windowOf(value: Value, shape: Shape = value.shape): Window & { readonly whole: Value } {
   const isView = value.kind === 'view';
   const own = isView ? value.strides : denseStrides(value.shape);
@@ -77,7 +77,7 @@ export function isDense(value: Value): boolean {
   return denseStrides(value.shape).every((stride, axis) => value.shape[axis] === 1 || stride === value.strides[axis]);
 }
 
-/** Makes values, and knows in which order: they are computed in it. */
+/** Creates values and records their order, which is the order in which they are computed. */
 export class Values {
   readonly all: Value[] = [];
 
@@ -94,13 +94,13 @@ export class Values {
     return this.add({ kind: 'number', number, shape: [], inputs: [] });
   }
 
-  /** @param skipped Elements from where `value` begins. */
+  /** @param skipped The number of elements to skip from the start of `value`. */
   view(value: Value, shape: Shape, strides: readonly number[] = denseStrides(shape), skipped = 0): Value {
     const { whole, offset } = windowOf(value);
     return this.add({ kind: 'view', shape, strides, offset: offset + skipped, inputs: [whole] });
   }
 
-  /** With nothing between its elements: a copy where it has. */
+  /** Returns the value in contiguous row-major form, copying it if necessary. */
   dense(value: Value): Value {
     if (isDense(value)) return value;
     const { strides } = windowOf(value);
@@ -108,7 +108,7 @@ export class Values {
     return this.view(this.add({ kind: 'joined', axis: 0, shape: rows.shape, inputs: [rows] }), value.shape);
   }
 
-  /** As row kernels read it: a row's elements side by side, or all the same. */
+  /** Returns the value in a form that row kernels can read: each row is either contiguous or one broadcast element. */
   inRows(value: Value): Value {
     return value.kind === 'view' && (windowOf(value).strides.at(-1) ?? 0) > 1 ? this.dense(value) : value;
   }
@@ -126,7 +126,7 @@ export class Values {
     return this.view(value, permuted(value.shape), permuted(windowOf(value).strides));
   }
 
-  /** The last two axes exchanged. */
+  /** Swaps the last two axes. */
   turned(value: Value): Value {
     const axes = [...value.shape.keys()];
     return this.transpose(value, [...axes.slice(0, -2), ...axes.slice(-2).toReversed()]);
@@ -137,7 +137,7 @@ export class Values {
     return this.add({ kind: 'map', formula, shape, inputs: inputs.map((input) => this.inRows(input)) });
   }
 
-  /** Keeps the axis with size 1. */
+  /** Reduces along `axis`, which is kept with size 1. */
   reduce(kind: 'sum' | 'max', value: Value, axis = value.shape.length - 1): Value {
     const [size = 1, shape] = [value.shape[axis], value.shape.with(axis, 1)];
     if (axis === shape.length - 1) return this.add({ kind, shape, inputs: [this.inRows(value)] });
@@ -171,7 +171,7 @@ export class Values {
     return this.add({ kind: 'product', shape, factor, hasScales: scales !== undefined, inputs });
   }
 
-  /** `value` + `addend`. A product takes it in where it can, and must then have no other use. */
+  /** Returns `value` + `addend`. If `value` is a product, the addition is fused into it where possible, so it must have no other use. */
   sum(value: Value, addend: Value): Value {
     const isOpen = value.kind === 'product' && value.inputs.length === (value.hasScales ? 3 : 2);
     const fits = broadcastShapes(value.shape, addend.shape).join() === value.shape.join();

@@ -1,5 +1,6 @@
-// Attention in tiles (Dao et al. 2022, arXiv 2205.14135). A block of queries goes along the keys that it sees, a tile at a time; of the
-// scores only each query's log Σ exp is kept, from which the backward pass has the probabilities again. Padding costs nothing.
+// Computes attention in tiles (FlashAttention; Dao et al. 2022, arXiv 2205.14135). Each block of queries goes through its visible keys one
+// tile at a time. Only each query's log Σ exp is kept, and the backward pass recomputes the probabilities from it. Trailing padding is
+// skipped.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { roundUp } from '../../../base/round-up.ts';
@@ -8,22 +9,22 @@ import type { AttentionStep, Comparison, Heads, Multiplier } from '../plan/steps
 import { lineBytes, panelColumns, tileKeys, tileQueries, zerosAddress } from '../sizes.ts';
 import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
 
-/** The score of a key that is not seen. It is finite, so that a query that has seen none yet has no NaN. */
+/** The score of a masked key. It is finite, so that a query that has not yet met a visible key does not produce NaN. */
 const hidden = -1e30;
 
 type Rows = { readonly address: number; readonly stride: number };
-/** Of queries, or of keys. */
+/** A range of queries or keys. */
 type Span = { readonly first: number; readonly count: number };
 type Backward = NonNullable<AttentionStep['backward']>;
 
-/** The attention of one text. */
+/** Computes the attention for one text of the batch. */
 class TextAttention {
   readonly #at: Workplace;
   readonly #step: AttentionStep;
   readonly text: number;
   readonly #floats: Float32Array;
   readonly #bias: Float32Array;
-  /** Keys up to the last that is no padding; whether any before it is. */
+  /** The number of keys up to the last one that is not padding. `#hasGaps` is true if there is padding among them. */
   readonly #seenKeys: number;
   readonly #hasGaps: boolean;
   readonly #prefix: number;
@@ -55,13 +56,13 @@ class TextAttention {
     return expectDefined(this.#at.kernels[kernel], 'kernel');
   }
 
-  /** One of five places for the right side of a product. */
+  /** Returns one of the five scratch areas for the right operand of a product. */
   #panelsAt(place: number, words: number): Rows {
     const { tileBytes, panelsBytes } = this.#step;
     return { address: this.#tile + 2 * tileBytes + place * panelsBytes, stride: (roundUp(words, 4) + 1) * lineBytes };
   }
 
-  /** Rows as the right side of a product over them. */
+  /** Copies rows into panels, as the right operand of a product that sums over them. */
   #copy(place: number, { address, stride }: Rows, count: number): Rows {
     const { kernels, sizes } = this.#step;
     const panels = this.#panelsAt(place, count);
@@ -69,13 +70,16 @@ class TextAttention {
     return panels;
   }
 
-  /** One number of each row, side by side. */
+  /** Copies one value from each row into a contiguous array, multiplied by `factor`. */
   #gather(to: number, { address, stride }: Rows, count: number, factor = 1): void {
     const floats = this.#floats;
     for (let row = 0; row < count; row++) floats[to / 4 + row] = factor * (floats[(address + row * stride) / 4] ?? 0);
   }
 
-  /** Gives what fills a tile with `factor` times the products of its keys and these queries. @param place 0 or 1: also of the tile. */
+  /**
+   * Returns a function that fills a tile with `factor` times the dot products of the given keys and these queries.
+   * @param place Which scratch area and which tile to use, 0 or 1.
+   */
   #comparing(place: number, comparison: Comparison, head: number, { first, count }: Span, factor: number) {
     const { ofQueries, ofKeys, words, stepOffset } = comparison;
     const { address, stride } = this.#rows(ofQueries, head, first);
@@ -97,7 +101,7 @@ class TextAttention {
     return Math.floor((head * groups) / heads);
   }
 
-  /** Adds the product of a tile and panels to `rows` rows of the result, or begins these with it. */
+  /** Adds the product of a tile and panels to `rows` rows of the result, or overwrites them if `isFirst`. */
   #add(
     kernels: Multiplier,
     result: Rows,
@@ -133,7 +137,7 @@ class TextAttention {
     }
   }
 
-  /** Each row times a number of its query. */
+  /** Multiplies each row by its query's factor, which is read from offset `factors` in scratch memory. */
   #scale({ address, stride }: Rows, count: number, factors: number): void {
     this.#kernel(this.#step.kernels.scale)(
       count,
@@ -154,7 +158,7 @@ class TextAttention {
     if (count > 0) this.#kernel(this.#step.kernels.clear)(count, 0, address, stride, 0);
   }
 
-  /** The queries of a block without the padding at the end of the text, whose results become zeros. */
+  /** Returns a block's queries without the text's trailing padding, and zeroes the results for that padding. */
   #block(head: number, block: number): Span {
     const { sizes, multiple, result } = this.#step;
     const first = block * tileQueries;
@@ -164,7 +168,7 @@ class TextAttention {
     return { first, count };
   }
 
-  /** The keys of each tile in which these queries see anything. */
+  /** Returns the key range of each tile in which these queries can attend to at least one key. */
   #tilesOf(queries: Span): readonly Span[] {
     const { band, multiple } = this.#step;
     const own = this.#prefix + queries.first;
@@ -180,12 +184,12 @@ class TextAttention {
     return tiles;
   }
 
-  /** In the tile of scores, those that are not seen. */
+  /** Masks the scores in the tile that the queries may not attend to. */
   #hide(keys: Span, queries: Span): void {
     const { band } = this.#step;
     const isOpen = band.isPrefixSeen && keys.first < this.#prefix;
     const [before, after] = isOpen ? [Infinity, Infinity] : [band.before ?? Infinity, band.after ?? Infinity];
-    // The query whose own key is the tile's first.
+    // The index of the query that is at the same position as the tile's first key.
     const own = keys.first - this.#prefix - queries.first;
     const isInBand = own + keys.count - 1 <= after && queries.count - 1 - own <= before;
     if (isInBand && !this.#hasGaps && keys.first + keys.count <= this.#seenKeys) return;
@@ -224,7 +228,7 @@ class TextAttention {
     this.#gather(this.#rows(logSums, head, first).address, { address: 4 * sum, stride: 4 }, count);
   }
 
-  /** All that one part of a group's queries gives back. */
+  /** Runs the backward pass for one part of a group's queries. */
   backward(backward: Backward, group: number, part: number): void {
     const { batch, heads, groups, queries, keys } = this.#step.sizes;
     const sums = part * batch + this.text;
@@ -281,7 +285,7 @@ export function attend(at: Workplace, step: AttentionStep & { readonly tasks: nu
   for (let next = startOf(task, tasks, all); next < startOf(task + 1, tasks, all); next++) {
     const text = Math.floor(next / (heads * blocks));
     if (attention?.text !== text) attention = new TextAttention(at, step, text);
-    // The blocks that see most come first, so that threads end together.
+    // Start with the blocks that attend to the most keys, so that the threads finish together.
     attention.forward(Math.floor(next / blocks) % heads, blocks - 1 - (next % blocks));
   }
 }

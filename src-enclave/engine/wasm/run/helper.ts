@@ -1,4 +1,4 @@
-// A further thread of a machine (machine.ts).
+// The entry point of a machine's helper thread (machine.ts).
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { Runner, type Order } from './runner.ts';

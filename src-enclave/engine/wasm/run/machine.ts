@@ -1,6 +1,6 @@
-// Runs plans on this thread, which it blocks, and on helpers. They share one memory: first vectors and scales, then the arena of
-// whichever plan runs, then each thread's scratch. It grows to the largest plan and is given back with the threads. Frozen matrices lie
-// in further memories, the banks: as many as they need.
+// Runs plans on the calling thread, which it blocks, and on helper threads. They share one memory that holds float32 weights and scales,
+// then the running plan's arena, then each thread's scratch; it grows to fit the largest plan and is freed when the threads end. Frozen
+// matrices are stored in as many additional memories ("banks") as they need.
 
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -14,13 +14,13 @@ import { lineBytes, zerosAddress } from '../sizes.ts';
 import { hasFailed, Runner, startProgress, type Order } from './runner.ts';
 
 const pageBytes = 65_536;
-/** One less than there could be, so that no address is 2³². */
+/** One page less than the maximum, so that no address reaches 2³². */
 const mostPages = 65_535;
 const helperFile = ownModule(import.meta.url, './helper.ts', 'wasm-helper');
 
 const newMemory = (): WebAssembly.Memory => new WebAssembly.Memory({ initial: 1, maximum: mostPages, shared: true });
 
-/** @throws RangeError beyond what WebAssembly can address. */
+/** Grows the memory to at least `end` bytes. @throws RangeError if that is more than WebAssembly can address. */
 function reach(memory: WebAssembly.Memory, end: number): ArrayBufferLike {
   const pages = Math.ceil(end / pageBytes);
   if (pages > mostPages) throw new RangeError('a step needs more than the 4 GB that int16 has for it');
@@ -50,7 +50,7 @@ export class Machine {
   readonly #weights = new Map<string, number>();
   readonly #plans = new Map<number, Omit<Plan, 'kernels' | 'steps'>>();
   readonly #banks: { readonly memory: WebAssembly.Memory; end: number }[] = [];
-  /** The last run, whose inputs the arena still has. */
+  /** The previous run, whose inputs are still in the arena. */
   #last: { readonly plan: number; readonly arena: number; readonly filling: Filling | undefined } | null = null;
   #arena = zerosAddress + lineBytes;
 
@@ -73,7 +73,7 @@ export class Machine {
     this.#runner.obey(order);
   }
 
-  /** Room for a weight, which the caller fills. */
+  /** Allocates space for a float32 weight, which the caller fills. */
   keepFloats(name: string, part: 'floats' | 'scales', length: number): Float32Array {
     const address = this.#arena;
     const memory = reach(this.#memory, address + 4 * length);
@@ -82,7 +82,10 @@ export class Machine {
     return new Float32Array(memory, address, length);
   }
 
-  /** Zeros for a packed matrix, which the caller fills. @param bankBytes Of a bank, unless one matrix has more. */
+  /**
+   * Allocates zeroed space for a packed matrix, which the caller fills.
+   * @param bankBytes The size limit of a bank. A larger matrix gets a bank of its own.
+   */
   keepMatrix(name: string, bytes: number, bankBytes = mostPages * pageBytes) {
     let last = this.#banks.at(-1);
     if (last === undefined || last.end + bytes > bankBytes) {
@@ -114,8 +117,8 @@ export class Machine {
   }
 
   /**
-   * The plan's results, until the next call. Inputs have the lengths that it was made for.
-   * @throws RangeError where memory does not suffice, or an id names a row that is not there.
+   * Runs a plan and returns its results, which are valid until the next call. Inputs must have the lengths that the plan was made for.
+   * @throws RangeError if there is not enough memory or an ID refers to a row that does not exist.
    */
   run(id: number, { inputs, parameters, dropout, filling }: RunInputs): readonly Float32Array[] {
     const { buffers, results, arenaBytes, scratchBytes } = expectDefined(this.#plans.get(id), 'plan');

@@ -1,12 +1,12 @@
-// One thread's part in a run. Each has a share of every step's tasks, mostly the rows that its cache still holds, and then takes what is
-// left of the others' shares: nobody waits for a thread that is late or was not given a core.
+// Executes one thread's part of a run, with work stealing. Each thread first does its own share of a step's tasks (mostly rows that are
+// still in its cache) and then takes what is left of the other shares, so none waits for a thread that is late or has no core.
 
 import { expectDefined } from '../../../base/expect.ts';
 import type { Step } from '../plan/steps.ts';
 import { doTask } from './tasks.ts';
 import { startOf, type Kernel, type Workplace } from './workplace.ts';
 
-/** Told to every thread. Kernels and banks are numbered in the order in which they come. */
+/** A command that is sent to every thread. Kernels and banks are numbered in order of arrival. */
 export type Order =
   | { readonly kind: 'kernel'; readonly module: WebAssembly.Module; readonly bank: number }
   | { readonly kind: 'bank'; readonly memory: WebAssembly.Memory }
@@ -21,14 +21,14 @@ export type Order =
       readonly kind: 'run';
       readonly plan: number;
       readonly progress: Int32Array;
-      /** By thread. */
+      /** The address of each thread's scratch memory. */
       readonly scratches: readonly number[];
     } & Pick<Workplace, 'addresses' | 'dropout'>);
 
-/** Counters of tasks, each in cache lines of its own: those that are done, those that failed, and the next of each share. */
+/** The indices of the task counters, each in its own cache lines: finished tasks, failed tasks, and the next task of each share. */
 const [done, failed] = [0, 32];
 const nextOf = (share: number): number => 32 * (2 + share);
-/** Looks at the counter before a thread sleeps: a tenth of a millisecond or two, which waking it would take as well. */
+/** How often a thread polls the counter before sleeping. This takes 0.1 to 0.2 ms, about as long as waking the thread would. */
 const looks = 20_000;
 
 export const startProgress = (threads: number): Int32Array =>
@@ -40,7 +40,7 @@ function waitUntilDone(progress: Int32Array, tasks: number): void {
     if (look > looks) Atomics.wait(progress, done, seen);
 }
 
-/** The next task from `start` to `end`, counted over all steps, that no other thread has; null where none is left. */
+/** Claims the next free task from `start` to `end`, with tasks numbered across all steps. Returns null if none is left. */
 function claim(progress: Int32Array, share: number, start: number, end: number): number | null {
   for (;;) {
     const seen = Atomics.load(progress, nextOf(share));
@@ -50,7 +50,7 @@ function claim(progress: Int32Array, share: number, start: number, end: number):
   }
 }
 
-/** Returns when all tasks are done, by whoever. */
+/** Works on the steps' tasks and returns once all of them have been finished by some thread. */
 function takePart(at: Workplace, steps: readonly Step[], progress: Int32Array, thread: number, threads: number): void {
   let first = 0;
   for (const step of steps) {

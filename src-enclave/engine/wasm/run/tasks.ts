@@ -1,4 +1,4 @@
-// One task of a step: its addresses are worked out, and its kernels called.
+// Executes one task of a step by computing its addresses and calling its kernels.
 
 import { expectDefined } from '../../../base/expect.ts';
 import { dropoutDraws } from '../../dropout.ts';
@@ -19,7 +19,7 @@ import { drawsTogether, lineBytes, panelColumns, zerosAddress } from '../sizes.t
 import { attend } from './attention-task.ts';
 import { addressOf, startOf, type Kernel, type Workplace } from './workplace.ts';
 
-/** @param place On the axes of `sizes`, counted through. */
+/** @param place The flat index over the axes in `sizes`. */
 function rowAddress(at: Workplace, rows: Rows, sizes: readonly number[], place: number, row: number): number {
   let address = addressOf(at, rows) + row * rows.stride;
   for (let [axis, rest] = [sizes.length - 1, place]; axis >= 0; axis--) {
@@ -130,7 +130,7 @@ function draw(at: Workplace, { result, site, count }: DrawStep, task: number): v
   new Uint8Array(at.memory, addressOf(at, result) + from, draws.length).set(draws);
 }
 
-/** @throws where an id names a row that is not there. */
+/** Executes one task. Throws if an ID refers to a row that does not exist. */
 export function doTask(at: Workplace, step: Step, task: number): void {
   switch (step.kind) {
     case 'rows':

@@ -1,4 +1,4 @@
-// What a thread has for one run.
+// The state that a thread needs during one run.
 
 import type { RunInputs } from '../../executor.ts';
 import type { Place } from '../plan/steps.ts';
@@ -7,10 +7,10 @@ export type Kernel = (...values: readonly number[]) => void;
 
 export type Workplace = {
   readonly memory: ArrayBufferLike;
-  /** The memories of frozen matrices. */
+  /** The memories that hold the frozen matrices. */
   readonly banks: readonly ArrayBufferLike[];
   readonly kernels: readonly Kernel[];
-  /** Of each buffer. */
+  /** The start address of each buffer. */
   readonly addresses: Uint32Array;
   readonly scratch: number;
   readonly dropout: RunInputs['dropout'];
@@ -19,5 +19,5 @@ export type Workplace = {
 export const addressOf = ({ addresses }: Workplace, { buffer, offset }: Place): number =>
   (addresses[buffer] ?? 0) + offset;
 
-/** Where one of several even parts of `all` begins. */
+/** Returns the start of a part when `all` items are split into `parts` nearly equal parts. */
 export const startOf = (part: number, parts: number, all: number): number => Math.floor((all * part) / parts);
