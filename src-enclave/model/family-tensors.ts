@@ -1,5 +1,5 @@
-// The tensors each architecture must have, and those it may have, under canonical names (as in the family's model with a
-// language head) with their shapes: what a checkpoint is checked against before anything trusts it.
+// Lists each architecture's required and optional tensors with their shapes, under canonical names (those of the family's model with a
+// language head). Checkpoints are validated against this list before use.
 
 import type { BertConfig, Gpt2Config, LlamaConfig, ModelConfig, ModernBertConfig, OwnClassifier } from './config.ts';
 import { bertMaskedLmLinears, bertPooler } from './families/bert.ts';
@@ -10,7 +10,7 @@ import type { LinearSite } from './families/forward.ts';
 
 type ExpectedTensor = { readonly name: string; readonly shape: readonly number[]; readonly isOptional: boolean };
 
-/** Every tensor of the family by canonical name, with the shape that the configuration gives it. */
+/** Returns every tensor of the family, with its canonical name and the shape that the configuration implies. */
 export function expectedTensors(config: ModelConfig): readonly ExpectedTensor[] {
   switch (config.architecture) {
     case 'encoder':
@@ -59,7 +59,7 @@ function* relativeTensors({ relativePositions: relative, heads, hiddenSize }: Be
   if (relative.norm !== null) yield* norm(relative.norm, hiddenSize);
 }
 
-/** What the classifier of a family has before its last linear. */
+/** Returns the tensors of the dense layer that precedes the output layer in a family's own classifier. */
 function classifierTensors(classifier: OwnClassifier | null, hidden: number): readonly ExpectedTensor[] {
   if (classifier === null) return [];
   const { dense, hasDenseBias } = classifier;

@@ -1,5 +1,5 @@
-// The two programs that a decoder writes text with. One reads prompts and gives every layer's keys and values; the other
-// goes on by one token from those, which are handed in instead of being computed again.
+// Builds the two programs with which a decoder generates text. The first processes the prompts (prefill) and returns every layer's keys and
+// values. The second takes those as a cache and advances by one token.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Program } from '../engine/executor.ts';
@@ -15,14 +15,15 @@ import {
 } from './families/forward.ts';
 import type { ModelDefinition } from './model-definition.ts';
 
-/** Layers [from, to) of a decoder. Behind a cut, `hidden` rows stand for the ids; in front of one, they are the output. */
+/** The layers [from, to) of a decoder. In a split model, `hidden` rows are the output before the cut and replace the IDs after it. */
 export type LayerRange = { readonly from: number; readonly to: number };
 
 /**
+ * Builds the prefill program.
  * Inputs (int32): ids, mask, positions [batch, tokens]; lastRows [batch], the flat position of each prompt's last token.
- * Outputs: logits [batch, vocabulary] of the token after it; `key.K` and `value.K` of layer K,
- * [batch, kv heads, tokens, head size], those of a prompt's virtual tokens first. Of some layers alone: `hidden`
- * [batch·tokens, hidden] in the place of ids or logits.
+ * Outputs: the next token's logits [batch, vocabulary]; `key.K` and `value.K` for layer K, [batch, kv heads, tokens, head size], starting
+ * with any virtual tokens of prompt tuning.
+ * For a partial range of layers, `hidden` [batch·tokens, hidden] replaces the ids or the logits.
  */
 export function promptProgram(definition: ModelDefinition, layers: LayerRange, batch: number, tokens: number): Program {
   const graph = new Graph();
@@ -40,8 +41,9 @@ export function promptProgram(definition: ModelDefinition, layers: LayerRange, b
 }
 
 /**
- * Inputs: int32 ids, positions [batch, 1]; int32 mask [batch, capacity + 1], over the kept tokens and the new one; float32
- * `pastKey.K` and `pastValue.K` [batch, kv heads, capacity, head size]. Outputs as of promptProgram, for the one token.
+ * Builds the program that advances by one token. Its outputs are those of `promptProgram`, for that token.
+ * Inputs: int32 ids, positions [batch, 1]; int32 mask [batch, capacity + 1], covering the cached tokens and the new one; float32
+ * `pastKey.K` and `pastValue.K` [batch, kv heads, capacity, head size].
  */
 export function stepProgram(definition: ModelDefinition, layers: LayerRange, batch: number, capacity: number): Program {
   const graph = new Graph();
@@ -55,7 +57,7 @@ export function stepProgram(definition: ModelDefinition, layers: LayerRange, bat
     positions: graph.input('positions', [batch, 1], 'int32'),
     typeIds: null,
   };
-  // A prompt was read with the text: it is among what is kept.
+  // The virtual tokens of prompt tuning were processed during prefill, so they are already in the cache.
   const { prompt: _, ...adapter } = definition.hooks(graph);
   const behind = (before: Tensor | undefined, name: string): Tensor => {
     const past = graph.input(name, [batch, keyValueHeads, capacity, headDim]);

@@ -1,5 +1,5 @@
-// What a change of a text would do to its answer: the gradient of one answer's lead over the others with respect to the hidden
-// states that stand for the text's words.
+// Builds the program for attribution. It computes the gradient of one label's lead (its logit margin over the other labels) with respect to
+// the embeddings of the text's tokens.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Program } from '../engine/executor.ts';
@@ -8,8 +8,8 @@ import { operators } from '../tensor/operators.ts';
 import type { Bucket, ModelDefinition } from './model-definition.ts';
 
 /**
- * Inputs as of ModelDefinition.program behind a cut of 0, and float32 `contrast` [1, classes]: what each logit counts for in
- * the lead. Output: `lead` [batch·tokens, hidden], the gradient of the sum of all leads.
+ * The inputs are those of `ModelDefinition.program` with a cut of 0, plus float32 `contrast` [1, classes], the weight of each logit in the
+ * lead. The output `lead` [batch·tokens, hidden] is the gradient of the sum of all texts' leads.
  */
 export function leadProgram(definition: ModelDefinition, bucket: Bucket): Program {
   const { graph, outputs, layout } = definition.program(bucket, 'evaluate', 0);

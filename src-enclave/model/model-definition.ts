@@ -1,5 +1,5 @@
-// A trainable model: base configuration, adapter and head, and the programs they make for one bucket of shapes. This is
-// where a family is chosen by its model_type; everything above works with any family.
+// Defines a trainable model (base configuration, adapter and head) and builds its programs for one bucket of shapes. Code that uses a
+// definition does not need to know the model family.
 
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -54,25 +54,25 @@ export function targetKindOf(head: HeadConfig): Target['kind'] {
 
 export const objectiveOf = (head: HeadConfig): Objective => objectives[targetKindOf(head)];
 
-/** Logits in a row; 0 for a language model. */
+/** Returns the number of logits per row, or 0 for a language model. */
 export const classesOf = (head: HeadConfig): number => (head.kind === 'classification' ? head.classes : 0);
 
 export type Bucket = {
   readonly batch: number;
   readonly tokens: number;
-  /** Rows that have a label: the batch for classification, labelled positions for language models. */
+  /** The number of labelled rows: the batch size for classification, or the labelled positions for a language model. */
   readonly labelled: number;
-  /** Rows that are left when most of the padding is left out: fewer than batch·tokens, at least one more than are real. */
+  /** The number of rows after removing most of the padding. It is below batch·tokens, and at least one more than the real tokens. */
   readonly packed?: number;
 };
 
 /**
- * `train-adjusted` trains on logits that labelOffsets were added to; `train-by-person` bounds each person's part, without dropout (clipped-gradients.ts);
- * `train-slopes` goes back from given derivatives by the logits, without dropout, as those were computed.
+ * `train-adjusted` trains on the logits plus `labelOffsets`. `train-by-person` clips each person's gradient (clipped-gradients.ts) and uses
+ * no dropout. `train-slopes` backpropagates given gradients of the logits, also without dropout, since they were computed without it.
  */
 export type ProgramMode = 'train' | 'train-adjusted' | 'train-by-person' | 'train-slopes' | 'evaluate';
 
-/** Adapters that PEFT wraps around a model instead of putting into its modules. */
+/** Returns whether PEFT wraps this kind of adapter around the model instead of inserting it into the model's modules. */
 export function isPromptMethod({ kind }: AdapterConfig): boolean {
   return kind === 'prefix' || kind === 'prompt';
 }
@@ -82,20 +82,20 @@ export class ModelDefinition {
   readonly adapterConfig: AdapterConfig;
   readonly head: HeadConfig;
   readonly layout: ParameterLayout;
-  /** All trained tensors: the adapter's, the changes of sparse rows, the head's. */
+  /** All trainable tensors: the adapter's, then the sparse row deltas, then the head's. */
   readonly parameters: readonly AdapterParameter[];
-  /** The linears that an adapter may act on, and the shape of its prefixes. */
+  /** The linear layers that an adapter can target. `keyValue` gives the shape of a prefix. */
   readonly linears: readonly LinearSite[];
   readonly keyValue: KeyValueShape;
-  /** Rows of the base that are trained themselves (SPF); null for none. */
+  /** The base model rows that SPF trains, or null if SPF is not used. */
   readonly sparseRows: SparseRows | null;
-  /** Added to a text's logits; it is fitted, not trained, and no part of the programs. Null for none. */
+  /** The word-count head, whose logits are added to the model's. It is fitted separately, outside the programs. Null if there is none. */
   readonly words: WordHead | null;
   readonly #adapter: Adapter | null;
   readonly #sparse: Adapter | null;
   readonly #headParameters: readonly AdapterParameter[];
 
-  /** @throws Failure adapter-invalid when the adapter does not fit the model. */
+  /** @throws Failure adapter-invalid if the adapter does not fit the model. */
   constructor(
     config: ModelConfig,
     adapterConfig: AdapterConfig,
@@ -152,8 +152,8 @@ export class ModelDefinition {
   }
 
   /**
-   * A module's path as PEFT sees it. An encoder with mean or first-token pooling is loaded there as the bare encoder (AutoModel), whose
-   * modules have no `bert.` or `roberta.` in front.
+   * Returns a module's PEFT path. PEFT loads an encoder with mean or first-token pooling as the bare encoder (AutoModel), whose module
+   * paths lack the `bert.` or `roberta.` prefix.
    */
   moduleName(path: string): string {
     const isBare = sentencePoolingOf(this.head) !== null;
@@ -161,7 +161,7 @@ export class ModelDefinition {
     return isBare && path.startsWith(weightPrefix) ? path.slice(weightPrefix.length) : path;
   }
 
-  /** Everything that LoRA may act on: the linears and the table of token embeddings. */
+  /** Everything that LoRA can target: the linear layers and the token embedding table. */
   get adaptable(): readonly LinearSite[] {
     return [...this.linears, embeddingSite(this.config)];
   }
@@ -191,7 +191,7 @@ export class ModelDefinition {
     };
   }
 
-  /** The forward pass from the ids, or from the hidden rows that `front` gave for the same cut. */
+  /** Builds the forward pass from the token IDs or, if `cut` is given, from the hidden rows that `front` outputs for that cut. */
   #back(graph: Graph, inputs: ForwardInputs, options: ForwardOptions, cut: number | null): Tensor {
     const parts = forwardParts(graph, this.config, inputs, options);
     const start =
@@ -199,7 +199,7 @@ export class ModelDefinition {
     return parts.final(throughLayers(parts, start, cut ?? 0, this.config.layers).at(-1) ?? start);
   }
 
-  /** @throws RangeError unless `cut` counts layers of the model. */
+  /** @throws RangeError if `cut` is not from 0 to the number of layers, or is above 0 with prompt tuning. */
   #checkCut(cut: number): void {
     if (!Number.isSafeInteger(cut) || cut < 0 || cut > this.config.layers)
       throw new RangeError(`a model of ${this.config.layers} layers cannot be cut after layer ${cut}`);
@@ -211,17 +211,17 @@ export class ModelDefinition {
     return { hooks: this.hooks(graph, training), dropout: training ? this.config.hiddenDropout : 0 };
   }
 
-  /** What the adapter and sparse rows do in a forward pass; `training` turns the adapter's dropout on. */
+  /** Returns the forward-pass hooks of the adapter and the sparse rows. `training` enables the adapter's dropout. */
   hooks(graph: Graph, training = false): AdapterHooks {
     const adapter: AdapterHooks = this.#adapter?.hooks(graph, training) ?? noAdapter;
     const sparse = this.#sparse?.hooks(graph, training);
-    // LoRA adds to what the changed rows give.
+    // LoRA is applied on top of the output of the changed rows.
     return sparse
       ? { ...adapter, linear: (site, x, base) => adapter.linear(site, x, sparse.linear(site, x, base)) }
       : adapter;
   }
 
-  /** @param last Rows of all tokens, those of a prompt among them; `inputs` has those, `text` has not. */
+  /** @param last The hidden rows of all tokens, including a prompt's virtual tokens, which `inputs` includes and `text` does not. */
   #pooled(
     graph: Graph,
     head: ClassificationHead,
@@ -253,16 +253,16 @@ export class ModelDefinition {
   }
 
   /**
-   * Loss and, for classification, logits; with gradients unless it evaluates.
-   * Inputs (int32 unless said): ids, mask, positions, typeIds (BERT) [batch, tokens]; labels [labelled];
-   * rowWeights float32 [labelled], which sum to 1 over the rows that count; rows [labelled] for language models and token heads: the
-   * flat positions whose output is compared with the label; lastRows [batch] for pooling `last`.
-   * A packed bucket also takes packedRows and gridRows, as packRows does; `train-adjusted` labelOffsets float32 [1, classes];
-   * `train-slopes` slopes float32 [batch, classes].
-   * Outputs: loss [], rowLosses [labelled]; of a classifier logits [batch, classes], and pooled [batch, hidden] where it evaluates.
+   * Builds the program for the loss and, for classification, the logits. It includes gradients in every mode except `evaluate`.
+   * Inputs (int32 unless stated): ids, mask, positions, typeIds (BERT) [batch, tokens]; labels [labelled]; float32 rowWeights [labelled],
+   * which sum to 1 over the rows that count; for language models and token heads, rows [labelled], the flat positions whose outputs are
+   * compared with the labels; for `last` pooling, lastRows [batch]. A packed bucket also takes packedRows and gridRows (see `packRows`),
+   * `train-adjusted` takes float32 labelOffsets [1, classes], and `train-slopes` takes float32 slopes [batch, classes].
+   * Outputs: loss [] and rowLosses [labelled]. A classifier also outputs logits [batch, classes] and, when evaluating, pooled [batch,
+   * hidden].
    *
-   * With a `cut` of k it is the later part, from layer k on: float32 `hidden` [batch·tokens, hidden], which `front`
-   * gives, stands for ids and typeIds. Every trained tensor must then lie behind the cut.
+   * With a `cut` of k, the program starts at layer k. Float32 `hidden` [batch·tokens, hidden], the output of `front`, then replaces ids and
+   * typeIds, and every trainable tensor must come after the cut.
    */
   program(bucket: Bucket, mode: ProgramMode, cut: number | null = null): Program {
     this.#checkCut(cut ?? 0);
@@ -278,7 +278,7 @@ export class ModelDefinition {
     if (this.head.kind === 'classification') {
       const pooled = this.#pooled(graph, this.head, options, last, inputs, text);
       const all = classify(graph, this.head, this.config, this.#headParameters, pooled, training);
-      // Picked behind the head, so that its gradients can be told apart by text.
+      // Select the rows after the head, so that the head's gradients can still be separated by text.
       const logits = isTokenHead(this.head) ? op.gather(all, graph.input('rows', [bucket.labelled], 'int32')) : all;
       outputs.set('logits', logits);
       if (mode === 'evaluate' && !isTokenHead(this.head)) outputs.set('pooled', pooled);
@@ -306,8 +306,8 @@ export class ModelDefinition {
   }
 
   /**
-   * The first `cut` layers, forward only: output `hidden` [batch·tokens, hidden], which `program` with the same cut goes on
-   * from. Inputs: ids, mask, positions, typeIds (BERT), and those of a packed bucket. Parameters in front of the cut keep the values they are given.
+   * Builds the forward pass of the first `cut` layers. Its output `hidden` [batch·tokens, hidden] is the input of `program` with the same
+   * cut. Its inputs are ids, mask, positions, typeIds (BERT) and those of a packed bucket. Parameters before the cut are not trained.
    */
   front(bucket: Omit<Bucket, 'labelled'>, cut: number): Program {
     this.#checkCut(cut);
@@ -320,8 +320,9 @@ export class ModelDefinition {
   }
 
   /**
-   * Everything between: hidden states [batch·tokens, hidden] as `hidden.K` (K = 0 … layers), `last`, and `logits`
-   * [batch·tokens, vocabulary] for language models or [batch, classes]. The virtual tokens of a prompt are among the tokens.
+   * Builds a program that outputs the intermediate results: the hidden states [batch·tokens, hidden] as `hidden.K` (K = 0 … layers) and
+   * `last`, and `logits` ([batch·tokens, vocabulary] for a language model, otherwise [batch, classes]). The tokens include a prompt's
+   * virtual tokens.
    */
   inspection(bucket: Omit<Bucket, 'labelled'>): Program {
     const graph = new Graph();
@@ -353,9 +354,9 @@ export class ModelDefinition {
   }
 
   /**
-   * Keys and values that the base model itself computes for one text of as many tokens as the prefix has: outputs
-   * `key.K` and `value.K` of layer K, [1, kv heads, tokens, head size]. A prefix that starts from them is that text put
-   * before every other (Li & Liang 2021, section 7.4).
+   * Builds a program for the base model's own keys and values for one text as long as the prefix. It outputs `key.K` and `value.K` for
+   * layer K, [1, kv heads, tokens, head size]. A prefix initialised from them acts like that text placed before every input (Li & Liang
+   * 2021, section 7.4).
    */
   keyValueProgram(): Program {
     const graph = new Graph();
@@ -369,7 +370,10 @@ export class ModelDefinition {
     return { graph, outputs, layout: this.layout, gradients: [] };
   }
 
-  /** The table of all prefixes as PEFT stores it, output `table` [virtual tokens, layers·2·kv heads·head size]; null without a prefix. */
+  /**
+   * Builds the program that outputs all prefixes as PEFT stores them: `table` [virtual tokens, layers·2·kv heads·head size]. Null without a
+   * prefix.
+   */
   prefixProgram(): Program | null {
     if (this.adapterConfig.kind !== 'prefix') return null;
     const graph = new Graph();

@@ -1,5 +1,5 @@
-// config.json of a model to our own configuration: the one place that lists the families. docs/adding-a-family.md says
-// how to add one.
+// Parses a model's config.json into our own configuration. This is the only list of the supported families; docs/adding-a-family.md
+// explains how to add one.
 
 import { z } from 'zod';
 
@@ -45,9 +45,9 @@ const families: ReadonlyMap<string, Family> = new Map(
 export const supportedModelTypes: readonly string[] = [...families.keys()];
 
 /**
- * @param json What the file holds, parsed.
- * @param fileName For messages.
- * @throws Failure model-unsupported for a family that is not built, and as Family.readConfig.
+ * @param json The parsed contents of config.json.
+ * @param fileName The name to use in error messages.
+ * @throws Failure model-unsupported for an unsupported family, and the failures of `Family.readConfig`.
  */
 export function parseModelConfig(json: unknown, fileName: string): ModelConfig {
   const type = z.object({ model_type: z.string() }).safeParse(json);

@@ -1,4 +1,4 @@
-// What the programs of a model are finished with: a loss over a large vocabulary, rows without padding, gradients.
+// Helpers that complete a model's programs: a loss over a large vocabulary, removal of padding, and gradients.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Program } from '../engine/executor.ts';
@@ -10,13 +10,13 @@ import { packRows } from '../tensor/pack-rows.ts';
 
 type Grid = { readonly batch: number; readonly tokens: number; readonly packed?: number };
 
-/** A training step whose forward pass makes more than this keeps little of it, and computes it again. */
+/** A training step whose activations exceed this size uses activation checkpointing. */
 const mostActivationBytes = 3e9;
 
-/** Logits that one part of a loss may hold. */
+/** The maximum number of logits in one chunk of the loss. */
 const mostLogits = 5e7;
 
-/** linearCrossEntropy for some rows at a time, so that the logits of all of them are never there at once. */
+/** Applies `linearCrossEntropy` to chunks of rows, so that the logits of all rows are never in memory at once. */
 export function lossesInParts(graph: Graph, rows: Tensor, head: Tensor, labels: Tensor, bias: Tensor | null): Tensor {
   const op = operators(graph);
   const [count = 0, vocabulary = 1] = [rows.shape[0], head.shape[0]];
@@ -29,7 +29,7 @@ export function lossesInParts(graph: Graph, rows: Tensor, head: Tensor, labels: 
   return op.concat(0, ...parts);
 }
 
-/** The same program, whose linears and norms leave out padding where the bucket is packed. */
+/** If the bucket is packed, rewrites the program so that its linear layers and norms skip the padding. */
 export function withoutPadding(program: Program, { packed, ...grid }: Grid): Program {
   if (packed === undefined) return program;
   const names = [...program.outputs.keys()];
@@ -41,7 +41,7 @@ export function withoutPadding(program: Program, { packed, ...grid }: Grid): Pro
   };
 }
 
-/** The same program, with the gradients of its loss by all parameters. */
+/** Adds the gradients of the loss with respect to all parameters to the program. */
 export function withGradients(program: Program): Program {
   const { graph } = program;
   const loss = expectDefined(program.outputs.get('loss'), 'loss');

@@ -1,4 +1,4 @@
-// Which forward pass belongs to a configuration. Everything above works with any architecture through these functions.
+// Dispatches from a model configuration to its architecture's forward pass, so that higher layers can work with any architecture.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import type { ModelConfig } from '../config.ts';
@@ -26,7 +26,7 @@ export const forwardParts: Forward<ModelConfig> = (graph, config, inputs, option
   }
 };
 
-/** The linears that an adapter may act on when the model is read by a language head, a pooler or neither. */
+/** Returns the linear layers that an adapter can target. They depend on whether the model feeds a language head, a pooler or neither. */
 export function adaptableLinears(
   config: ModelConfig,
   reader: 'languageModel' | 'pooler' | 'other',
@@ -44,7 +44,7 @@ export function adaptableLinears(
   }
 }
 
-/** What hidden rows become for the vocabulary, the matrix they are compared with, [vocabulary, hidden], and its bias. */
+/** Returns the parts of the language head: the transformed hidden rows, the output matrix [vocabulary, hidden] and its bias. */
 export function vocabularyHead(
   graph: Graph,
   config: ModelConfig,

@@ -1,5 +1,5 @@
-// BERT (Devlin et al. 2018) and the encoders that came of it, post-norm, as transformers' BertModel computes them. Weight
-// names are those of the model with its language head; the family's prefix is always there.
+// BERT (Devlin et al. 2018) and the post-norm encoders derived from it, computed as in transformers' BertModel. Weight names are those of
+// the model with its language head, so they always include the family's prefix.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
@@ -46,7 +46,7 @@ export const bert: Family = {
     }),
 };
 
-/** The linears of the encoder, in the order of the forward pass. */
+/** Returns the encoder's linear layers in forward order. */
 export function bertLinears(config: BertConfig): readonly LinearSite[] {
   const { hiddenSize, intermediateSize, names } = config;
   return Array.from({ length: config.layers }, (_, layer): LinearSite[] => {
@@ -69,7 +69,7 @@ export const bertPooler = ({ names, hiddenSize }: BertConfig): LinearSite =>
 const maskedLmTransform = ({ names, hiddenSize }: BertConfig): LinearSite =>
   linearSite(names.transform, hiddenSize, hiddenSize);
 
-/** The linears of BertForMaskedLM: the encoder's and the head's transform. */
+/** Returns the linear layers of BertForMaskedLM: those of the encoder, plus the head's transform. */
 export function bertMaskedLmLinears(config: BertConfig): readonly LinearSite[] {
   return [...bertLinears(config), maskedLmTransform(config)];
 }
@@ -86,11 +86,11 @@ function layerNorm(graph: Graph, config: BertConfig, name: string, x: Tensor): T
 
 type Attention = (
   parts: { readonly query: Tensor; readonly keys: Tensor; readonly values: Tensor },
-  /** The layer's linear for queries (0) or keys (1). */
+  /** Applies the layer's query (0) or key (1) projection. */
   linear: (index: 0 | 1, x: Tensor) => Tensor,
 ) => Tensor;
 
-/** The attention of every layer, with what the family makes of distances. */
+/** Builds the attention function that all layers share, including the family's relative position encoding. */
 function bertAttention(graph: Graph, config: BertConfig, inputs: ForwardInputs, { hooks }: ForwardOptions): Attention {
   const op = operators(graph);
   const { heads, headDim, hiddenSize, relativePositions: relative } = config;
@@ -170,7 +170,7 @@ export const bertForward: Forward<BertConfig> = (graph, config, inputs, options)
   };
 };
 
-/** tanh(W · first token + b): [batch, hidden]. */
+/** Applies BERT's pooler, tanh(W · first token + b). Returns [batch, hidden]. */
 export function bertPooled(
   graph: Graph,
   config: BertConfig,
@@ -185,7 +185,7 @@ export function bertPooled(
   );
 }
 
-/** Input rows of the masked-LM decoder for hidden rows [n, hidden]; the decoder is the tied word table plus a bias. */
+/** Transforms hidden rows [n, hidden] into the input of the masked-LM decoder, which is the tied embedding table plus a bias. */
 export function bertMaskedLmRows(
   graph: Graph,
   config: BertConfig,

@@ -1,18 +1,18 @@
-// What the readers of config.json have in common. Every number is bounded, so that a hostile file cannot make us allocate
-// or loop on its word. Fields that do not change the numbers are ignored.
+// Shared helpers for parsing config.json. Every number is bounded, so that a hostile file cannot cause unbounded allocations or loops.
+// Fields that do not affect the computation are ignored.
 
 import { z } from 'zod';
 
 import { Failure } from '../../base/failure.ts';
 import type { ModelConfig } from '../config.ts';
 
-/** One `model_type` of config.json. */
+/** A model family, identified by the `model_type` in config.json. */
 export type Family = {
   readonly modelType: string;
   /**
-   * @param json What the file holds, parsed.
-   * @throws Failure model-unsupported for an activation or position scheme that is not built; model-corrupt for missing,
-   * absurd or contradictory numbers.
+   * @param json The parsed contents of config.json.
+   * @throws Failure model-unsupported for an unsupported activation or position scheme; model-corrupt for missing, out-of-range or
+   * contradictory numbers.
    */
   readConfig(json: unknown, fileName: string): ModelConfig;
 };
@@ -25,7 +25,7 @@ const tokenId = z
   .min(0)
   .max(1 << 22);
 
-/** -1 is written for none. */
+/** Some configurations write -1 for "no padding token". It is parsed as null. */
 export const padTokenId = z
   .int()
   .min(-1)

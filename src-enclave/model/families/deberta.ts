@@ -1,12 +1,12 @@
-// DeBERTa (He et al. 2021) in its second and third version, which transformers both calls deberta-v2: a BERT whose attention compares
-// words with distances.
+// DeBERTa V2 and V3 (He et al. 2021), both of which transformers calls deberta-v2. It is a BERT with disentangled attention between token
+// content and relative positions.
 
 import { z } from 'zod';
 
 import { count, geluOf, parsed, unsupported, type Family } from './config-fields.ts';
 import { bertLayerNames, readEncoderConfig } from './encoder-config.ts';
 
-/** -1 and 0 stand for none. */
+/** An optional size. Values below 1 mean "not set" and are parsed as null. */
 const size = z
   .int()
   .max(1 << 20)

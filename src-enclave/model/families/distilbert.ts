@@ -1,4 +1,4 @@
-// DistilBERT (Sanh et al. 2019): BERT with half the layers, without segments and pooler, under names of its own.
+// DistilBERT (Sanh et al. 2019) is BERT with half the layers, no segment embeddings, no pooler, and its own field and weight names.
 
 import { z } from 'zod';
 

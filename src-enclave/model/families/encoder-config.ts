@@ -1,4 +1,4 @@
-// config.json of BERT and of the encoders that came of it under BERT's field names, and the names of their weights.
+// Parses the config.json of BERT and of derived encoders that use BERT's field names, and defines their weight names.
 
 import { z } from 'zod';
 
@@ -40,7 +40,7 @@ export const bertLayerNames = {
   outputNorm: 'output.LayerNorm',
 } as const;
 
-/** A linear and its tanh over the first token, as RoBERTa has them in a module of their own. */
+/** RoBERTa's classifier module, which applies a dense layer and tanh to the first token. */
 export const robertaClassifier: OwnClassifier = {
   reads: 'first',
   dense: 'classifier.dense',
@@ -53,17 +53,17 @@ export const robertaClassifier: OwnClassifier = {
 type EncoderTraits = {
   readonly weightPrefix: string;
   readonly names: EncoderNames;
-  /** Null where it reads the pooler. */
+  /** Null if the classifier uses the pooler. */
   readonly classifier: OwnClassifier | null;
-  /** Positions are counted from the one after the padding token's. */
+  /** True if position IDs start at the padding token's ID + 1. */
   readonly isCountedFromPadding?: boolean;
   readonly relativePositions?: RelativePositions;
-  /** Positions are seen in attention only. */
+  /** True if the model has no absolute position embeddings and encodes positions only in attention. */
   readonly hasNoPositionTable?: boolean;
   readonly defaults?: Readonly<Partial<z.input<typeof schema>>>;
 };
 
-/** @throws Failure as Family.readConfig. */
+/** @throws The same failures as `Family.readConfig`. */
 export function readEncoderConfig(
   modelType: string,
   json: unknown,

@@ -1,5 +1,5 @@
-// What a family's forward pass takes and gives, and the few steps that all families share. Hidden states are rows
-// [batch·tokens, hidden]; attention works on [batch, heads, tokens, head size].
+// The inputs and outputs of a forward pass, and the building blocks that all families share. Hidden states have the shape [batch·tokens,
+// hidden], and attention works on [batch, heads, tokens, head size].
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
@@ -7,14 +7,14 @@ import { operators } from '../../tensor/operators.ts';
 import { masked } from '../../tensor/whole-attention.ts';
 import type { ModelConfig } from '../config.ts';
 
-/** A frozen linear of the base model that an adapter may act on. */
+/** A frozen linear layer of the base model that an adapter can target. */
 export type LinearSite = {
-  /** Path of the module as PEFT names it, e.g. `model.layers.0.self_attn.q_proj`. */
+  /** The module's PEFT path, e.g. `model.layers.0.self_attn.q_proj`. */
   readonly path: string;
   readonly inputSize: number;
   readonly outputSize: number;
   readonly hasBias: boolean;
-  /** The table of token embeddings, [input, output], which an adapter takes for a linear over one-hot tokens. */
+  /** True for the token embedding table [input, output], which an adapter treats as a linear layer over one-hot tokens. */
   readonly isEmbedding?: boolean;
 };
 
@@ -27,15 +27,15 @@ export const linearSite = (path: string, inputSize: number, outputSize: number, 
 
 export type AdapterHooks = {
   readonly virtualTokens: number;
-  /** The linear's output, given its input rows and what the frozen base makes of them. */
+  /** Returns the adapted output of a linear layer, given its input rows and the frozen layer's output. */
   linear(site: LinearSite, input: Tensor, baseOutput: Tensor): Tensor;
-  /** Keys and values [1, kv heads, virtual tokens, head size] put before a layer's own, or null. */
+  /** Returns the keys and values [1, kv heads, virtual tokens, head size] to prepend in a layer, or null if there are none. */
   prefix(layer: number): { readonly keys: Tensor; readonly values: Tensor } | null;
-  /** Embeddings of tokens [batch·tokens, hidden], given their ids [batch, tokens] and what the frozen table says. */
+  /** Returns the adapted token embeddings [batch·tokens, hidden], given the IDs [batch, tokens] and the frozen embeddings. */
   words?(site: LinearSite, ids: Tensor, embedded: Tensor): Tensor;
-  /** Embeddings [virtual tokens, hidden] that begin every text. */
+  /** The embeddings [virtual tokens, hidden] to prepend to every text. */
   readonly prompt?: Tensor;
-  /** Sees every layer's own keys (rotated) and values, [batch, kv heads, tokens, head size]. */
+  /** Called with each layer's own keys (after rotation) and values, [batch, kv heads, tokens, head size]. */
   observe?(layer: number, keys: Tensor, values: Tensor): void;
 };
 
@@ -50,9 +50,9 @@ export type ForwardInputs = {
   readonly tokens: number;
   /** [batch, tokens] */
   readonly ids: Tensor;
-  /** [batch, tokens]: 1 for a real token, 0 for padding. It may begin with tokens that were read before. */
+  /** [batch, tokens]: 1 for a real token, 0 for padding. During generation it also starts with entries for the cached tokens. */
   readonly mask: Tensor;
-  /** [batch, tokens]; with an adapter of n virtual tokens, real tokens start at n. */
+  /** [batch, tokens]. With an adapter that has n virtual tokens, the positions of real tokens start at n. */
   readonly positions: Tensor;
   /** [batch, tokens], or null for a family without segments. */
   readonly typeIds: Tensor | null;
@@ -60,24 +60,24 @@ export type ForwardInputs = {
 
 export type ForwardOptions = {
   readonly hooks: AdapterHooks;
-  /** Rate of the model's own dropouts; 0 outside training. */
+  /** The rate of the model's own dropout. It is 0 outside training. */
   readonly dropout: number;
 };
 
 /**
- * A family's forward pass in its parts, each from hidden rows to hidden rows [batch·tokens, hidden]. A model can be cut
- * between any two layers: what one graph gives is what the next one takes.
+ * A family's forward pass, split into parts that each return hidden rows [batch·tokens, hidden]. A model can therefore be cut between any
+ * two layers, with the output of one graph becoming the input of the next.
  */
 type ForwardParts = {
-  /** What layer 0 reads: embeddings, after their norm where there is one. The only part that reads `ids` and `typeIds`. */
+  /** Returns the input of layer 0: the embeddings, normalised if the family does so. Only this part reads `ids` and `typeIds`. */
   embed(): Tensor;
-  /** Layer `index`, counted from 0, on what the layer before gave. */
+  /** Applies layer `index` (zero-based) to the previous layer's output. */
   layer(index: number, x: Tensor): Tensor;
-  /** What a head reads, from what the last layer gave: the final norm where there is one. */
+  /** Turns the last layer's output into the head's input by applying the final norm, if there is one. */
   final(x: Tensor): Tensor;
 };
 
-/** A family's computation for batches of one size. */
+/** Builds a family's forward pass for one batch shape. */
 export type Forward<Config> = (
   graph: Graph,
   config: Config,
@@ -85,14 +85,14 @@ export type Forward<Config> = (
   options: ForwardOptions,
 ) => ForwardParts;
 
-/** `x`, then the raw output of each layer in [from, to): [batch·tokens, hidden]. */
+/** Returns `x`, followed by the raw output of each layer in [from, to). Each is [batch·tokens, hidden]. */
 export function throughLayers(parts: ForwardParts, x: Tensor, from: number, to: number): readonly Tensor[] {
   const hidden = [x];
   for (let index = from; index < to; index++) hidden.push(parts.layer(index, hidden.at(-1) ?? x));
   return hidden;
 }
 
-/** The inputs with room for a prompt's virtual tokens before each text; positions of the text already start after them. */
+/** Extends the inputs with a prompt's virtual tokens before each text. The text's positions must already start after them. */
 export function withPromptTokens(graph: Graph, inputs: ForwardInputs, { prompt }: AdapterHooks): ForwardInputs {
   const count = prompt?.shape[0] ?? 0;
   if (count === 0) return inputs;
@@ -112,7 +112,7 @@ export function withPromptTokens(graph: Graph, inputs: ForwardInputs, { prompt }
   };
 }
 
-/** Rows of the texts alone, of rows that withPromptTokens gave room. */
+/** Removes the rows that `withPromptTokens` added, leaving only those of the texts. */
 export function textRows(graph: Graph, rows: Tensor, whole: ForwardInputs, text: ForwardInputs): Tensor {
   if (whole.tokens === text.tokens) return rows;
   const op = operators(graph);
@@ -137,7 +137,7 @@ export function embeddingSite({ embeddingName, vocabSize, hiddenSize }: ModelCon
   return { path, inputSize: vocabSize, outputSize: hiddenSize, hasBias: false, isEmbedding: true };
 }
 
-/** Embeddings of all tokens [batch·tokens, hidden], with what an adapter makes of them. */
+/** Returns the embeddings of all tokens [batch·tokens, hidden], including the adapter's changes and prompt. */
 export function embedTokens(graph: Graph, config: ModelConfig, inputs: ForwardInputs, hooks: AdapterHooks): Tensor {
   const op = operators(graph);
   const { batch, tokens } = inputs;
@@ -156,7 +156,7 @@ export function applyDropout(graph: Graph, x: Tensor, rate: number, site: string
   return rate === 0 ? x : operators(graph).mul(x, graph.dropoutMask(site, rate, x.shape));
 }
 
-/** [batch, 1, 1, virtual + tokens]: 0 where a key may be seen, very negative on padding. */
+/** Returns the additive attention mask [batch, 1, 1, virtual + tokens]: 0 for a visible key and a large negative value for padding. */
 export function keyBias(graph: Graph, inputs: ForwardInputs, virtualTokens: number): Tensor {
   const op = operators(graph);
   const seen = expectDefined(inputs.mask.shape[1], 'mask');
@@ -165,7 +165,7 @@ export function keyBias(graph: Graph, inputs: ForwardInputs, virtualTokens: numb
   return unmasked === 0 ? own : op.concat(3, op.expand(graph.scalar(0), [inputs.batch, 1, 1, unmasked]), own);
 }
 
-/** Rows [batch·tokens, heads·size] as [batch, heads, tokens, size]. */
+/** Rearranges rows [batch·tokens, heads·size] to [batch, heads, tokens, size]. */
 export function splitHeads(
   graph: Graph,
   rows: Tensor,
@@ -182,7 +182,7 @@ export function joinHeads(graph: Graph, x: Tensor, inputs: ForwardInputs, heads:
   return op.reshape(op.transpose(x, [0, 2, 1, 3]), [inputs.batch * inputs.tokens, heads * size]);
 }
 
-/** Puts an adapter's prefix before keys and values [batch, kv heads, tokens, size]. */
+/** Prepends an adapter's prefix to the keys and values [batch, kv heads, tokens, size]. */
 export function withPrefix(
   graph: Graph,
   hooks: AdapterHooks,

@@ -1,5 +1,6 @@
-// Gemma 3 (Gemma team 2025) and MedGemma, as transformers' Gemma3ForCausalLM has them: Llama with norms around each part and on
-// queries and keys, GELU at the gate, and five of six layers that see near tokens only. Of a model that also sees, the text part.
+// Gemma 3 (Gemma team 2025) and MedGemma, as in transformers' Gemma3ForCausalLM. It is Llama with norms before and after each block and on
+// queries and keys, a GELU gate, and sliding-window attention in five of every six layers. Only the text part of a multimodal model is
+// used.
 
 import { z } from 'zod';
 
@@ -32,7 +33,7 @@ const schema = z.looseObject({
   use_bidirectional_attention: z.boolean().nullish(),
 });
 
-/** The published configurations of the larger sizes leave out all that is so. */
+/** The published configurations of the larger models omit every field that has its default value. */
 const defaults = {
   vocab_size: 262_208,
   hidden_size: 2304,
@@ -81,7 +82,7 @@ export const gemma3Text: Family = {
 
 const wholeSchema = z.object({ text_config: z.looseObject({}), eos_token_id: z.unknown().optional() });
 
-/** config.json of the text part alone, from that of a model that also sees. */
+/** Extracts the text model's configuration from the config.json of a multimodal model. */
 export function gemma3TextFields(json: unknown, fileName: string): Readonly<Record<string, unknown>> {
   const { text_config: text, eos_token_id: ends } = parsed(wholeSchema, json, fileName);
   return { ...text, model_type: 'gemma3_text', ...(ends == null ? {} : { eos_token_id: ends }) };

@@ -1,5 +1,5 @@
-// GLM-4 (GLM team 2024), the descendant of ChatGLM as transformers' GlmForCausalLM has it: Llama with rotary positions on
-// part of each head, in neighbouring pairs, and one linear for gate and up.
+// GLM-4 (GLM team 2024), the successor of ChatGLM, as in transformers' GlmForCausalLM. It is Llama with interleaved rotary positions on
+// part of each head, and a fused gate and up projection.
 
 import type { Family } from './config-fields.ts';
 import { readRotaryConfig } from './rotary-config.ts';

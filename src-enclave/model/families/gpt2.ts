@@ -1,5 +1,5 @@
-// GPT-2 (Radford et al. 2019), as transformers' GPT2LMHeadModel computes it, under its weight names. Its linears are
-// stored [in, out]; the weight store turns them, so that here they are [out, in] like all others.
+// GPT-2 (Radford et al. 2019), with the computation and weight names of transformers' GPT2LMHeadModel. Its linear weights are stored as
+// [in, out]; the weight store transposes them, so here they are [out, in] like all others.
 
 import { z } from 'zod';
 
@@ -80,7 +80,7 @@ function readConfig(json: unknown, fileName: string): Gpt2Config {
   };
 }
 
-/** The linears of the decoder, in the order of the forward pass. */
+/** Returns the decoder's linear layers in forward order. */
 export function gpt2Linears(config: Gpt2Config): readonly LinearSite[] {
   const { hiddenSize, intermediateSize } = config;
   return Array.from({ length: config.layers }, (_, layer): LinearSite[] => {

@@ -1,5 +1,5 @@
-// Llama (Touvron et al. 2023) and the decoders that came of it: pre-norm, rotary positions, grouped queries, SwiGLU. As
-// transformers' LlamaModel computes them, under its weight names; a family's file says where it differs.
+// Llama (Touvron et al. 2023) and the decoders derived from it: pre-norm, rotary positions, grouped-query attention and SwiGLU. The
+// computation and weight names follow transformers' LlamaModel, and each family's file describes its differences.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { earlierKeys, operators } from '../../tensor/operators.ts';
@@ -28,7 +28,7 @@ export const llama: Family = {
   readConfig: (json, fileName) => readRotaryConfig('llama', json, fileName),
 };
 
-/** The linears of the decoder, in the order of the forward pass; the language-model head is not among them. */
+/** Returns the decoder's linear layers in forward order, excluding the language-model head. */
 export function llamaLinears(config: LlamaConfig): readonly LinearSite[] {
   return Array.from({ length: config.layers }, (_, layer) => [...layerSites(config, layer).values()]).flat();
 }
@@ -62,13 +62,13 @@ function layerSites(config: LlamaConfig, layer: number): ReadonlyMap<string, Lin
   );
 }
 
-/** Has a linear a bias? `name` as within a layer. */
+/** Returns whether a linear layer has a bias. `name` is its path within a layer. */
 function hasBias(config: LlamaConfig, name: string): boolean {
   if (name.startsWith('mlp.')) return config.hasMlpBias;
   return name === 'self_attn.o_proj' ? config.hasAttentionOutputBias : config.hasQueryKeyValueBias;
 }
 
-/** The matrix that hidden rows are multiplied with to give logits, [vocabulary, hidden]. */
+/** Returns the output matrix [vocabulary, hidden] that turns hidden rows into logits. */
 export function llamaHead(graph: Graph, config: LlamaConfig): Tensor {
   return graph.weight(config.isTied ? 'model.embed_tokens.weight' : 'lm_head.weight', [
     config.vocabSize,
@@ -77,8 +77,9 @@ export function llamaHead(graph: Graph, config: LlamaConfig): Tensor {
 }
 
 /**
- * [batch, 1, 1, virtual + 1] for a single token: very negative on keys that lie `window` or more positions before it. It goes by the
- * positions, since a text that is being written has room in its cache between the keys that were kept and its new token.
+ * Returns the sliding-window mask [batch, 1, 1, virtual + 1] for a single token: a large negative value for keys that are `window` or more
+ * positions earlier. It is computed from positions, because during generation there are unused cache slots between the cached keys and the
+ * new token.
  */
 function windowBias(graph: Graph, inputs: ForwardInputs, virtualTokens: number, window: number): Tensor {
   const op = operators(graph);
@@ -121,7 +122,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
   return {
     embed: () => {
       if (config.embeddingScale === 1) return embedTokens(graph, config, inputs, hooks);
-      // What LoRA adds is scaled with the table; the virtual tokens of a prompt are not.
+      // LoRA's addition is scaled together with the embeddings, but a prompt's virtual tokens are not.
       return embedTokens(graph, config, inputs, {
         ...hooks,
         words: (site, ids, frozen) => op.mul(hooks.words?.(site, ids, frozen) ?? frozen, config.embeddingScale),

@@ -1,4 +1,4 @@
-// Mistral 7B (Jiang et al. 2023): Llama with a window on what a token sees. Texts are kept within the window.
+// Mistral 7B (Jiang et al. 2023) is Llama with sliding-window attention. We limit texts to the length of the window.
 
 import type { Family } from './config-fields.ts';
 import { readRotaryConfig } from './rotary-config.ts';

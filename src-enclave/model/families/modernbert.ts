@@ -1,5 +1,5 @@
-// ModernBERT (Warner et al. 2024), as transformers' ModernBertForMaskedLM computes it, under its weight names: norms before each
-// part, rotary positions, GeGLU, and layers of which most see near tokens only.
+// ModernBERT (Warner et al. 2024), with the computation and weight names of transformers' ModernBertForMaskedLM: pre-norm, rotary
+// positions, GeGLU, and local attention in most layers.
 
 import { z } from 'zod';
 
@@ -120,7 +120,7 @@ function readConfig(json: unknown, fileName: string): ModernBertConfig {
   };
 }
 
-/** The linears of one layer: queries, keys and values; the attention's output; gate and values; what narrows them. */
+/** Returns one layer's projections: fused query, key and value; attention output; fused MLP gate and up; MLP down. */
 function layerSites(
   config: ModernBertConfig,
   layer: number,
@@ -136,7 +136,7 @@ function layerSites(
   ];
 }
 
-/** The linears of the encoder, in the order of the forward pass. */
+/** Returns the encoder's linear layers in forward order. */
 export function modernBertLinears(config: ModernBertConfig): readonly LinearSite[] {
   return Array.from({ length: config.layers }, (_, layer) => layerSites(config, layer)).flat();
 }
@@ -144,7 +144,7 @@ export function modernBertLinears(config: ModernBertConfig): readonly LinearSite
 const maskedLmTransform = ({ hiddenSize, hasHeadBias }: ModernBertConfig): LinearSite =>
   linearSite('head.dense', hiddenSize, hiddenSize, hasHeadBias);
 
-/** Those of ModernBertForMaskedLM: the encoder's and the head's transform. */
+/** Returns the linear layers of ModernBertForMaskedLM: those of the encoder, plus the head's transform. */
 export function modernBertMaskedLmLinears(config: ModernBertConfig): readonly LinearSite[] {
   return [...modernBertLinears(config), maskedLmTransform(config)];
 }
@@ -178,7 +178,7 @@ export const modernBertForward: Forward<ModernBertConfig> = (graph, config, inpu
       const isLocal = expectDefined(config.isLocal[layer], 'layer');
       const { cos, sin } = isLocal ? places.local : places.global;
       const base = `model.layers.${layer}`;
-      // What the first layer reads was normed as embeddings.
+      // The first layer has no norm, because the embeddings are already normalised.
       const normal = layer === 0 ? x : norm(graph, config, `${base}.attn_norm`, x);
       const all = adaptedLinear(graph, options.hooks, joint, normal);
       const split = (index: number): Tensor =>
@@ -201,7 +201,7 @@ export const modernBertForward: Forward<ModernBertConfig> = (graph, config, inpu
   };
 };
 
-/** Input rows of the masked-LM decoder for hidden rows [n, hidden]; the decoder is the tied word table plus a bias. */
+/** Transforms hidden rows [n, hidden] into the input of the masked-LM decoder, which is the tied embedding table plus a bias. */
 export function modernBertMaskedLmRows(
   graph: Graph,
   config: ModernBertConfig,

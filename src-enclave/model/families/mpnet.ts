@@ -1,4 +1,4 @@
-// MPNet (Song et al. 2020): BERT without segments, whose attention also sees how far tokens are apart.
+// MPNet (Song et al. 2020) is BERT without segment embeddings and with a relative position bias in attention.
 
 import { z } from 'zod';
 

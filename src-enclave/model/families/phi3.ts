@@ -1,5 +1,5 @@
-// Phi-3, Phi-3.5 and Phi-4 (Abdin et al. 2024), as transformers' Phi3ForCausalLM has them: Llama with one linear for queries, keys
-// and values and one for gate and up. Texts are kept within its window, and within the reach of LongRoPE's short factors.
+// Phi-3, Phi-3.5 and Phi-4 (Abdin et al. 2024), as in transformers' Phi3ForCausalLM: Llama with a fused query, key and value projection and
+// a fused gate and up projection. We limit texts to the sliding window and to the length for which LongRoPE's short factors apply.
 
 import type { Family } from './config-fields.ts';
 import { readRotaryConfig } from './rotary-config.ts';

@@ -1,4 +1,4 @@
-// Qwen2 and Qwen2.5 (Yang et al. 2024): Llama with biases on queries, keys and values.
+// Qwen2 and Qwen2.5 (Yang et al. 2024) are Llama with biases in the query, key and value projections.
 
 import type { Family } from './config-fields.ts';
 import { readRotaryConfig } from './rotary-config.ts';

@@ -1,4 +1,4 @@
-// Qwen3 (Yang et al. 2025), the dense models: Llama with a norm on the queries and keys of each head.
+// The dense Qwen3 models (Yang et al. 2025) are Llama with a norm on each head's queries and keys.
 
 import type { Family } from './config-fields.ts';
 import { readRotaryConfig } from './rotary-config.ts';

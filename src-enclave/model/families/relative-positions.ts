@@ -1,5 +1,5 @@
-// Attention that sees how far two tokens are apart: a learned number a head for each distance (MPNet, as T5 has it), or a learned
-// vector for each that is compared with queries and with keys (DeBERTa, He et al. 2021). An adapter's prefix is at no distance.
+// Attention with relative positions: either a learned bias per head and distance (MPNet, as in T5), or a learned vector per distance that
+// is multiplied with queries and keys (DeBERTa, He et al. 2021). An adapter's prefix gets no relative position term.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
@@ -9,10 +9,10 @@ import type { RelativePositions } from '../config.ts';
 type Bias = Extract<RelativePositions, { kind: 'bias' }>;
 type Disentangled = Extract<RelativePositions, { kind: 'disentangled' }>;
 
-/** From this distance on, MPNet tells tokens apart no longer (`max_distance` in its relative_position_bucket). */
+/** MPNet does not distinguish distances from this one upwards (`max_distance` in its relative_position_bucket). */
 const farthestBias = 128;
 
-/** The row of MPNet's table for a key that stands `distance` tokens after its query. */
+/** Returns the row of MPNet's table for a key that is `distance` tokens after its query. */
 function biasBucket(distance: number, buckets: number): number {
   const half = Math.floor(buckets / 2);
   const exact = Math.floor(half / 2);
@@ -23,7 +23,7 @@ function biasBucket(distance: number, buckets: number): number {
   return (distance > 0 ? half : 0) + (apart < exact ? apart : Math.min(half - 1, far));
 }
 
-/** The row of DeBERTa's table for a query that stands `distance` tokens after its key (make_log_bucket_position). */
+/** Returns the row of DeBERTa's table for a query that is `distance` tokens after its key (make_log_bucket_position). */
 function distanceRow(
   distance: number,
   { buckets, span, farthest }: Pick<Disentangled, 'buckets' | 'span' | 'farthest'>,
@@ -40,7 +40,7 @@ function distanceRow(
   return Math.min(2 * span - 1, Math.max(0, near + span));
 }
 
-/** What distances add to the scores of every text: [1, heads, tokens, tokens]. */
+/** Returns the relative position bias [1, heads, tokens, tokens] that is added to every text's attention scores. */
 export function distanceBias(graph: Graph, { table, buckets }: Bias, heads: number, tokens: number): Tensor {
   const op = operators(graph);
   const rows = Int32Array.from({ length: tokens * tokens }, (_, i) =>
@@ -54,8 +54,8 @@ export function distanceBias(graph: Graph, { table, buckets }: Bias, heads: numb
 }
 
 /**
- * The vector of each distance that tokens can have, [2·tokens - 1, hidden]: from tokens - 1 down for those that queries are compared
- * with, from 1 - tokens up for keys, which see it from the other side.
+ * Returns the embedding of every possible distance, [2·tokens - 1, hidden]. They run from tokens - 1 downwards when multiplied with
+ * queries, and from 1 - tokens upwards for keys, for which the direction is reversed.
  */
 export function distanceVectors(
   graph: Graph,
@@ -75,8 +75,8 @@ export function distanceVectors(
 }
 
 /**
- * Scores by distance [batch, heads, tokens, 2·tokens - 1], the diagonals of a square, as that square: column c of row i goes to
- * column c + i - (tokens - 1). Read as one row with a column more, each row of the square lies one value further on.
+ * Rearranges scores by distance [batch, heads, tokens, 2·tokens - 1] into a square matrix: column c of row i moves to column c + i -
+ * (tokens - 1). This is the "skewing" trick: padding one column, flattening and reshaping shifts each row by one more position.
  */
 function diagonalsAsSquare(graph: Graph, byDistance: Tensor): Tensor {
   const op = operators(graph);
@@ -88,8 +88,9 @@ function diagonalsAsSquare(graph: Graph, byDistance: Tensor): Tensor {
 }
 
 /**
- * What the vectors of distances add to the scores: [batch, heads, tokens, tokens].
- * @param vectors Of all distances, as distanceVectors orders them, as keys or queries of each head: [1, heads, 2·tokens - 1, head size].
+ * Returns the relative position terms of the attention scores, [batch, heads, tokens, tokens].
+ * @param vectors Returns the distance embeddings, in the order of `distanceVectors`, projected to each head's keys or queries: [1, heads,
+ * 2·tokens - 1, head size].
  */
 export function disentangledScores(
   graph: Graph,
@@ -108,7 +109,7 @@ export function disentangledScores(
   return parts.slice(1).reduce((sum, part) => op.add(sum, part), expectDefined(parts[0], 'scores'));
 }
 
-/** Attention whose scores are more than products of queries and keys: `added` broadcasts to [batch, heads, tokens, keys]. */
+/** Computes attention with an extra term in the scores. `added` must broadcast to [batch, heads, tokens, keys]. */
 export function attentionWithScores(
   graph: Graph,
   query: Tensor,
@@ -121,7 +122,7 @@ export function attentionWithScores(
   return op.matmul(op.softmax(op.add(op.matmul(query, keys, { transposeB: true, alpha: scale }), added)), values);
 }
 
-/** Scores [·, ·, tokens, tokens] with room for the keys of an adapter's prefix in front. */
+/** Pads scores [·, ·, tokens, tokens] with leading zeros for the keys of an adapter's prefix. */
 export function besidePrefix(graph: Graph, scores: Tensor, virtualTokens: number): Tensor {
   if (virtualTokens === 0) return scores;
   const op = operators(graph);

@@ -1,5 +1,5 @@
-// RoBERTa (Liu et al. 2019): BERT without segments, positions counted from the padding token's on, another tokenizer. XLM-RoBERTa
-// (Conneau et al. 2020, a hundred languages) and CamemBERT (Martin et al. 2020, French) are computed alike.
+// RoBERTa (Liu et al. 2019) is BERT without segments, with another tokenizer and with positions that start after the padding token's ID.
+// XLM-RoBERTa (Conneau et al. 2020, a hundred languages) and CamemBERT (Martin et al. 2020, French) use the same computation.
 
 import type { Family } from './config-fields.ts';
 import { bertLayerNames, readEncoderConfig, robertaClassifier } from './encoder-config.ts';

@@ -1,5 +1,5 @@
-// Rotary position tables (Su et al. 2021) with the rounding that transformers has: the power, the reciprocal, the
-// angle and the cosine are each rounded to float32.
+// Builds rotary position tables (Su et al. 2021) with the same rounding as transformers: the power, the reciprocal, the angle and the
+// cosine are each rounded to float32.
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
@@ -7,7 +7,7 @@ import type { LlamaConfig } from '../config.ts';
 
 const round = Math.fround;
 
-/** Inverse frequencies, [rotary size / 2], scaled where the configuration says how. */
+/** Returns the inverse frequencies [rotary size / 2], with the configuration's RoPE scaling applied. */
 export function inverseFrequencies(config: Pick<LlamaConfig, 'rotaryDim' | 'ropeTheta' | 'ropeScaling'>): Float32Array {
   const { rotaryDim, ropeTheta, ropeScaling } = config;
   const plain = Float32Array.from({ length: rotaryDim / 2 }, (_, i) =>
@@ -29,7 +29,7 @@ export function inverseFrequencies(config: Pick<LlamaConfig, 'rotaryDim' | 'rope
   });
 }
 
-/** Cosine and sine tables [positions, rotary size / 2]. */
+/** Returns the cosine and sine tables, each [positions, rotary size / 2]. */
 export function ropeTables(
   graph: Graph,
   config: Pick<LlamaConfig, 'rotaryDim' | 'ropeTheta' | 'ropeScaling'>,
@@ -51,7 +51,7 @@ export function ropeTables(
   return { cos: table('cos'), sin: table('sin') };
 }
 
-/** Rotates the first values of each head [batch, heads, tokens, head size] to its position. */
+/** Applies the rotary embedding to the first `rotaryDim` values of each head in x [batch, heads, tokens, head size]. */
 export function rotate(
   graph: Graph,
   config: Pick<LlamaConfig, 'headDim' | 'rotaryDim' | 'isRotaryInterleaved'>,
@@ -69,7 +69,7 @@ export function rotate(
   return rotaryDim === headDim ? turned : op.concat(3, turned, op.slice(x, 3, rotaryDim, headDim));
 }
 
-/** Each head's values seen as a [rows, columns] table and written column by column. */
+/** Transposes each head's values, viewed as a [rows, columns] matrix. */
 function swapPairs(graph: Graph, x: Tensor, rows: number, columns: number): Tensor {
   const op = operators(graph);
   return op.reshape(op.transpose(op.reshape(x, [...x.shape.slice(0, 3), rows, columns]), [0, 1, 2, 4, 3]), x.shape);

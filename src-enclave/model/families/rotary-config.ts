@@ -1,4 +1,4 @@
-// config.json of Llama and of the decoders that came of it. A family says where it differs; the rest is read here.
+// Parses the config.json of Llama and the decoders derived from it. Each family passes in its differences as traits.
 
 import { z } from 'zod';
 
@@ -53,21 +53,21 @@ const schema = sizesSchema.extend({
   eos_token_id: eosTokenIds,
 });
 
-/** Where a family differs from Llama. */
+/** The ways in which a family differs from Llama. */
 type RotaryTraits = {
-  /** Which of the attention's linears have a bias when `attention_bias` says so; `always` needs no word. */
+  /** The attention projections that have a bias if `attention_bias` is set. `always query-key-value` ignores that field. */
   readonly attentionBias?: 'all' | 'query-key-value' | 'always query-key-value';
   readonly hasHeadNorms?: boolean;
   readonly isGateUpFused?: boolean;
   readonly isQueryKeyValueFused?: boolean;
   readonly isRotaryInterleaved?: boolean;
-  /** A window of `sliding_window` tokens counts unless `use_sliding_window` says that it does not. */
+  /** True if `sliding_window` applies to this family, unless `use_sliding_window` is false. */
   readonly hasSlidingWindow?: boolean;
-  /** What transformers takes for fields that are not there. */
+  /** The defaults that transformers uses for missing fields. */
   readonly defaults?: Readonly<Partial<z.input<typeof schema>>>;
 };
 
-/** @throws Failure as Family.readConfig. */
+/** @throws The same failures as `Family.readConfig`. */
 export function readRotaryConfig(
   modelType: string,
   json: unknown,
@@ -88,7 +88,7 @@ export function readRotaryConfig(
     throw invalid(fileName, `${rotaryDim} values of head_dim ${headDim} are to be rotated, which is odd or nothing`);
   const bias = traits.attentionBias ?? 'all';
   const hasBias = fields.attention_bias ?? false;
-  // Texts no longer than the window are attended to in whole, so it only shortens what fits.
+  // A text that fits in the window gets full attention, so we apply the window only as a limit on text length.
   const window = traits.hasSlidingWindow && fields.use_sliding_window !== false ? fields.sliding_window : null;
   const long = rope === null ? null : longRope(rope, fields, rotaryDim, fileName);
   const isJoint = traits.isQueryKeyValueFused ?? false;
@@ -132,8 +132,8 @@ export function readRotaryConfig(
 }
 
 /**
- * LongRoPE (transformers' modeling_rope_utils.py) changes to other factors once a text is longer than the model was first trained
- * for. Texts are kept within that length, where the short factors hold. Null for another scaling.
+ * Parses LongRoPE scaling (transformers' modeling_rope_utils.py), or returns null for any other type. LongRoPE switches factors once a text
+ * exceeds the original context length. We limit texts to that length, where the short factors apply.
  */
 function longRope(
   rope: z.infer<typeof ropeSchema>,

@@ -1,5 +1,5 @@
-// A classifier over one vector per text. A new one is a linear over the mean of real tokens, the first token, BERT's pooler, or a
-// decoder's last token; one that came with a published model, or from PEFT, is built as its family has it (config.ts, OwnClassifier).
+// The classification head. A new head is a linear layer over the mean of the real tokens, the first token, BERT's pooler or a decoder's
+// last token. A head from a published model or from PEFT follows its family's design (`OwnClassifier` in config.ts).
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 import { operators } from '../../tensor/operators.ts';
@@ -9,19 +9,21 @@ import type { AdapterParameter, Initializer } from '../adapters/adapter.ts';
 import { isEncoder, type ModelConfig, type OwnClassifier } from '../config.ts';
 import { applyDropout, type ForwardInputs } from '../families/forward.ts';
 
-/** `own`: the hidden row, linear, activation and norm of the family's own classifier. `tokens`: none, each token is classified. */
+/**
+ * `own` uses the pooling, dense layer, activation and norm of the family's own classifier. `tokens` classifies each token without pooling.
+ */
 type Pooling = SentencePooling | 'pooler' | 'last' | 'own' | 'tokens';
 
 export type ClassificationHead = {
   readonly kind: 'classification';
   readonly pooling: Pooling;
   readonly classes: number;
-  /** Module name: `classifier` for encoders (with a bias), `score` for decoders (without), as transformers has them. */
+  /** The module name in transformers: `classifier` for encoders (with a bias) and `score` for decoders (without). */
   readonly module: 'classifier' | 'score';
   readonly dropout: number;
-  /** Each class has a sigmoid of its own: transformers' `multi_label_classification`. */
+  /** True if each class has its own sigmoid (`multi_label_classification` in transformers). */
   readonly isMultiLabel?: true;
-  /** It begins as the base model has it. */
+  /** True if the head is initialised from the base model's own classifier. */
   readonly isPublished?: boolean;
 };
 
@@ -32,7 +34,7 @@ export function sentencePoolingOf(
   return head.kind === 'classification' && (head.pooling === 'mean' || head.pooling === 'first') ? head.pooling : null;
 }
 
-/** The family's own classifier. @throws TypeError for a family whose classifier reads a pooler or the last token. */
+/** Returns the family's own classifier. @throws TypeError if the family's classifier uses a pooler or the last token. */
 export function ownClassifier(config: ModelConfig): OwnClassifier {
   return expectDefined((isEncoder(config) ? config.classifier : null) ?? undefined, 'a classifier of its own');
 }
@@ -56,12 +58,12 @@ function headTensors({ pooling, module, classes }: ClassificationHead, config: M
   ];
 }
 
-/** Modules of transformers' classifier that hold the head: what PEFT has to save whole. */
+/** Returns the transformers modules that make up the head, which PEFT must save in full. */
 export function headModules(head: ClassificationHead, config: ModelConfig): readonly string[] {
   return [...new Set(headTensors(head, config).map(({ module }) => module.split('.')[0] ?? module))];
 }
 
-/** Names of the head's tensors: under `base_model.model.` with LoRA, under `base_model.` with prompt methods. */
+/** Returns the head's parameters. Their names start with `base_model.` for prompt methods and with `base_model.model.` otherwise. */
 export function headParameters(
   head: ClassificationHead,
   config: ModelConfig,
@@ -75,7 +77,7 @@ export function headParameters(
   });
 }
 
-/** Mean of the rows whose mask is 1: [batch, hidden]. */
+/** Returns the mean of each text's rows whose mask is 1, [batch, hidden]. */
 export function meanPool(graph: Graph, inputs: ForwardInputs, last: Tensor): Tensor {
   const op = operators(graph);
   const { batch, tokens } = inputs;
@@ -85,14 +87,14 @@ export function meanPool(graph: Graph, inputs: ForwardInputs, last: Tensor): Ten
   return op.reshape(op.div(sum, op.reduceSum(mask, 2)), [batch, hiddenSize]);
 }
 
-/** The first token's row of each text: [batch, hidden]. */
+/** Returns the row of each text's first token, [batch, hidden]. */
 export function firstRows(graph: Graph, { batch, tokens }: ForwardInputs, last: Tensor): Tensor {
   const op = operators(graph);
   const hiddenSize = last.shape[1] ?? 0;
   return op.reshape(op.slice(op.reshape(last, [batch, tokens, hiddenSize]), 1, 0, 1), [batch, hiddenSize]);
 }
 
-/** What the family's own classifier makes of a hidden row before its last linear: [batch, hidden]. */
+/** Applies the dense layer, activation and norm of the family's own classifier. Returns [batch, hidden]. */
 function denseLayer(graph: Graph, classifier: OwnClassifier, parameters: readonly Tensor[], rows: Tensor): Tensor {
   const op = operators(graph);
   const { hasDenseBias, activation, norm } = classifier;
@@ -118,12 +120,12 @@ function activate(graph: Graph, activation: OwnClassifier['activation'], x: Tens
     case 'gelu_tanh':
       return op.gelu(x, 'tanh');
     case 'relu':
-      // A sigmoid so steep that it is a step: 1 where x is positive, else 0.
+      // This sigmoid is so steep that it acts as a step function: 1 for positive x, and 0 for negative x.
       return op.mul(x, op.stopGradient(op.sigmoid(op.mul(x, 1e20))));
   }
 }
 
-/** Logits [batch, classes] of pooled vectors [batch, hidden]. */
+/** Computes the logits [batch, classes] from pooled vectors [batch, hidden]. */
 export function classify(
   graph: Graph,
   { pooling, dropout }: ClassificationHead,

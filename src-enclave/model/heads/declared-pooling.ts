@@ -12,9 +12,9 @@ import type { Checkpoint } from '../checkpoint.ts';
 import { isEncoder } from '../config.ts';
 
 type DeclaredPooling = {
-  /** It is null if the model declares no pooling, or an unsupported one. */
+  /** Null if the model declares no pooling or an unsupported one. */
   readonly pooling: SentencePooling | null;
-  /** These are the pooling modes and modules that are unsupported, and the files that cannot be read. */
+  /** The unsupported pooling modes and modules, and the files that could not be read. */
   readonly ignored: readonly string[];
 };
 

@@ -1,4 +1,5 @@
-// The classifier that a published model was trained with (transformers' ForSequenceClassification), with the names of its labels.
+// Finds the classifier that a published model was trained with (transformers' ForSequenceClassification) and its label names. Also chooses
+// the pooling for a new classifier.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,8 +26,8 @@ function whatConfigSays({ path, kind }: Pick<Checkpoint, 'path' | 'kind'>): z.in
 }
 
 /**
- * Whether an encoder was published without any head, as those that give a text one vector are (sentence-transformers): it learned to say
- * it in the mean of its hidden states, and what is left of a pooler is older.
+ * Returns whether an encoder was published without a head, as sentence-transformers embedding models are. Such a model was trained to
+ * represent a text by the mean of its hidden states, and any pooler in it is left over from earlier training.
  */
 function isPublishedForMean(checkpoint: Pick<Checkpoint, 'path' | 'kind' | 'config'>): boolean {
   const architectures = whatConfigSays(checkpoint)?.architectures ?? [];
@@ -36,8 +37,8 @@ function isPublishedForMean(checkpoint: Pick<Checkpoint, 'path' | 'kind' | 'conf
 }
 
 /**
- * Null for a model without one, for one whose classes do not exclude each other, and for one that gives a single score, as rankers
- * do.
+ * Returns the model's published classifier. Null if it has none, if its classes are not mutually exclusive, or if it outputs a single
+ * score, as rerankers do.
  */
 export function publishedClassifier(checkpoint: Checkpoint): PublishedClassifier | null {
   const { config, weights } = checkpoint;
@@ -60,14 +61,14 @@ export function publishedClassifier(checkpoint: Checkpoint): PublishedClassifier
   return { head, labels: Array.from({ length: classes }, (_, id) => id2label?.[id] ?? `LABEL_${id}`) };
 }
 
-/** Whether the model came with a last layer for anything: classes, a score, words to be labelled. */
+/** Returns whether the model came with any task head: for classification, scoring or token labelling. */
 export function hasPublishedHead({ weights }: Pick<Checkpoint, 'weights'>): boolean {
   return ['classifier', 'classifier.out_proj', 'score'].some((module) => weights.tensors.has(`${module}.weight`));
 }
 
 /**
- * The labels of some rows in a classifier's order, where they are its own, in whatever case; a label that no row has keeps the
- * classifier's spelling. Null where one is another's.
+ * Returns the dataset's labels in the classifier's order, matching case-insensitively. A label that the dataset lacks keeps the
+ * classifier's spelling. Returns null if the dataset has a label that the classifier does not know, or if two labels differ only in case.
  */
 export function inOrderOfClassifier(
   found: readonly string[],
@@ -81,7 +82,7 @@ export function inOrderOfClassifier(
   return labels.map((label) => bySpelling.get(label.toLowerCase()) ?? label);
 }
 
-/** An encoder that learned to say in the mean of its hidden states what a text means, and still has an older pooler. */
+/** Returns whether an encoder was trained for mean pooling but still has a leftover pooler. */
 export function hasMeanToRead(checkpoint: Checkpoint): boolean {
   return hasPooler(checkpoint) && isPublishedForMean(checkpoint);
 }
@@ -99,7 +100,7 @@ export function defaultPooling(checkpoint: Checkpoint, readsMean: boolean): 'poo
   return hasPooler(checkpoint) && !(readsMean && hasMeanToRead(checkpoint)) ? 'pooler' : 'mean';
 }
 
-/** A decoder is always pooled by its last token. */
+/** Returns a new classification head for a model. A decoder is always pooled by its last token. */
 export function newClassifier(checkpoint: Checkpoint, classes: number, choice: PoolingChoice): ClassificationHead {
   const { config } = checkpoint;
   if (!isEncoder(config)) return { kind: 'classification', pooling: 'last', classes, module: 'score', dropout: 0 };

@@ -1,20 +1,20 @@
-// Multiple-instance pooling: the logit of a text for a label is the log-mean-exp of its windows' logits (Pinheiro and Collobert 2015,
-// arXiv 1411.6228), a soft maximum. One sentence can so decide a long letter; a text of one window keeps that window's logits. It has
-// no parameters, so the classifier of a window stays what PEFT knows.
+// Multiple-instance pooling over the windows of a long text. A text's logit for a label is the log-mean-exp, a soft maximum, of its
+// windows' logits (Pinheiro and Collobert 2015, arXiv 1411.6228), so one sentence can decide a long letter and a text with one window keeps
+// its logits. The pooling has no parameters, so the per-window classifier stays compatible with PEFT.
 
 import { textLoss } from '../objectives/index.ts';
 import type { Targeted } from '../objectives/objective.ts';
 
-/** Toward 0 it is the mean, toward infinity the maximum. Part of the format: docs/adapter-format.md. */
+/** Pooling tends to the mean as this approaches 0, and to the maximum as it grows. It is part of the format (docs/adapter-format.md). */
 const sharpness = 4;
 
 export type Pooled = {
   readonly logits: Float64Array;
-  /** [windows, classes]: the derivative of the text's logit by the window's. Each label's sum to 1. */
+  /** The derivative of the text's logit with respect to each window's logit, [windows, classes]. They sum to 1 for each label. */
   readonly shares: Float64Array;
 };
 
-/** @param windowLogits [windows, classes] of one text. */
+/** @param windowLogits The logits of one text's windows, [windows, classes]. */
 export function poolWindows(windowLogits: Float32Array | Float64Array, classes: number): Pooled {
   const { length } = windowLogits;
   const logits = new Float64Array(classes);
@@ -31,8 +31,8 @@ export function poolWindows(windowLogits: Float32Array | Float64Array, classes: 
 }
 
 /**
- * The loss of a text in windows, times `weight`: the derivative is by each window's logits, [windows, classes].
- * @param offsets Added to the text's logits.
+ * Returns the loss of a windowed text, multiplied by `weight`, and its gradient with respect to the windows' logits, [windows, classes].
+ * @param offsets Added to the text's pooled logits.
  */
 export function pooledCrossEntropy(
   windowLogits: Float32Array | Float64Array,

@@ -1,5 +1,6 @@
-// A linear classifier over the TF-IDF of hashed words and character n-grams (sublinear, smoothed and of length 1, as in scikit-learn's
-// TfidfVectorizer). Its logits are added to the model's. No term spans two words, so the terms cannot be chained into sentences.
+// A linear classifier over the TF-IDF of hashed words and character n-grams (sublinear, smoothed and L2-normalised, as in scikit-learn's
+// TfidfVectorizer). Its logits are added to the model's. No term of a newly trained head spans two words, so its terms cannot be chained
+// into sentences; heads from earlier releases do contain word pairs.
 
 import { crc32 } from 'node:zlib';
 import { expectDefined } from '../../base/expect.ts';

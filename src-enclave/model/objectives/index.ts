@@ -1,4 +1,4 @@
-// The objective of each kind of target.
+// Maps each kind of target to its training objective.
 
 import { nextToken } from './next-token.ts';
 import type { Loss, Objective, Target, Targeted, TextObjective } from './objective.ts';
@@ -13,7 +13,7 @@ export const objectives = {
   completion: nextToken,
 } satisfies Record<Target['kind'], Objective>;
 
-/** Of a text that has one row of logits. @throws TypeError for any other. */
+/** Returns the objective for a target with one row of logits per text. @throws TypeError for any other target. */
 function textObjectiveOf({ target }: Targeted): TextObjective {
   const objective = objectives[target.kind];
   if ('lossOf' in objective) return objective;

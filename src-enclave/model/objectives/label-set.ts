@@ -1,4 +1,4 @@
-// Binary cross-entropy, summed over the labels: a text has any number of them, and each has a sigmoid of its own.
+// The multi-label objective: binary cross-entropy with one sigmoid per label, summed over the labels.
 
 import { operators } from '../../tensor/operators.ts';
 import { labelsOf, type TextObjective } from './objective.ts';
@@ -13,11 +13,11 @@ export const labelSet: TextObjective = {
     return { labelled: batch, inputs: { labels } };
   },
   numbers: (target) => [-2, labelsOf({ target }).length, ...labelsOf({ target })],
-  // A softmax over 0 and the logit is its sigmoid, and every executor computes that loss without overflow.
+  // A softmax over (0, logit) equals the logit's sigmoid, and every executor computes that loss without overflow.
   rowLosses: (graph, logits) => {
     const op = operators(graph);
     const [batch = 0, classes = 0] = logits.shape;
-    // Not straight from [batch, classes] to rows: packRows would take that for tokens where there are as many.
+    // Avoid reshaping [batch, classes] straight to rows: `packRows` would mistake the classes for tokens if their numbers were equal.
     const each = op.reshape(logits, [batch * classes, 1, 1]);
     const pairs = op.mul(each, graph.constant('absent, present', [1, 1, 2], Float32Array.of(0, 1)));
     const losses = op.softmaxCrossEntropy(

@@ -6,12 +6,12 @@ import { padded, type Completion, type Objective, type Targeted, type TargetedTe
 
 const labelledStep = 64;
 
-/** 0 for a text without one. */
+/** Returns the index of the completion's first token, or 0 if the text has no completion. */
 export const completionStart = ({ target }: Targeted): number => (target.kind === 'completion' ? target.start : 0);
 
 type Learned = TargetedText & { readonly windows?: readonly number[] };
 
-/** The first token of a sequence has no position before it. */
+/** Returns the token spans that the loss counts. Token 0 is never counted, because no position precedes it. */
 function spansOf({ ids, target }: Learned): NonNullable<Completion['learned']> {
   return (target.kind === 'completion' && target.learned) || [[Math.max(1, completionStart({ target })), ids.length]];
 }

@@ -1,18 +1,19 @@
-// What is learned of a text, and the loss that says how far a model is from it. One objective for each kind of target (./index.ts).
+// Defines a text's training target and the interface of the objectives that compute a loss from it. There is one objective for each kind of
+// target (./index.ts).
 
 import type { Graph, Tensor } from '../../tensor/graph.ts';
 
-/** From `start` on, tokens are the completion, which is what the loss counts. */
+/** The tokens from `start` onwards are the completion. Only they count towards the loss. */
 export type Completion = {
   readonly kind: 'completion';
   readonly start: number;
-  /** Of a conversation, the loss counts these instead: each answer from its first token to behind its last. `start` is the last one's. */
+  /** For a conversation, the loss counts these spans instead: one [start, end) per response. `start` above is that of the last response. */
   readonly learned?: readonly (readonly [start: number, end: number])[];
 };
 
 export type Target =
   | { readonly kind: 'class'; readonly label: number }
-  /** Any number of the classes, ascending. */
+  /** Any number of class indices, in ascending order. */
   | { readonly kind: 'labels'; readonly labels: readonly number[] }
   /** A class for each token (./token-tags.ts). */
   | { readonly kind: 'tokens'; readonly tags: Int16Array }
@@ -23,35 +24,35 @@ export type TargetedText = Targeted & { readonly ids: ArrayLike<number> };
 
 export const classTarget = (label: number): Target => ({ kind: 'class', label });
 
-/** −1 for a text that has not exactly one. */
+/** Returns a text's class, or −1 if its target is not of the single-class kind. */
 export const classOf = ({ target }: Targeted): number => (target.kind === 'class' ? target.label : -1);
 
-/** Its one class, or its several. */
+/** Returns a text's classes for a single-class or multi-label target, and an empty list for any other. */
 export const labelsOf = ({ target }: Targeted): readonly number[] =>
   target.kind === 'class' ? [target.label] : target.kind === 'labels' ? target.labels : [];
 
-/** A batch is padded to so many rows of so many tokens; `classes` is 0 for a language model. */
+/** The padded shape of a batch, and the number of classes (0 for a language model). */
 export type Grid = { readonly batch: number; readonly tokens: number; readonly classes: number };
 
 export type Objective = {
-  /** Rows of the loss that a text has. */
+  /** Returns the number of loss terms that a text contributes. */
   readonly count: (text: TargetedText) => number;
-  /** The targets of a batch as inputs of a program, and the rows of its loss, those that only fill it among them. */
+  /** Converts a batch's targets to program inputs. `labelled` is the number of loss rows, including padding rows. */
   readonly collate: (
     texts: readonly TargetedText[],
     grid: Grid,
   ) => { readonly labelled: number; readonly inputs: Readonly<Record<string, Float32Array | Int32Array>> };
-  /** For the fingerprint of what is trained on. */
+  /** Encodes a target as numbers, for the fingerprint of the training data. */
   readonly numbers: (target: Target) => readonly number[];
 };
 
 export type Loss = { readonly loss: number; readonly slopes: Float64Array };
 
-/** Of a head with one row of logits for each text. */
+/** The objective of a head that outputs one row of logits per text. */
 export type TextObjective = Objective & {
-  /** [batch] of logits [batch, classes] and what `collate` gives. */
+  /** Builds the per-text losses [batch] from the logits [batch, classes] and the inputs that `collate` provides. */
   readonly rowLosses: (graph: Graph, logits: Tensor) => Tensor;
-  /** The same of one text, with its derivative by the logits. */
+  /** Computes the same loss directly for one text, with its gradient with respect to the logits. */
   readonly lossOf: (logits: Float64Array, text: Targeted) => Loss;
 };
 

@@ -1,4 +1,4 @@
-// Softmax cross-entropy: a text has one of the classes.
+// The single-label objective: softmax cross-entropy over the classes.
 
 import { operators } from '../../tensor/operators.ts';
 import { classOf, padded, type TextObjective } from './objective.ts';

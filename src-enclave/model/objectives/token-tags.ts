@@ -1,14 +1,14 @@
-// Token classification: softmax cross-entropy at each token that has a tag.
+// The token classification objective: softmax cross-entropy at each token that has a tag.
 
 import { padded, type Objective, type Targeted } from './objective.ts';
 
-/** Of a token that the loss leaves out: the model's own, and all of a word but its first. */
+/** The tag of a token that the loss ignores: special tokens, and all but the first token of a word. */
 export const noTag = -1;
 
-/** O, and a B and an I for each label. */
+/** Returns the number of BIO tags: O, plus a B and an I for each label. */
 export const tagCount = (labels: number): number => 2 * labels + 1;
 
-/** One for each token; none for another target. */
+/** Returns one tag per token, or an empty array for any other kind of target. */
 const tokenTags = ({ target }: Targeted): Int16Array => (target.kind === 'tokens' ? target.tags : new Int16Array());
 
 export const countedTags = (text: Targeted): readonly number[] => [...tokenTags(text)].filter((tag) => tag !== noTag);
@@ -19,7 +19,7 @@ export const taggedTokens: Objective = {
     const rows = texts.flatMap((text, row) =>
       [...tokenTags(text)].flatMap((tag, position) => (tag === noTag ? [] : [row * tokens + position])),
     );
-    // As many as there can be: logits of so few classes cost less than a program for each number of them.
+    // Always pad to the maximum. With so few classes, the extra logits cost less than compiling a program for each count.
     const labelled = batch * tokens;
     return { labelled, inputs: { labels: padded(texts.flatMap(countedTags), labelled), rows: padded(rows, labelled) } };
   },

@@ -1,5 +1,6 @@
-// Brings the files of a model into the store, reading each once: copied and digested on the way, or digested where they
-// are and then renamed. Durable when it returns. Stopped or failed, the sources are where they were.
+// Copies or moves a model's files into the store, reading each only once. Files are hashed while they are copied, or hashed in place and
+// then renamed. Copies are synced to disk before the call returns. After a cancellation or failure, the source files remain where they
+// were.
 
 import { createHash } from 'node:crypto';
 import { open, stat, type FileHandle } from 'node:fs/promises';
@@ -28,7 +29,7 @@ export async function sizesOf(sources: readonly SourceFile[]): Promise<number> {
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-/** Do the files lie on the disk of this folder, so that moving them takes no room? */
+/** Returns whether all files are on the same device as the folder, so that moving them needs no extra space. */
 export async function areOnDiskOf(folder: string, sources: readonly SourceFile[]): Promise<boolean> {
   const { dev } = await stat(folder);
   const devices = await Promise.all(sources.map(async ({ path }) => (await stat(path)).dev));
@@ -57,8 +58,8 @@ export async function copyFiles(
 }
 
 /**
- * As `copyFiles`, but the files are gone from where they were.
- * @returns null when the file system does not let them move here after all; then they are where they were.
+ * Like `copyFiles`, but moves the files.
+ * @returns Null if the file system refuses the move as cross-device. The files then remain where they were.
  */
 export async function moveFiles(
   sources: readonly SourceFile[],

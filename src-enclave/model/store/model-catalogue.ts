@@ -1,4 +1,4 @@
-// The built-in models and the added ones as one list, as the command line and the app show and change it.
+// Presents the built-in and the added models as one catalogue, which the CLI and the app list and modify.
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,14 +13,14 @@ export type ModelSummary = {
   readonly name: string;
   readonly modelType: string;
   readonly parameters: number;
-  /** Null for a model that an older version added. */
+  /** Null for a model that an older version of Cloister added. */
   readonly layers: number | null;
-  /** How the weights are stored: float32, int8 rows, Q4_1 … */
+  /** The storage format of the weights, e.g. `fp32`, `int8 rows` or `Q4_1`. */
   readonly weights: string;
   readonly sizeBytes: number;
   readonly sha256: string;
   readonly isEmbedded: boolean;
-  /** Hub id, or base name of the file or folder, that it came from; null for a built-in one. */
+  /** The hub ID, or the base name of the file or folder, that the model came from. Null for a built-in model. */
   readonly origin: string | null;
   readonly hub: ModelOrigin | null;
   readonly path: string;
@@ -28,11 +28,11 @@ export type ModelSummary = {
 
 export type CatalogueAddOptions = Omit<AddModelOptions, 'addedAt'>;
 
-/** Each call throws a Failure for what the person can put right. */
+/** The catalogue's operations. Each throws a Failure for problems that the user can fix. */
 export type ModelCommands = {
-  /** Checks a model folder or a GGUF file and copies or moves it into the store. @throws Failure of ModelStore.add. */
+  /** Validates a model folder or GGUF file and copies or moves it into the store. @throws The failures of `ModelStore.add`. */
   add(path: string, options?: CatalogueAddOptions): Promise<ModelSummary>;
-  /** The name that `add` would give. @throws Failure model-exists, option-invalid. */
+  /** Returns the name that `add` would give the model. @throws Failure model-exists, option-invalid. */
   freeName(name: string | undefined, suggestedName: string): string;
   list(): Promise<readonly ModelSummary[]>;
   info(name: string): Promise<ModelSummary>;
@@ -41,9 +41,9 @@ export type ModelCommands = {
 
 type CatalogueOptions = {
   readonly root: string;
-  /** Paths of the folders of the built-in models, by name. */
+  /** The folder of each built-in model, by name. */
   readonly embedded: Readonly<Record<string, string>>;
-  /** Time for the manifest of an added model. */
+  /** The clock for the timestamp in an added model's manifest. */
   readonly now: () => Date;
 };
 

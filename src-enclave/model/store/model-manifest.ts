@@ -1,5 +1,5 @@
-// manifest.json of an added model: what it is, where it came from, and the digest of each of its files.
-// Base names and hub ids only; never a whole path.
+// The manifest.json of an added model records what it is, where it came from and the digest of each file. It contains only base names and
+// hub IDs, never a full path.
 
 import { z } from 'zod';
 
@@ -12,9 +12,9 @@ export const MODEL_NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/;
 const fileNameSchema = z.string().refine((name) => MODEL_NAME.test(name) || isPoolingFile(name));
 
 const originSchema = z.object({
-  /** Address of the hub: `https://huggingface.co`. */
+  /** The hub's address, e.g. `https://huggingface.co`. */
   hub: z.string(),
-  /** `org/name`. */
+  /** The repository ID, as `org/name`. */
   repo: z.string(),
   revision: z.string(),
 });
@@ -26,10 +26,10 @@ export const manifestSchema = z.object({
   kind: z.enum(['folder', 'gguf']),
   modelType: z.string(),
   parameters: z.int(),
-  /** Null in manifests of an older version. */
+  /** Null in manifests that an older version wrote. */
   layers: z.int().positive().nullable().default(null),
   weightFormat: z.string(),
-  /** Base name of where it came from. */
+  /** The base name of the file or folder that the model came from. */
   source: z.string(),
   origin: originSchema.exactOptional(),
   addedAt: z.string(),
@@ -38,7 +38,7 @@ export const manifestSchema = z.object({
 
 export type StoredModel = z.infer<typeof manifestSchema>;
 
-/** Null when the text is no manifest. */
+/** Returns null if the text is not a valid manifest. */
 export function parseManifest(text: string): StoredModel | null {
   try {
     return manifestSchema.safeParse(JSON.parse(text)).data ?? null;
