@@ -1,6 +1,5 @@
-// Activation checkpointing (Chen et al. 2016, arXiv 1604.06174): of the forward pass only the tensors that everything flows
-// through are kept, such as a transformer's hidden states between its blocks; what the backward pass needs from in between is
-// computed again, block by block, when its turn comes.
+// Activation checkpointing (Chen et al. 2016, arXiv 1604.06174). The forward pass keeps only the tensors through which everything flows,
+// such as the hidden states between transformer blocks. The backward pass recomputes the rest one block at a time, when it is needed.
 
 import { elementCount } from '../base/named-tensors.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -22,8 +21,8 @@ function trainedNodes(graph: Graph, loss: Tensor, targets: readonly Tensor[]): r
 }
 
 /**
- * Bytes that the forward pass makes on the way from the targets to the loss, whole matrices of attention scores among them: about the
- * most that a backward pass keeps of it.
+ * Returns the size of all activations between the targets and the loss, including full attention score matrices. This is roughly the most
+ * that must be kept for the backward pass.
  */
 export function activationBytes(graph: Graph, loss: Tensor, targets: readonly Tensor[]): number {
   const scoresOf = ({ operation, inputs: [q, k] }: GraphNode) =>
@@ -39,14 +38,14 @@ function commonShape(tensors: readonly Tensor[]): string {
   return [...counts].toSorted((a, b) => b[1] - a[1])[0]?.[0] ?? '';
 }
 
-/** Tensors of one shape that each alone carry all that comes before them to the loss. */
+/** Finds the tensors through which all earlier results flow to the loss, and returns those that have the most common shape. */
 function bottlenecks(nodes: readonly GraphNode[]): readonly Tensor[] {
   const lastUse = new Map<GraphNode, number>();
   for (const [place, node] of nodes.entries()) for (const { node: from } of node.inputs) lastUse.set(from, place);
   const found: Tensor[] = [];
   let reach = 0;
   for (const [place, node] of nodes.entries()) {
-    // Nothing made earlier is used after this one.
+    // No earlier result is used after this node.
     if (place >= reach && node.outputs.length === 1) found.push(expectDefined(node.outputs[0], 'output'));
     reach = Math.max(reach, lastUse.get(node) ?? 0);
   }
@@ -55,8 +54,8 @@ function bottlenecks(nodes: readonly GraphNode[]): readonly Tensor[] {
 }
 
 /**
- * The outputs and the gradients of `loss`, in this order, in a new graph that keeps the bottlenecks only. The numbers are those
- * of `gradients`; the forward pass is computed nearly twice.
+ * Returns a new graph that keeps only the bottlenecks, with `outputs` followed by the gradients of `loss`. The results equal those of
+ * `gradients`, but most of the forward pass is computed twice.
  */
 export function checkpointedGradients(
   source: Graph,
@@ -70,7 +69,7 @@ export function checkpointedGradients(
   const slopeOf = new Map(
     kept.map((tensor, index) => [tensor, expectDefined(slopes[targets.length + index], 'slope')]),
   );
-  /** For what lies between two kept tensors: these two. */
+  /** Maps each node between two kept tensors to those two tensors. */
   const between = new Map<GraphNode, readonly [Tensor, Tensor]>();
   let next = 0;
   for (const node of nodes) {

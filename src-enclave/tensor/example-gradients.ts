@@ -1,6 +1,6 @@
-// The gradient of each text of a batch by itself, of which a sum would say nothing about single people. No second pass: what flows
-// back through the model is the same for all trained tensors, and only the last product, of what came in and what flows back, is
-// taken text by text.
+// Computes per-example gradients (one per text in a batch) and clips them per person for DP-SGD. One backward pass is enough:
+// backpropagation through the model is shared, and only the final product of each trainable tensor's input and output gradient is computed
+// per text.
 
 import { expectDefined } from '../base/expect.ts';
 import { elementCount } from '../base/named-tensors.ts';
@@ -10,34 +10,36 @@ import { operators } from './operators.ts';
 
 type TextRows = {
   readonly batch: number;
-  /** Where rows lie without padding, as packRows leaves them. */
+  /** The row mapping that `packRows` uses to remove padding, or null if the batch is not packed. */
   readonly packing: { readonly packed: number; readonly gridRows: Tensor; readonly packedRows: Tensor } | null;
-  /** Picks rows that belong to no text in turn: nothing trained may lie behind it. */
+  /**
+   * The input that selects rows across texts, if any. Selected rows are not grouped by text, so no trainable tensor may be used after it.
+   */
   readonly picked: Tensor | null;
 };
 
 const notByText = (kind: string): TypeError => new TypeError(`${kind}: no rule for the gradients of single texts`);
 
-/** How trained tensors may be cut and turned before texts meet them. */
+/** The operations that may be applied to trainable tensors before they are combined with per-text data. */
 const rearranging: ReadonlySet<string> = new Set(['parameter', 'reshape', 'transpose', 'slice', 'sub']);
-/** How they meet them. */
+/** The operations that may combine trainable tensors with per-text data. */
 const meeting: ReadonlySet<string> = new Set(['matmul', 'add', 'mul', 'layerNorm', 'expand']);
 
-/** What is made of trained tensors and nothing else, so that all texts share it. */
+/** Returns the nodes computed only from trainable tensors, constants and frozen weights. All texts share these. */
 function sharedNodes(nodes: readonly GraphNode[], targets: readonly Tensor[], batch: number): ReadonlySet<GraphNode> {
   const shared = new Set(targets.map(({ node }) => node));
   const isFixed = ({ node }: Tensor): boolean => node.operation.kind === 'constant' || node.operation.kind === 'weight';
   for (const node of nodes) {
     const { operation, inputs } = node;
     if (!inputs.some((input) => shared.has(input.node))) continue;
-    // Here every text gets its own copy.
+    // This expansion gives every text its own copy, so the result is no longer shared.
     if (operation.kind === 'expand' && operation.shape[0] === batch) continue;
     if (inputs.every((input) => shared.has(input.node) || isFixed(input))) shared.add(node);
   }
   return shared;
 }
 
-/** Gradients of a scalar loss, a sum over texts, with respect to each target: [batch, elements], a row for each text. */
+/** Returns each target's per-text gradients as [batch, elements]. The loss must be a scalar sum over the texts. */
 export function exampleGradients(
   graph: Graph,
   loss: Tensor,
@@ -73,7 +75,7 @@ export function exampleGradients(
     if (rows.shape.length !== 2 || all % batch !== 0) throw notByText(`rows [${rows.shape.join()}]`);
     return op.reshape(grid, [batch, all / batch, width]);
   };
-  /** Of rows that a vector was spread over. */
+  /** Sums each text's rows, which gives the gradient of a vector that was broadcast over them. */
   const sumByText = (rows: Tensor): Tensor => op.reduceSum(byText(rows), 1);
 
   const accumulated = new Map<Tensor, Tensor>();
@@ -97,7 +99,7 @@ export function exampleGradients(
     op.reshape(expectDefined(accumulated.get(target), 'gradient'), [batch, elementCount(target.shape)]),
   );
 
-  /** Of a shared input, where rows of texts meet it. */
+  /** Returns the per-text gradient of a shared input at a node that combines it with per-text rows. */
   function ofUse({ operation, inputs, outputs }: GraphNode, place: number, slope: Tensor): Tensor {
     const input = (at: number): Tensor => expectDefined(inputs[at], `${operation.kind} input ${at}`);
     switch (operation.kind) {
@@ -135,7 +137,7 @@ export function exampleGradients(
     }
   }
 
-  /** Of the input of a shared tensor, whose own gradient is [batch, …]. */
+  /** Propagates the per-text gradient [batch, …] of a shared node to its input. */
   function ofShared({ operation }: GraphNode, { shape }: Tensor, gradient: Tensor): Tensor {
     switch (operation.kind) {
       case 'reshape':
@@ -159,12 +161,15 @@ export function exampleGradients(
   }
 }
 
-/** What one person may change: the rows of `people` add up the texts of each, [batch, batch]; `most` [1, 1] is the longest sum. */
+/**
+ * The inputs for per-person clipping. Each row of `people` [batch, batch] sums one person's texts, and `most` [1, 1] is the clipping norm.
+ */
 export type Clipping = { readonly people: Tensor; readonly most: Tensor };
 
 /**
- * The gradients of all people together, none longer than `most` over all tensors: [elements] of each. A person's factor is
- * min(1, most / (length + 1e-6)) (Abadi et al. 2016, arXiv 1607.00133, as Opacus has it).
+ * Clips each person's gradient to an L2 norm of at most `most`, measured over all tensors together, and sums over the people. Returns one
+ * sum [1, elements] per tensor, and the norms before clipping. A person's factor is min(1, most / (norm + 1e-6)), as in Opacus (Abadi et
+ * al. 2016, arXiv 1607.00133).
  */
 export function clippedSums(
   graph: Graph,

@@ -1,12 +1,12 @@
-// Hand-written gradients of the composites: they reuse what the forward pass saved, because this is where the time and
-// the memory of a training step go.
+// Hand-written gradients for the composite operators. They reuse what the forward pass saved, because these operators account for much of a
+// training step's time and memory.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Graph, GraphNode, Tensor } from './graph.ts';
 import type { Composite } from './operation.ts';
 import { operators } from './operators.ts';
 
-/** Per input: its gradient, or null when it needs none. */
+/** The gradient of each input, or null for an input that needs none. */
 export type InputGradients = readonly (Tensor | null)[];
 
 export function compositeGradients(

@@ -1,5 +1,5 @@
-// Reverse-mode differentiation: the backward pass as more graph. A rule receives the node, its output gradients and which
-// inputs need one, and builds tensors; what the forward pass already holds is found again by hash-consing.
+// Reverse-mode automatic differentiation, which adds the backward pass to the graph. Each rule builds a node's input gradients from its
+// output gradients. Hash-consing reuses any values that the forward pass already computes.
 
 import { expectDefined } from '../base/expect.ts';
 import { reachableNodes, type Graph, type GraphNode, type Tensor } from './graph.ts';
@@ -7,7 +7,7 @@ import { compositeGradients, type InputGradients } from './gradient-composites.t
 import { isComposite, type Operation, type Shape } from './operation.ts';
 import { operators } from './operators.ts';
 
-/** Sums a gradient down to the shape that was broadcast. */
+/** Sums a gradient over the broadcast axes, so that it has the original `shape`. */
 function reduceTo(graph: Graph, gradient: Tensor, shape: Shape): Tensor {
   const op = operators(graph);
   const leading = gradient.shape.length - shape.length;
@@ -144,9 +144,9 @@ function primitiveGradients(graph: Graph, node: GraphNode, dy: Tensor, needs: re
 }
 
 /**
- * Gradients of a scalar loss (shape []) with respect to `targets`, as tensors of the same graph and of the targets'
- * shapes. Only what lies between targets and loss is differentiated.
- * @throws RangeError when the loss is no scalar or does not depend on a target.
+ * Returns the gradients of a scalar loss (shape []) with respect to `targets`, as tensors in the same graph with the targets' shapes. Only
+ * the nodes between the targets and the loss are differentiated.
+ * @throws RangeError if the loss is not a scalar or does not depend on a target.
  */
 export function gradients(graph: Graph, loss: Tensor, targets: readonly Tensor[]): readonly Tensor[] {
   if (loss.shape.length !== 0) throw new RangeError(`the loss must be a scalar, its shape is [${loss.shape.join()}]`);

@@ -66,7 +66,10 @@ export class Graph {
     return this.apply({ kind: 'dropoutMask', site, rate, shape });
   }
 
-  /** A table of the graph's own. `label` must be unique for the content: the first values given under it stay, or are made. */
+  /**
+   * Adds a constant table. `label` must uniquely identify the content: the first values given for a label are kept, and a function is
+   * called only if the label is new.
+   */
   constant(label: string, shape: Shape, given: TableValues | (() => TableValues)): Tensor {
     const values = typeof given === 'function' ? (this.#tables.get(label) ?? given()) : given;
     if (values.length !== elementCount(shape))

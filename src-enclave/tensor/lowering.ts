@@ -1,5 +1,5 @@
-// Composites as primitives, for executors without a kernel of their own, and the rewriting of a graph that keeps the
-// composites an executor takes whole.
+// Lowers composite operators to primitives for executors that have no kernels for them. Composites that an executor supports directly are
+// kept.
 
 import { expectDefined } from '../base/expect.ts';
 import { Graph, reachableNodes, type GraphNode, type Tensor } from './graph.ts';
@@ -7,7 +7,7 @@ import { isComposite, type Composite } from './operation.ts';
 import { operators } from './operators.ts';
 import { wholeAttention, wholeAttentionGradient } from './whole-attention.ts';
 
-/** Φ(x) and the derivative of Φ, exact or by the tanh approximation 0.5·(1 + tanh(√(2/π)·(x + 0.044715·x³))). */
+/** Builds Φ(x) and its derivative, either exactly or with the tanh approximation 0.5·(1 + tanh(√(2/π)·(x + 0.044715·x³))). */
 function gaussianDistribution(
   graph: Graph,
   x: Tensor,
@@ -17,7 +17,7 @@ function gaussianDistribution(
   if (approximation === 'none') {
     const scaled = op.mul(x, Math.SQRT1_2);
     const distribution = op.add(op.mul(op.erf(scaled), 0.5), 0.5);
-    // exp(−x²/2) / √(2π), the factor inside the exponent: one pass less over the widest tensor of a layer.
+    // This is exp(−x²/2) / √(2π) with the factor moved into the exponent, which saves one pass over the widest tensor of a layer.
     const logFactor = -0.5 * Math.log(2 * Math.PI);
     return { distribution, derivative: () => op.exp(op.sub(logFactor, op.mul(scaled, scaled))) };
   }
@@ -103,8 +103,8 @@ function lowerComposite(graph: Graph, operation: Composite, inputs: readonly Ten
 export type LoweredGraph = { readonly graph: Graph; readonly outputs: readonly Tensor[] };
 
 /**
- * A new graph that gives the same outputs and holds no composite but the `kept` kinds, nor what matters to gradients only.
- * @param needless Nodes that give their first input, and are left out.
+ * Returns a new graph with the same outputs, in which all composites except the `kept` kinds are lowered and `stopGradient` is removed.
+ * @param needless Nodes that only pass on their first input. They are removed too.
  */
 export function lowerGraph(
   source: Graph,

@@ -1,5 +1,5 @@
-// Building blocks of graphs by name: thin functions over Graph.apply that models, adapters and gradient rules read well
-// with. Shapes as in operation.ts.
+// Thin named wrappers around `Graph.apply`, which keep models, adapters and gradient rules readable. The shapes are documented in
+// operation.ts.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Graph, Tensor } from './graph.ts';

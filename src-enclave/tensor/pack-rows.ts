@@ -1,6 +1,6 @@
-// Padding left out. Texts of a batch differ in length; what works on each position by itself (linears, norms, activations:
-// nearly all of a model's time) needs the real ones only. A rewriting of any model's graph: between operations that look at
-// the grid of texts and positions, rows lie packed.
+// Rewrites any model's graph so that position-wise operations skip padding. Texts in a batch differ in length, and linear layers, norms and
+// activations, which take nearly all of the time, need only the real positions. Rows are unpacked again for operations that need the full
+// [batch, tokens] grid.
 
 import { expectDefined } from '../base/expect.ts';
 import { Graph, reachableNodes, type GraphNode, type Tensor } from './graph.ts';
@@ -11,7 +11,7 @@ import { operators } from './operators.ts';
 type RowPacking = {
   readonly batch: number;
   readonly tokens: number;
-  /** Rows that are kept: all real positions and at least one more, which is padding. */
+  /** The number of packed rows: all real positions, plus at least one row of padding. */
   readonly packed: number;
 };
 
@@ -19,7 +19,7 @@ const elementwise: ReadonlySet<string> = new Set(
   'add sub mul div neg exp log sqrt reciprocal sigmoid tanh erf gelu swiglu layerNorm rmsNorm'.split(' '),
 );
 
-/** Whether this is a leaf of rows [batch·tokens, width]: a mask, or hidden states from elsewhere. */
+/** Returns whether this is a leaf with rows [batch·tokens, width], such as a dropout mask or hidden states passed in as an input. */
 function isGivenRows(operation: Operation, { batch, tokens }: RowPacking): boolean {
   return (
     (operation.kind === 'dropoutMask' || operation.kind === 'input') &&
@@ -28,7 +28,7 @@ function isGivenRows(operation: Operation, { batch, tokens }: RowPacking): boole
   );
 }
 
-/** Whether this makes rows [batch·tokens, width] of the grid [batch, tokens, …]. */
+/** Returns whether this node flattens the grid [batch, tokens, …] to rows [batch·tokens, width]. */
 function isGridAsRows(node: GraphNode, { batch, tokens }: RowPacking): boolean {
   const grid = node.operation.kind === 'gather' ? node.inputs[1]?.node : node;
   const [from, to] = [grid?.inputs[0]?.shape, node.outputs[0]?.shape];
@@ -42,9 +42,9 @@ function isGridAsRows(node: GraphNode, { batch, tokens }: RowPacking): boolean {
 }
 
 /**
- * A new graph with the same outputs, and two more int32 inputs. `packedRows` [packed] holds the position in the grid of each
- * packed row; `gridRows` [batch·tokens] the packed row of each position, on padding that of a row that is padding too.
- * What padding holds must not reach the loss.
+ * Returns a new graph with the same outputs and two extra int32 inputs. `packedRows` [packed] gives the grid position of each packed row.
+ * `gridRows` [batch·tokens] gives the packed row of each position, with padding positions pointing to a padding row. Values at padding
+ * positions must not affect the loss.
  */
 export function packRows(source: Graph, outputs: readonly Tensor[], packing: RowPacking): LoweredGraph {
   const graph = new Graph();

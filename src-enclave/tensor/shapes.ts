@@ -1,4 +1,4 @@
-// Shape rules: what each operation gives for which inputs, and the RangeError when they do not fit.
+// Shape inference: computes each operation's output shapes from its inputs, and throws a RangeError if the inputs do not fit.
 
 import { assertNever, expectDefined } from '../base/expect.ts';
 import { elementCount } from '../base/named-tensors.ts';
@@ -32,7 +32,7 @@ function float(shape: Shape): TensorSpec {
   return { shape, dtype: 'float32' };
 }
 
-/** Specs of all outputs of an operation. Throws RangeError when the inputs do not fit. */
+/** Returns the shape and type of each output of an operation. @throws RangeError if the inputs do not fit. */
 export function inferOutputs(operation: Operation, inputs: readonly TensorSpec[]): readonly TensorSpec[] {
   const shape = (index: number): Shape => expectDefined(inputs[index], `${operation.kind} input ${index}`).shape;
   const size = (index: number, axis: number): number =>

@@ -1,15 +1,15 @@
-// Attention in primitives, with the whole matrix of scores: for executors that have no kernels for tiles of it. The query heads of a
-// group are folded into rows. The backward pass finds the probabilities of the forward pass again, since nodes are hash-consed.
+// Expresses attention in primitives with the full score matrix, for executors without tiled attention kernels. The query heads of a group
+// are folded into rows. The backward pass reuses the forward pass's probabilities, because nodes are hash-consed.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Graph, Tensor } from './graph.ts';
 import type { Attending, Band } from './operation.ts';
 import { operators } from './operators.ts';
 
-/** A large negative number that drowns a masked score without overflowing when two masks add up. */
+/** The bias for a masked score. It is large enough to suppress the score, but does not overflow when two masks are added. */
 export const masked = -1e9;
 
-/** [1, 1, queries, keys]: very negative outside the band. */
+/** Returns the mask [1, 1, queries, keys], which is a large negative value outside the band and 0 inside it. */
 function bandBias(graph: Graph, { before, after, isPrefixSeen }: Band, queries: number, keys: number): Tensor {
   const prefix = keys - queries;
   return graph.constant(`band ${before} ${after} ${isPrefixSeen} ${queries} ${keys}`, [1, 1, queries, keys], () => {
@@ -23,7 +23,7 @@ function bandBias(graph: Graph, { before, after, isPrefixSeen }: Band, queries: 
   });
 }
 
-/** Keys or values in the parts that they were joined of. */
+/** Returns the parts from which the keys or values were concatenated. */
 function partsOf(rows: Tensor): readonly Tensor[] {
   const { operation, inputs } = rows.node;
   return operation.kind === 'concat' && operation.axis === 2 ? inputs.flatMap(partsOf) : [rows];
@@ -35,7 +35,7 @@ function scoresOf(graph: Graph, { scale, band }: Attending, inputs: readonly Ten
   const [batch = 0, heads = 0, queries = 0, width = 0] = input(0).shape;
   const [, groups = 1, keys = 0] = input(1).shape;
   const folded = (x: Tensor): Tensor => op.reshape(x, [batch, groups, (heads / groups) * queries, width]);
-  // For a single token, joining those that were kept with its own would take longer than its products.
+  // For a single token, concatenating the cached keys or values with its own would take longer than the products, so keep them separate.
   const apart = (rows: Tensor): readonly Tensor[] => (queries === 1 ? partsOf(rows) : [rows]);
   const ofParts = apart(input(1)).map((part) => op.matmul(folded(input(0)), part, { transposeB: true, alpha: scale }));
   const products = ofParts.length > 1 ? op.concat(3, ...ofParts) : expectDefined(ofParts[0], 'scores');

@@ -1,5 +1,5 @@
-// The models a person added: one folder each under a root, with the files as they came and a manifest beside them.
-// A model is checked whole before it is copied, and is there whole or not at all. Names never leave the root.
+// Stores the models that the user has added, each in its own folder under a root, with the original files and a manifest. A model is fully
+// validated before it is copied, and is added atomically. Model names are restricted so that they cannot escape the root.
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
@@ -25,7 +25,7 @@ import {
   type StoredModel,
 } from './model-manifest.ts';
 
-/** Beside the weights: what a model folder may bring along. Other files of the source are left where they are. */
+/** The files that are imported from a model folder in addition to the weights, licence and pooling files. All others are ignored. */
 const COMPANIONS: ReadonlySet<string> = new Set([
   'config.json',
   'tokenizer.json',
@@ -43,7 +43,7 @@ type ModelStoreOptions = {
 };
 
 export type AddProgress = {
-  /** Checking reads headers and the tokenizer; its bytes are not counted. */
+  /** The `checking` phase validates the headers, the tokenizer and the weights. Its bytes are not counted. */
   readonly phase: 'checking' | 'copying';
   readonly doneBytes: number;
   readonly totalBytes: number;
@@ -51,49 +51,46 @@ export type AddProgress = {
 
 export type AddModelOptions = {
   readonly name?: string;
-  /** What to call it without a name; made fit. Without either it is named after its folder or file. */
+  /** The name to use, after sanitising, if `name` is not given. If neither is given, the model is named after its folder or file. */
   readonly suggestedName?: string;
-  /** ISO time, for the manifest. */
+  /** An ISO timestamp for the manifest. */
   readonly addedAt: string;
   readonly origin?: ModelOrigin;
-  /**
-   * The files are ours to take: renamed instead of copied where they are on the store's disk. Whoever asks for it
-   * removes what is left of the source.
-   */
+  /** If true, files that are on the store's disk are moved instead of copied. The caller must remove whatever is left of the source. */
   readonly move?: boolean;
-  /** Called for every megabyte; slow it down where that is too often. */
+  /** Called for every megabyte. Throttle it if that is too often. */
   readonly onProgress?: (progress: AddProgress) => void;
   readonly signal?: AbortSignal;
 };
 
 export interface ModelStore {
   /**
-   * Checks a model folder or .gguf file whole and copies it in. Stopped or failed, it leaves nothing behind, and the
-   * source is as it was.
-   * @throws Failure model-missing, model-corrupt, model-unsupported, tokenizer-invalid, model-exists, option-invalid,
-   * disk-full, no-permission, cancelled.
+   * Fully validates a model folder or .gguf file and copies it into the store. If it is cancelled or fails, it leaves nothing behind and
+   * the source is unchanged.
+   * @throws Failure model-missing, model-corrupt, model-unsupported, tokenizer-invalid, model-exists, option-invalid, disk-full,
+   * no-permission, cancelled.
    */
   add(path: string, options: AddModelOptions): Promise<StoredModel>;
   /**
-   * The name that `add` would give, for asking before a long download.
+   * Returns the name that `add` would give the model, so that it can be checked before a long download.
    * @throws Failure model-exists, option-invalid.
    */
   freeName(name: string | undefined, suggestedName: string): string;
-  /** The added models, by name. Folders without a readable manifest are left out. */
+  /** Returns the added models, sorted by name. Folders without a readable manifest are skipped. */
   list(): Promise<readonly StoredModel[]>;
   /** @throws Failure model-missing. */
   info(name: string): Promise<StoredModel>;
   /** @throws Failure model-missing. */
   remove(name: string): Promise<void>;
   /**
-   * The path to open for an embedded name, an added name, a path to a folder or .gguf file, or the hub's name of an added model, in
-   * this order.
-   * @throws Failure model-missing that lists the names there are.
+   * Returns the path to open for a model. The argument is tried, in this order, as a built-in name, an added name, a path to a folder or
+   * .gguf file, and the hub ID of an added model.
+   * @throws Failure model-missing, with a list of the available names.
    */
   resolve(nameOrPath: string): Promise<string>;
 }
 
-/** @param root Folder of the added models; it is made when the first is added. */
+/** @param root The folder for added models. It is created when the first model is added. */
 export function createModelStore(
   root: string,
   { embedded = {}, freeBytes = freeDiskBytes }: ModelStoreOptions = {},
@@ -179,7 +176,7 @@ function freeName(root: string, embedded: Readonly<Record<string, string>>, name
   return name;
 }
 
-/** What is known of a model once it was opened and closed again: Windows moves no open files. */
+/** The facts about a validated model. It has been closed again, because Windows cannot move open files. */
 type CheckedModel = {
   readonly described: Pick<StoredModel, 'kind' | 'modelType' | 'parameters' | 'layers' | 'weightFormat' | 'source'>;
   readonly title: string;
@@ -193,7 +190,7 @@ async function checkModel(
   onProgress?.({ phase: 'checking', doneBytes: 0, totalBytes: 0 });
   const checkpoint = openCheckpoint(path);
   try {
-    // Reads the tokenizer too: a model without a usable one is no use.
+    // Load the tokenizer too, since a model without a working one is unusable.
     checkpoint.tokenizer();
     await expectNumbers(checkpoint, signal);
     return {
@@ -225,7 +222,7 @@ async function bringIn(
   await mkdir(root, { recursive: true });
   const mayMove = move && (await areOnDiskOf(root, sources));
   if (!mayMove) await expectRoom(root, totalBytes, `The model ${name}`, freeBytes);
-  // The leading dot keeps half-copied models out of the list.
+  // The leading dot keeps partly copied models out of the list.
   const temporary = join(root, `.${name}.${randomBytes(6).toString('hex')}`);
   let hasMoved = false;
   try {
@@ -256,7 +253,7 @@ async function bringIn(
 
 function sourceFiles(checkpoint: Checkpoint): readonly SourceFile[] {
   if (checkpoint.kind === 'gguf') {
-    // The model's own file name may hold characters that the manifest does not take.
+    // Use a fixed name, because the original may contain characters that the manifest does not allow.
     const [path = checkpoint.path] = checkpoint.weightFiles;
     return [{ path, name: `model${extname(path).toLowerCase()}` }];
   }

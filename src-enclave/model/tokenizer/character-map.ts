@@ -1,8 +1,9 @@
-// The table by which SentencePiece rewrites characters before it splits a text, as XLM-RoBERTa and its kind bring it in their
-// tokenizer.json (`precompiled_charsmap`). @huggingface/tokenizers 0.2 takes NFKC for it, which differs for some combined characters.
-// The table (spm_precompiled, lib.rs): the size of a trie in bytes, the trie as a double array over UTF-8 bytes, then all replacements, each
-// ended by a zero byte. Hugging Face's tokenizers look up a short cluster whole, and take the replacement of its shortest
-// known beginning; else each of its characters.
+// Implements SentencePiece's character normalisation table (`precompiled_charsmap` in the tokenizer.json of XLM-RoBERTa and similar
+// models). @huggingface/tokenizers 0.2 uses NFKC instead, which differs for some combining characters.
+//
+// The table (spm_precompiled, lib.rs) holds the size of a trie in bytes, the trie as a double array over UTF-8 bytes, and then the
+// zero-terminated replacements. Like Hugging Face's tokenizers, we look up a short grapheme cluster as a whole and use the replacement for
+// its shortest known prefix. Otherwise each character is looked up separately.
 
 import { Normalizer } from '@huggingface/tokenizers';
 import { z } from 'zod';
@@ -12,17 +13,17 @@ const configSchema = z.looseObject({
   precompiled_charsmap: z.base64().max(16_000_000),
 });
 
-/** UTF-8 bytes from which on a cluster is taken apart. */
+/** Grapheme clusters with at least this many UTF-8 bytes are looked up character by character. */
 const longCluster = 6;
 const mostRemembered = 100_000;
 
 const printableAscii = Array.from({ length: 95 }, (_, index) => String.fromCodePoint(32 + index)).join('');
-/** All but printable ASCII characters, with the one in front, which may make a cluster with what follows. */
+/** Matches runs of characters other than printable ASCII, together with the preceding character, which may belong to the same cluster. */
 const notPlain = /(?:[^ -~]|[ -~](?=[^ -~]))+/g;
 
 const encoder = new TextEncoder();
 
-/** Null for another kind of normalizer. @throws RangeError for a damaged table. */
+/** Returns null for any other kind of normaliser. @throws RangeError if the table is damaged. */
 export function characterMap(config: unknown): Normalizer | null {
   const parsed = configSchema.safeParse(config);
   return parsed.success ? new CharacterMap(parsed.data) : null;
@@ -33,7 +34,7 @@ class CharacterMap extends Normalizer {
   readonly #replacements: Buffer;
   readonly #known = new Map<string, string>();
   readonly #segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' });
-  /** No printable ASCII character is rewritten, as in all published tables. */
+  /** True if the table leaves all printable ASCII characters unchanged, as all published tables do. */
   readonly #keepsAscii: boolean;
 
   constructor(config: z.infer<typeof configSchema>) {
@@ -66,14 +67,14 @@ class CharacterMap extends Normalizer {
     return whole ?? Array.from(cluster, (letter) => this.#replacement(encoder.encode(letter)) ?? letter).join('');
   }
 
-  /** Of the shortest beginning of these bytes that the trie knows. */
+  /** Returns the replacement for the shortest prefix of these bytes that is in the trie, or null if there is none. */
   #replacement(bytes: Uint8Array): string | null {
     let at = childrenOf(this.#trie[0] ?? 0);
     for (const byte of bytes) {
       if (byte === 0) return null;
       at ^= byte;
       const unit = this.#trie[at] ?? 0;
-      // The lowest byte is the unit's own letter; the highest bit marks a value, which is no letter.
+      // The lowest byte is the unit's label. The highest bit marks a value unit, which must never match a label.
       if ((unit & 0x8000_00ff) !== byte) return null;
       at ^= childrenOf(unit);
       if ((unit & 0x100) !== 0) return this.#textAt((this.#trie[at] ?? 0) & 0x7fff_ffff);

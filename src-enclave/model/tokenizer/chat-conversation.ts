@@ -1,5 +1,5 @@
-// A whole conversation as the model's own chat template writes it, and where in that text each answer stands. Templates do not say
-// so themselves: an answer is what changes when it is replaced by a mark.
+// Renders a whole conversation with the model's chat template and locates each assistant response in the text. Templates do not report
+// these positions, so we replace a response with a placeholder and see which part changes.
 
 import { Failure } from '../../base/failure.ts';
 import type { Message } from '../../data/conversation.ts';
@@ -8,7 +8,7 @@ import { renderChat, TemplateRefusal } from './chat-template.ts';
 
 export type WrittenConversation = {
   readonly text: string;
-  /** Of each assistant's turn that is learned, in order: its first letter and the one after its last. */
+  /** The [start, end) character range of each assistant turn that is trained on, in order. */
   readonly answers: Iterable<readonly [start: number, end: number]>;
 };
 
@@ -16,7 +16,9 @@ const CHAT_ML = String.raw`{% for message in messages %}{{ '<|im_start|>' + mess
 
 const PLAIN = String.raw`{% for message in messages %}{% if message.role == 'system' %}{{ message.content + '\n\n' }}{% elif message.role == 'user' %}{{ 'Question: ' + message.content + '\n' }}{% else %}{{ 'Answer: ' + message.content + eos_token + '\n' }}{% endif %}{% endfor %}{% if add_generation_prompt %}{{ 'Answer:' }}{% endif %}`;
 
-/** The model's own; for one that has none, ChatML where it has the tokens, else plain words. */
+/**
+ * Returns the model's own template. If it has none, returns ChatML if the tokenizer has its tokens, and otherwise a plain-text template.
+ */
 export function templateOf({ template }: ChatSource, hasToken: (token: string) => boolean): string {
   return template ?? (hasToken('<|im_start|>') && hasToken('<|im_end|>') ? CHAT_ML : PLAIN);
 }
@@ -24,8 +26,8 @@ export function templateOf({ template }: ChatSource, hasToken: (token: string) =
 const markOf = (turn: number): string => `TURN7f3a${turn}END`;
 
 /**
- * @throws Failure model-unsupported where the template cannot be used, refuses these turns or leaves one out, in words that hold none
- * of their text.
+ * Renders a conversation and locates the responses.
+ * @throws Failure model-unsupported if the template is unusable, rejects these turns or omits one. The message never contains their text.
  */
 export function writeConversation(
   source: ChatSource & { readonly template: string },
@@ -38,7 +40,7 @@ export function writeConversation(
       bos_token: source.bosToken,
       eos_token: source.eosToken,
     });
-  // Marks first: what a template says when it refuses may quote what it was given.
+  // Render with placeholders first, because a template's error message may quote its input.
   const marked = orRefused(() => render(() => true), true);
   const lost = messages.find((_, turn) => !marked.includes(markOf(turn)));
   if (lost !== undefined) throw refused(`it would leave out a ${lost.role} message`);
@@ -56,7 +58,7 @@ export function writeConversation(
   return { text, answers: answers() };
 }
 
-/** How many items two lists or texts begin with alike. */
+/** Returns the length of the common prefix of two lists or strings. */
 export function sharedStart<T>(one: ArrayLike<T>, other: ArrayLike<T>): number {
   let length = 0;
   while (length < one.length && one[length] === other[length]) length++;

@@ -1,5 +1,5 @@
-// How one question and its answer are written for a model: what its chat template puts around them, found out once by
-// rendering a conversation of two marks. Questions are then put in as text and never seen by the template.
+// Derives the text that a model's chat template puts around one question and its response, by rendering a conversation of two placeholders
+// once. Real questions are then inserted as plain text and never pass through the template.
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
@@ -8,7 +8,7 @@ import { renderChat } from './chat-template.ts';
 export type ChatFormat = {
   readonly before: string;
   readonly between: string;
-  /** White space that the template puts before an answer and that belongs to the answer's first token. */
+  /** White space that the template puts before a response and that belongs to the response's first token. */
   readonly lead: string;
   readonly after: string;
 };
@@ -21,7 +21,7 @@ export type ChatSource = {
 
 export const noChatSource: ChatSource = { template: null, bosToken: '', eosToken: '' };
 
-/** For a model that was never taught a format. */
+/** The format for a model that has neither a chat template nor ChatML tokens. */
 const PLAIN: ChatFormat = { before: 'Question: ', between: '\nAnswer:', lead: ' ', after: '' };
 
 const CHAT_ML: ChatFormat = {
@@ -31,16 +31,16 @@ const CHAT_ML: ChatFormat = {
   after: '<|im_end|>\n',
 };
 
-// ChatML templates say "You are …, trained by …" when a conversation has no system text. It would cost every text 20 to
-// 30 tokens.
+// ChatML templates insert a default system turn ("You are …, trained by …") if the conversation has none. We remove it, because it would
+// add 20 to 30 tokens to every text.
 const UNASKED_SYSTEM_TURN = /^<\|im_start\|>system\n[^]*?<\|im_end\|>\n(?=<\|im_start\|>user)/;
 
 const QUESTION = 'QUESTION7f3a';
 const ANSWER = 'ANSWER7f3a';
 
 /**
- * @param hasToken Whether the tokenizer has a token of that spelling.
- * @throws Failure model-unsupported when the template cannot write a question and an answer.
+ * @param hasToken Returns whether the tokenizer has the given token.
+ * @throws Failure model-unsupported if the template cannot render a question and a response.
  */
 export function chatFormat(source: ChatSource, hasToken: (token: string) => boolean): ChatFormat {
   const { template, bosToken, eosToken } = source;

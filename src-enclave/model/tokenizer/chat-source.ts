@@ -1,4 +1,4 @@
-// The chat template of a model folder: chat_template.jinja, or the entry of tokenizer_config.json that came before it.
+// Reads a model folder's chat template from chat_template.jinja or from its older location in tokenizer_config.json.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -19,7 +19,7 @@ const configSchema = z.looseObject({
   eos_token: token.nullish(),
 });
 
-/** @throws Failure tokenizer-invalid when a file is there and damaged. */
+/** @throws Failure tokenizer-invalid if a file exists but is damaged. */
 export function readChatSource(folder: string): ChatSource {
   const text = readSmall(folder, 'tokenizer_config.json');
   const config = text === null ? {} : parseConfig(text, folder);

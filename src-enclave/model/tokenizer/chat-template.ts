@@ -1,5 +1,5 @@
-// Chat templates: the Jinja text that comes with a model and says how a conversation is written down for it. Rendering
-// is @huggingface/jinja's; what a template may reach is set here, since it comes from outside.
+// Renders chat templates, the Jinja text that comes with a model and defines how conversations are formatted for it. Rendering is done by
+// @huggingface/jinja. Templates are untrusted, so this file limits what they can access.
 
 import { Environment, Interpreter, parse, tokenize } from '@huggingface/jinja';
 
@@ -12,14 +12,14 @@ type ChatMessage = { readonly role: string; readonly content: string };
 
 type TemplateVariables = {
   readonly messages: readonly ChatMessage[];
-  /** Ends with the beginning of an answer. */
+  /** If true, the text ends with the opening of an assistant turn. */
   readonly add_generation_prompt: boolean;
   readonly bos_token?: string;
   readonly eos_token?: string;
   readonly tools?: unknown;
 };
 
-/** The template itself said no, with `raise_exception`. */
+/** The template itself rejected the conversation by calling `raise_exception`. */
 export class TemplateRefusal extends Failure {
   readonly reason: string;
   constructor(reason: string) {
@@ -28,13 +28,12 @@ export class TemplateRefusal extends Failure {
   }
 }
 
-/** Every row of a dataset goes through the same template. */
+/** Caches the most recently parsed template, because every row of a dataset uses the same one. */
 const parsed = new Map<string, ReturnType<typeof parse>>();
 
 /**
- * Writes a conversation down as a template says. There is no clock in it (`strftime_now`): the same conversation gives
- * the same text on every day.
- * @throws Failure model-unsupported when the template cannot be read, or refuses the conversation.
+ * Renders a conversation with a template. `strftime_now` is not provided, so the result never depends on the date.
+ * @throws Failure model-unsupported if the template cannot be parsed or rejects the conversation.
  */
 export function renderChat(template: string, variables: TemplateVariables): string {
   if (template.length > LARGEST_TEMPLATE) throw unusable('it is far too long');

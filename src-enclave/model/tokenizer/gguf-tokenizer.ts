@@ -1,6 +1,6 @@
-// The tokenizer that a GGUF file embeds, written as the tokenizer.json it was made from: byte-level BPE ("gpt2") or
-// SentencePiece's BPE ("llama"). The rule that splits text before byte-level BPE is only named in the file
-// (tokenizer.ggml.pre); rules and defaults are llama.cpp's (src/llama-vocab.cpp, llama_vocab::impl::load).
+// Converts the tokenizer embedded in a GGUF file back to a tokenizer.json: byte-level BPE ("gpt2") or SentencePiece BPE ("llama"). The file
+// only names the pre-tokenisation rule for byte-level BPE (tokenizer.ggml.pre), so the rules and defaults are taken from llama.cpp
+// (src/llama-vocab.cpp, llama_vocab::impl::load).
 
 import { z } from 'zod';
 
@@ -8,7 +8,7 @@ import { Failure } from '../../base/failure.ts';
 import type { GgufValue } from '../weights/gguf-header.ts';
 import type { ChatSource } from './chat-format.ts';
 
-/** tokenizer.ggml.token_type: a control token, and one that a user added. */
+/** The values of tokenizer.ggml.token_type for control tokens and user-defined tokens. */
 const CONTROL = 3;
 const USER_DEFINED = 4;
 
@@ -28,7 +28,7 @@ type Metadata = z.infer<typeof metadataSchema>;
 
 const BYTE_LEVEL = { type: 'ByteLevel', add_prefix_space: false, trim_offsets: true, use_regex: true };
 
-/** Llama 3's rule, and those that differ only in how many digits stay together. */
+/** Builds Llama 3's splitting rule, or a variant that differs only in how many digits stay together. */
 const splitting = (digits: string): unknown => ({
   type: 'Split',
   pattern: {
@@ -38,7 +38,7 @@ const splitting = (digits: string): unknown => ({
   invert: false,
 });
 
-/** GPT-4o's and Phi-4-mini's rule, and Mistral's since Nemo: upper and lower case part words. */
+/** Builds the rule of GPT-4o, Phi-4-mini and Mistral (since Nemo), which also splits words where the case changes. */
 const splittingByCase = (endings: string, digits: string): unknown => ({
   type: 'Split',
   pattern: {
@@ -51,7 +51,7 @@ const splittingByCase = (endings: string, digits: string): unknown => ({
   invert: false,
 });
 
-/** @throws Failure tokenizer-invalid when parts are missing, model-unsupported for other kinds and splitting rules. */
+/** @throws Failure tokenizer-invalid if parts are missing; model-unsupported for an unsupported tokenizer type or splitting rule. */
 export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, fileName: string): unknown {
   const prefix = 'tokenizer.ggml.';
   const members = [...metadata].filter(([key]) => key.startsWith(prefix));
@@ -76,7 +76,7 @@ export function ggufTokenizerJson(metadata: ReadonlyMap<string, GgufValue>, file
 const idsOf = (tokens: readonly string[]): Readonly<Record<string, number>> =>
   Object.fromEntries(tokens.map((token, id) => [token, id]));
 
-/** `isPhi3`: its tokens swallow the white space after them, which llama.cpp too knows by the model's name alone. */
+/** Returns the added tokens. Phi-3's strip the white space after them; like llama.cpp, we detect Phi-3 only from the model's name. */
 function addedTokens({ tokens, token_type: types }: Metadata, isPhi3 = false): readonly unknown[] {
   return tokens.flatMap((content, id) => {
     const isSpecial = types[id] === CONTROL;
@@ -100,7 +100,7 @@ function byteLevelJson(metadata: Metadata, fileName: string): unknown {
   };
 }
 
-/** Llama 2 and Mistral: as transformers builds their tokenizer from the same fields (integrations/ggml.py). */
+/** Builds the tokenizer of Llama 2 and Mistral, as transformers does from the same fields (integrations/ggml.py). */
 function sentencePieceJson(metadata: Metadata, isPhi3: boolean): unknown {
   const { tokens, merges, scores, add_space_prefix: hasSpaceFirst, add_bos_token: addsBos } = metadata;
   const { bos_token_id: bosId = 1, unknown_token_id: unknownId = 0 } = metadata;
@@ -136,7 +136,10 @@ function sentencePieceJson(metadata: Metadata, isPhi3: boolean): unknown {
   };
 }
 
-/** SentencePiece joins the two neighbours whose whole has the best score: each way to make a token, the best token first. */
+/**
+ * Derives BPE merges from scores. SentencePiece merges the pair whose result scores best, so list every split of each token, best token
+ * first.
+ */
 function mergesByScore(tokens: readonly string[], scores: readonly number[]): readonly (readonly [string, string])[] {
   const scoreOf = new Map(tokens.map((token, id) => [token, scores[id] ?? 0]));
   const known = (token: string): number => scoreOf.get(token) ?? 0;
@@ -153,7 +156,7 @@ function mergesByScore(tokens: readonly string[], scores: readonly number[]): re
     .toSorted(([a, b], [c, d]) => known(c + d) - known(a + b));
 }
 
-/** The chat template of the file, and the two tokens it may name. */
+/** Returns the file's chat template and the BOS and EOS tokens that it may refer to. */
 export function ggufChatSource(metadata: ReadonlyMap<string, GgufValue>): ChatSource {
   const template = metadata.get('tokenizer.chat_template');
   const tokens = metadata.get('tokenizer.ggml.tokens');
@@ -172,7 +175,7 @@ export function ggufChatSource(metadata: ReadonlyMap<string, GgufValue>): ChatSo
 type SplittingRule = {
   readonly preTokenizer: unknown;
   readonly normalizer?: unknown;
-  /** A word that is a token is taken whole, and a text begins with the model's first token unless the file says otherwise. */
+  /** If true, a word in the vocabulary is used whole (`ignore_merges`), and a BOS token is added unless the file says otherwise. */
   readonly isWholeWordFirst: boolean;
 };
 
@@ -219,7 +222,7 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
   }
 }
 
-/** What llama.cpp calls the pre_tokenizer of a tokenizer.json with byte-level BPE; null where it is none of those here. */
+/** Returns llama.cpp's name for the pre_tokenizer of a byte-level BPE tokenizer.json, or null if it matches no supported rule. */
 export function splittingName(preTokenizer: unknown, isWholeWordFirst: boolean): string | null {
   const stepsOf = (rule: unknown): string =>
     JSON.stringify(rule ?? null)

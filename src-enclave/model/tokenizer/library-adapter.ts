@@ -1,4 +1,4 @@
-// @huggingface/tokenizers behind our own small interface. What comes from disk is checked before the library sees it.
+// Wraps @huggingface/tokenizers in our own small interface. Data from disk is validated before the library sees it.
 
 import { Tokenizer } from '@huggingface/tokenizers';
 import { z } from 'zod';
@@ -14,7 +14,7 @@ const id = z.int().min(0).max(LARGEST_ID);
 const isId = (value: unknown): boolean =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= LARGEST_ID;
 
-/** Looked through by hand: it has up to a quarter of a million words, and each process that trains reads it. */
+/** The vocabulary is checked by hand for speed: it has up to a quarter of a million entries, and every training process reads it. */
 const vocabSchema = z.custom<Readonly<Record<string, number>>>(
   (given) => typeof given === 'object' && given !== null && !Array.isArray(given) && Object.values(given).every(isId),
   'is no vocabulary',
@@ -56,7 +56,7 @@ const tokenizerSchema = z.looseObject({
   ),
 });
 
-/** Hugging Face's tokenizers before 0.9 did not write the type, and it infers it to this day. */
+/** Infers a missing model type, as Hugging Face's tokenizers still does. Versions before 0.9 did not write it. */
 function withType(model: unknown): unknown {
   const fields = z.looseObject({ type: z.undefined().optional(), vocab: z.unknown() }).safeParse(model);
   if (!fields.success) return model;
@@ -66,7 +66,7 @@ function withType(model: unknown): unknown {
 
 type BuiltTokenizer = Omit<TokenizerCore, 'template'> & { readonly largestId: number };
 
-/** @throws ZodError, or the library's errors, for what it cannot build. */
+/** @throws ZodError, or an error from the library, if the tokenizer cannot be built. */
 export function buildTokenizer(json: unknown): BuiltTokenizer {
   const parsed = tokenizerSchema.parse(json);
   const pre_tokenizer = correctedPreTokenizer(parsed.pre_tokenizer);

@@ -1,5 +1,5 @@
-// Where @huggingface/tokenizers 0.2 differs from Hugging Face's Rust library, corrected part by part, so that ids are
-// those of Python. Each correction names what is wrong; drop it when a new version of the library has it right.
+// Corrects the differences between @huggingface/tokenizers 0.2 and Hugging Face's Rust library, so that token IDs match those in Python.
+// Each correction says what is wrong; remove it once a new version of the library fixes that.
 
 import {
   ByteFallbackDecoder,
@@ -15,7 +15,10 @@ import { z } from 'zod';
 import { characterMap } from './character-map.ts';
 import type { LibraryTokenizer } from './library-types.ts';
 
-/** GPT-2's splitting rule. As a Split it is translated with Rust's white space; the library's own copy has JavaScript's. */
+/**
+ * GPT-2's splitting rule. In a Split step, `\s` gets Rust's definition of white space, whereas the library's built-in copy uses
+ * JavaScript's.
+ */
 const GPT2_PATTERN = "'s|'t|'re|'ve|'m|'ll|'d| ?\\p{L}+| ?\\p{N}+| ?[^\\s\\p{L}\\p{N}]+|\\s+(?!\\S)|\\s+";
 
 const digitsSchema = z.looseObject({ type: z.literal('Digits'), individual_digits: z.boolean().default(false) });
@@ -31,24 +34,24 @@ const metaspaceSchema = z.looseObject({
 });
 const sequenceSchema = z.looseObject({ type: z.literal('Sequence'), pretokenizers: z.array(z.unknown()).max(32) });
 
-/** The pre_tokenizer of a tokenizer.json with the same meaning, in parts that the library has right. */
+/** Rewrites the pre_tokenizer of a tokenizer.json as equivalent steps that the library implements correctly. */
 export function correctedPreTokenizer(config: unknown): unknown {
   const sequence = sequenceSchema.safeParse(config);
   if (sequence.success)
     return { ...sequence.data, pretokenizers: sequence.data.pretokenizers.map((part) => correctedPreTokenizer(part)) };
-  // The library takes only ASCII digits; Rust takes every number character (½, Ⅶ, ٤).
+  // The library matches only ASCII digits, whereas Rust matches every numeric character (½, Ⅶ, ٤).
   const digits = digitsSchema.safeParse(config);
   if (digits.success) return isolated(digits.data.individual_digits ? '\\p{N}' : '\\p{N}+');
   const byteLevel = byteLevelSchema.safeParse(config);
   if (byteLevel.success)
     return { type: 'Sequence', pretokenizers: [isolated(GPT2_PATTERN), { ...byteLevel.data, use_regex: false }] };
-  // The library ignores `split`, and so finds pieces across words, and other ones where two ways to cut a word are as likely.
+  // The library ignores `split`, so it finds pieces that span words, and breaks ties between equally likely segmentations differently.
   if (metaspaceSchema.safeParse(config).success)
     return { type: 'Sequence', pretokenizers: [config, isolated('▁[^▁]*')] };
   return config;
 }
 
-/** Replaces the parts of a built tokenizer that the library has wrong. */
+/** Replaces the parts of a built tokenizer that the library implements incorrectly. */
 export function correctParts(tokenizer: LibraryTokenizer): void {
   if (tokenizer.normalizer !== null) tokenizer.normalizer = correctedNormalizer(tokenizer.normalizer);
   const { decoder } = tokenizer;
@@ -71,7 +74,7 @@ function isolated(pattern: string): unknown {
   return { type: 'Split', pattern: { Regex: pattern }, behavior: 'Isolated', invert: false };
 }
 
-// JavaScript gives a capital sigma at the end of a word another small letter; Rust goes character by character.
+// JavaScript lower-cases a word-final capital sigma to ς. Rust converts character by character and gives σ.
 function lowerCase(text: string): string {
   return text.replaceAll('Σ', 'σ').toLowerCase();
 }
@@ -93,7 +96,7 @@ const CONTROL = /(?![\t\n\r])[\uFFFD\p{Cc}\p{Cf}\p{Co}\p{Cs}]/gu;
 const IDEOGRAPH =
   /[\u{4E00}-\u{9FFF}\u{3400}-\u{4DBF}\u{20000}-\u{2A6DF}\u{2A700}-\u{2B73F}\u{2B740}-\u{2B81F}\u{2B920}-\u{2CEAF}\u{F900}-\u{FAFF}\u{2F800}-\u{2FA1F}]/gu;
 
-// The library sees ideographs beyond 16 bits as two characters, and lower-cases whole strings.
+// The library treats ideographs above U+FFFF as two characters, and lower-cases whole strings instead of single characters.
 class CharacterwiseBertNormalizer extends Normalizer {
   readonly #options = bertNormalizerSchema.parse(this.config);
 
@@ -107,7 +110,7 @@ class CharacterwiseBertNormalizer extends Normalizer {
   }
 }
 
-// The library swallows a byte-order mark; Rust gives one replacement character per byte that is not UTF-8.
+// The library drops a byte-order mark. For invalid UTF-8, Rust returns one replacement character per byte.
 class StrictByteFallback extends Decoder {
   override decode_chain(tokens: string[]): string[] {
     const texts: string[] = [];

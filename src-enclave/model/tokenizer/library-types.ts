@@ -1,5 +1,5 @@
-// What we use of @huggingface/tokenizers 0.2. Its own declarations import without file extensions, which TypeScript
-// does not follow under `nodenext`; this adds the exports that get lost. Drop it when the package has them right.
+// Declares the types that we use from @huggingface/tokenizers 0.2. Its own declarations import without file extensions, which TypeScript
+// does not resolve under `nodenext`, so these exports get lost. Remove this file once the package fixes that.
 
 import type { Decoder, Normalizer } from '@huggingface/tokenizers';
 

@@ -1,5 +1,5 @@
-// Tokenizers from the files of a model folder or from what a GGUF file embeds. Splitting text is done by @huggingface/tokenizers,
-// with the corrections of library-adapter.ts; this file checks what comes from disk and ties it to the model.
+// Loads a tokenizer from a model folder or a GGUF file, validates it and checks that it belongs to the model. Tokenisation itself is done
+// by @huggingface/tokenizers (library-adapter.ts), with the fixes in library-corrections.ts.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -18,9 +18,9 @@ import { tokenizerJsonOfVocabulary } from './vocabulary-files.ts';
 const LARGEST_FILE_BYTES = 256_000_000;
 
 /**
- * The tokenizer of a model folder: its tokenizer.json, else the vocabulary files from before there was one.
- * @param modelVocabSize Number of embeddings of the model it is for.
- * @throws Failure tokenizer-invalid when it is missing, damaged, of an unknown kind, or of another model.
+ * Loads a model folder's tokenizer from tokenizer.json or, failing that, from the older vocabulary files.
+ * @param modelVocabSize The number of embeddings in the model.
+ * @throws Failure tokenizer-invalid if the tokenizer is missing, is damaged, is of an unknown kind or belongs to another model.
  */
 export function loadFolderTokenizer(folder: string, modelVocabSize: number): TextTokenizer {
   const path = join(folder, 'tokenizer.json');
@@ -40,7 +40,7 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
 
 const addedSchema = z.looseObject({ added_tokens: z.array(z.looseObject({ id: z.number(), content: z.string() })) });
 
-/** The sizes of Gemma 3 that see no images share the tokenizer of those that do, and have no embedding for its last token. */
+/** Drops the image token if the model has no embedding for it. Text-only Gemma 3 models share the tokenizer of the multimodal ones. */
 export function withoutImageToken(json: unknown, modelVocabSize: number): unknown {
   const { data } = addedSchema.safeParse(json);
   if (data === undefined) return json;
@@ -48,7 +48,7 @@ export function withoutImageToken(json: unknown, modelVocabSize: number): unknow
   return { ...data, added_tokens: kept };
 }
 
-/** The tokenizer inside a GGUF file. @throws Failure tokenizer-invalid; model-unsupported for other kinds than BPE. */
+/** Loads the tokenizer embedded in a GGUF file. @throws Failure tokenizer-invalid; model-unsupported for kinds other than BPE. */
 export function loadGgufTokenizer(
   metadata: ReadonlyMap<string, GgufValue>,
   fileName: string,

@@ -1,4 +1,4 @@
-// Which special tokens stand around one text and around two, from the post_processor of a tokenizer.json.
+// Parses the post_processor of a tokenizer.json to find the special tokens that surround a single text and a pair of texts.
 
 import { z } from 'zod';
 
@@ -9,7 +9,7 @@ export type TemplatePiece =
 
 export type SpecialTemplate = { readonly single: readonly TemplatePiece[]; readonly pair: readonly TemplatePiece[] };
 
-/** No special tokens: how tokenizers joins a pair without a post-processor. */
+/** The template without special tokens, which is how tokenizers joins a pair if there is no post-processor. */
 const BARE_TEMPLATE: SpecialTemplate = {
   single: [{ kind: 'first', typeId: 0 }],
   pair: [

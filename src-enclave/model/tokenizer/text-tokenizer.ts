@@ -1,5 +1,5 @@
-// Text to token ids and back, for one model. Special tokens and truncation are done here, as Hugging Face's tokenizers
-// does them, so that a caller never cuts ids on its own.
+// Converts text to token IDs and back for one model. It adds special tokens and truncates in the same way as Hugging Face's tokenizers, so
+// callers never need to truncate IDs themselves.
 
 import { Failure } from '../../base/failure.ts';
 import type { Message } from '../../data/conversation.ts';
@@ -10,53 +10,53 @@ import { specialCount, type SpecialTemplate, type TemplatePiece } from './templa
 export type Encoded = { readonly ids: readonly number[]; readonly truncated: boolean };
 export type EncodedPair = Encoded & { readonly typeIds: readonly number[] };
 
-/** Which text of a pair gives way when both are too long; the words of Hugging Face's tokenizers. */
+/** Which text of a pair is truncated if the pair is too long. The names follow Hugging Face's truncation strategies. */
 export type PairCut = 'longest-first' | 'second-only' | 'first-only';
 
 type Chat = ChatFormat & {
-  /** The token that ends an answer; null when the tokenizer names none. */
+  /** The token that ends a response, or null if the tokenizer defines none. */
   readonly endId: number | null;
 };
 
 export interface TextTokenizer {
   readonly vocabSize: number;
-  /** Ids of tokens that are not text ([CLS], <|im_end|>), ascending. */
+  /** The IDs of the special tokens, such as [CLS] and <|im_end|>, in ascending order. */
   readonly specialIds: readonly number[];
-  /** The id of a token by its spelling, or null: `tokenId('[PAD]')`. */
+  /** Returns the ID of a token such as `[PAD]`, or null if it is not in the vocabulary. */
   tokenId(token: string): number | null;
   /**
-   * Ids of one text; special strings inside it become special tokens. Special tokens of the model around it when
-   * `addSpecialTokens`; at most `maxTokens` ids with them, cut at the end.
-   * @throws RangeError when `maxTokens` leaves no room for the special tokens.
+   * Encodes one text. Special-token strings within it become special tokens, and `addSpecialTokens` adds the model's own around it. The end
+   * of the text is truncated so that there are at most `maxTokens` IDs in total.
+   * @throws RangeError if `maxTokens` leaves no room for the special tokens.
    */
   encode(text: string, options: { readonly addSpecialTokens: boolean; readonly maxTokens?: number }): Encoded;
   /**
-   * Ids of two texts with the model's special tokens, at most `maxTokens` together.
-   * @throws Failure data-invalid when the text to be cut (`first-only`, `second-only`) is too short for that.
+   * Encodes two texts with the model's special tokens, in at most `maxTokens` IDs in total.
+   * @throws Failure data-invalid if the text to be truncated (`first-only`, `second-only`) is too short to make the pair fit.
    */
   encodePair(
     first: string,
     second: string,
     options: { readonly maxTokens: number; readonly cut: PairCut },
   ): EncodedPair;
-  /** The same of one text or two that are ids already, without special tokens. One text has the type 0 throughout. */
+  /** Like `encodePair`, for one or two texts that are already encoded without special tokens. A single text gets type ID 0 throughout. */
   join(
     first: readonly number[],
     second: readonly number[] | null,
     options: { readonly maxTokens: number; readonly cut: PairCut },
   ): EncodedPair;
   /**
-   * How a question and its answer are written for the model.
-   * @throws Failure model-unsupported when its chat template cannot be used.
+   * Returns the model's format for one question and its response.
+   * @throws Failure model-unsupported if its chat template cannot be used.
    */
   chat(): Chat;
-  /** All turns through the model's own template. @throws Failure as `writeConversation`. */
+  /** Renders all turns with the model's chat template. @throws The same failures as `writeConversation`. */
   conversation(messages: readonly Message[]): WrittenConversation;
-  /** Text of ids, special tokens included when `keepSpecial`; ids that are no tokens are left out. */
+  /** Decodes IDs to text. Special tokens are kept only if `keepSpecial` is set, and unknown IDs are skipped. */
   decode(ids: readonly number[], options?: { readonly keepSpecial?: boolean }): string;
 }
 
-/** What a tokenizer file gives: ids of plain text, without special tokens around it and uncut. */
+/** The basic operations that a tokenizer file provides: encoding without added special tokens or truncation, and decoding. */
 export type TokenizerCore = {
   readonly vocabSize: number;
   readonly specialIds: readonly number[];
@@ -111,7 +111,7 @@ function roomIn(maxTokens: number, pieces: readonly TemplatePiece[]): number {
   return room;
 }
 
-/** Lengths after truncation to `room`, as tokenizers' truncate_encodings computes them. */
+/** Returns the two lengths after truncation to `room` tokens, as truncate_encodings in tokenizers computes them. */
 function pairLengths(first: number, second: number, room: number, cut: PairCut): readonly [number, number] {
   const surplus = first + second - room;
   if (surplus <= 0) return [first, second];

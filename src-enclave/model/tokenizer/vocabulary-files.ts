@@ -1,5 +1,5 @@
-// Tokenizers from before tokenizer.json, from the files that define them whole: vocab.txt (BERT), or vocab.json with merges.txt
-// (GPT-2, RoBERTa). Written as the tokenizer.json that transformers makes of them (convert_slow_tokenizer.py).
+// Supports tokenizers that predate tokenizer.json: vocab.txt (BERT), or vocab.json with merges.txt (GPT-2, RoBERTa). They are converted to
+// the tokenizer.json that transformers would produce (convert_slow_tokenizer.py).
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { z } from 'zod';
 
 const largestFileBytes = 64_000_000;
 
-/** What such a tokenizer is read from, beside tokenizer_config.json. */
+/** The files that define such a tokenizer, in addition to tokenizer_config.json. */
 export const VOCABULARY_FILES = ['vocab.txt', 'vocab.json', 'merges.txt'] as const;
 
 const token = z.union([z.string(), z.looseObject({ content: z.string() }).transform(({ content }) => content)]);
@@ -28,7 +28,7 @@ type Config = z.infer<typeof configSchema>;
 
 type Vocabulary = ReadonlyMap<string, number>;
 
-/** Null where the folder has none of these files. @throws ZodError, SyntaxError, RangeError for damaged ones. */
+/** Returns null if the folder has no complete set of these files. @throws ZodError, SyntaxError or RangeError if they are damaged. */
 export function tokenizerJsonOfVocabulary(folder: string): unknown {
   const read = (name: string): string | null => {
     const path = join(folder, name);
@@ -45,7 +45,7 @@ export function tokenizerJsonOfVocabulary(folder: string): unknown {
   return byteLevelJson(vocabulary, merges, config);
 }
 
-/** A word a line; its number is its id. */
+/** Parses vocab.txt, which has one token per line. A token's ID is its zero-based line number. */
 function wordsOf(text: string): Vocabulary {
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
@@ -63,7 +63,7 @@ function specialTokens(vocabulary: Vocabulary, names: readonly string[]): readon
     .toSorted((left, right) => left.id - right.id);
 }
 
-/** Like the id of a token, of a file that has to have it. */
+/** Returns the ID of a token that the vocabulary must contain. */
 function idOf(vocabulary: Vocabulary, name: string): number {
   const id = vocabulary.get(name);
   if (id === undefined) throw new SyntaxError(`the vocabulary lacks ${name.slice(0, 40)}`);

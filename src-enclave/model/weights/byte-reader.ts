@@ -1,5 +1,5 @@
-// Little-endian fields read one after the other from a file of unknown header length, through a small window.
-// Every length is checked against what is left of the file before anything is allocated for it.
+// Reads consecutive little-endian fields through a small buffer, for files whose header length is unknown. Every length is checked against
+// the rest of the file before memory is allocated for it.
 
 import { corrupt, type ByteSource } from './byte-source.ts';
 
@@ -29,7 +29,7 @@ export class ByteReader {
     return this.#source.sizeBytes - this.#position;
   }
 
-  /** A number of so many bytes, as DataView reads it. */
+  /** Reads a number of `bytes` bytes with the given DataView getter. */
   number(bytes: number, getter: NumberGetter): number | bigint {
     const start = this.#advance(bytes);
     return this.#view[getter](start, true);
@@ -45,7 +45,7 @@ export class ByteReader {
     return this.#view.getBigUint64(start, true);
   }
 
-  /** A 64-bit count of things that take at least `leastBytes` each in the rest of the file. */
+  /** Reads a 64-bit count, and checks that this many items of at least `leastBytes` each fit in the rest of the file. */
   count(what: string, leastBytes: number): number {
     const value = this.uint64();
     if (value * BigInt(leastBytes) > BigInt(this.remainingBytes))
@@ -53,7 +53,7 @@ export class ByteReader {
     return Number(value);
   }
 
-  /** A string with a 64-bit length in front; bytes that are not UTF-8 become replacement characters. */
+  /** Reads a string that is prefixed with a 64-bit length. Invalid UTF-8 becomes replacement characters. */
   string(what: string): string {
     const length = this.count(`the length of ${what}`, 1);
     const start = this.#advance(length);
@@ -65,7 +65,7 @@ export class ByteReader {
     return this.#window.subarray(start, start + length);
   }
 
-  // Makes `length` bytes available and returns where they are in the window.
+  // Consumes `length` bytes and returns their offset in the window, refilling it if necessary.
   #advance(length: number): number {
     if (length > this.remainingBytes) throw corrupt(this.#source.name, 'the file ends in the middle of its header');
     const start = this.#position - this.#windowStart;

@@ -1,5 +1,5 @@
-// A file read at positions, in bounded pieces: what the parsers of foreign weight files stand on.
-// It never reads more than it was asked for, and never past the size the file had when it was opened.
+// Random access to a file in bounded reads, on which the parsers of untrusted weight files are built. It never reads more than is
+// requested, and records the file's size at opening so that the parsers can check their offsets.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -8,20 +8,20 @@ import { asFailure, Failure, hasCode } from '../../base/failure.ts';
 import { widenBfloat16, widenFloat16 } from '../../base/half-floats.ts';
 import { bitsOf, bytesOf } from './float-buffer.ts';
 
-/** The operating system refuses single reads of 2 GiB and more. */
+/** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
 const LARGEST_READ_BYTES = 1 << 28;
 
 export interface ByteSource {
   readonly path: string;
-  /** The file's base name, for messages. */
+  /** The file's base name, for error messages. */
   readonly name: string;
   readonly sizeBytes: number;
-  /** Fills `target` from `offset` on. @throws Failure model-corrupt when the file ends before. */
+  /** Fills `target` with the bytes at `offset`. @throws Failure model-corrupt if the file ends first. */
   readInto(target: Uint8Array, offset: number): void;
   close(): void;
 }
 
-/** @throws Failure model-missing when there is no such file, no-permission when it may not be read. */
+/** @throws Failure model-missing if the file does not exist; no-permission if it cannot be read. */
 export function openByteSource(path: string): ByteSource {
   const name = basename(path);
   const descriptor = openForReading(path, name);
@@ -52,13 +52,13 @@ export function openByteSource(path: string): ByteSource {
   };
 }
 
-/** Numbers as the file has them from `offset` on. */
+/** Fills a typed array with the file's bytes at `offset`, and returns it. */
 export function filled<Numbers extends ArrayBufferView>(source: ByteSource, offset: number, numbers: Numbers): Numbers {
   source.readInto(bytesOf(numbers), offset);
   return numbers;
 }
 
-/** The same of 16-bit floats, F16 or BF16. */
+/** Reads 16-bit floats (F16 or BF16) at `offset` into `values` as float32, and returns `values`. */
 export function filledFromHalves(
   source: ByteSource,
   offset: number,
@@ -71,7 +71,7 @@ export function filledFromHalves(
   return values;
 }
 
-/** The one wording for a weight file whose content breaks its format. */
+/** Returns the standard failure for a weight file that violates its format. */
 export function corrupt(fileName: string, reason: string): Failure {
   return new Failure(
     'model-corrupt',

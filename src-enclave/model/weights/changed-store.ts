@@ -1,4 +1,4 @@
-// A weight store with some tensors put in the place of its own: what an adapter trained of the base model itself.
+// Wraps a weight store and replaces some of its tensors with the versions that were trained together with an adapter.
 
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { allocateFloats } from './float-buffer.ts';

@@ -1,5 +1,5 @@
-// Weights that hold no numbers: a model that was saved after its training had diverged. Found when it is added, not when a training on
-// it fails at its first step.
+// Rejects weights that contain NaN or infinity, as in a model saved after its training diverged. Checking when the model is added avoids a
+// failure at the first training step.
 
 import { setImmediate } from 'node:timers/promises';
 
@@ -8,7 +8,7 @@ import type { Checkpoint } from '../checkpoint.ts';
 import { expectedTensors } from '../family-tensors.ts';
 import type { WeightFormat } from './weight-store.ts';
 
-/** Formats of blocks and integers cannot hold one, but for their scales. */
+/** Only floating-point formats are checked. Block and integer formats can have non-finite values only in their scales. */
 const floats: ReadonlySet<WeightFormat> = new Set(['F32', 'F16', 'BF16', 'F64']);
 
 /** @throws Failure model-corrupt, cancelled. */
@@ -30,7 +30,7 @@ export async function expectNumbers(
 }
 
 function areNumbers(values: Float32Array): boolean {
-  // 0 for numbers; anything else times 0 is NaN, and stays so in the sum.
+  // A finite value times 0 is 0. NaN or infinity times 0 is NaN, which then stays in the sum.
   let sum = 0;
   for (let at = 0; at < values.length; at += 1) sum += (values[at] ?? 0) * 0;
   return sum === 0;

@@ -1,5 +1,5 @@
-// Block formats of GGML as steps, scales and minimums, and from those as float32, bit for bit as gguf-py. Blocks of 32 values are
-// here, those of 256 (K-quants) in gguf-super-blocks.ts.
+// Decodes GGML's block formats to quantised values, scales and minimums, and from those to float32, bit-identical to gguf-py. This file has
+// the formats with 32 values per block; those with 256 (K-quants) are in gguf-super-blocks.ts.
 
 import { halfAt } from '../../base/half-floats.ts';
 import {
@@ -12,7 +12,7 @@ import {
 import { IQ4_VALUES, readIq4Xs, readQ2K, readQ3K, readQ4K, readQ5K, readQ6K } from './gguf-super-blocks.ts';
 import { GGUF_TYPES } from './gguf-types.ts';
 
-/** Puts the block that begins `at` a byte into `groups`, from the value `out` on. */
+/** Decodes the block at byte offset `at` into `groups`, starting at value index `out`. */
 type ReadBlock = (blocks: Uint8Array, at: number, groups: WeightGroups, out: number) => void;
 
 const signed = (bits: number, length: 16 | 32 = 32): Grouping => ({
@@ -52,8 +52,8 @@ export function isBlockFormat(typeName: string): typeName is BlockFormat {
 export const groupingOf = (format: BlockFormat): Grouping => FORMATS[format][0];
 
 /**
- * So many rows from the start of `blocks`.
- * @param targetRow Where a row of the file belongs.
+ * Decodes a [rows, columns] matrix from the start of `blocks`.
+ * @param targetRow Maps a row's index in the file to its index in the result.
  */
 export function groupsOfBlocks(
   format: BlockFormat,
@@ -71,12 +71,12 @@ export function groupsOfBlocks(
   return groups;
 }
 
-/** Fills `target` (whole blocks) from the blocks at the start of `blocks`. */
+/** Dequantises the blocks at the start of `blocks` into `target`, whose length must be a whole number of blocks. */
 export function dequantiseBlocks(format: BlockFormat, blocks: Uint8Array, target: Float32Array): void {
   dequantiseGroups(groupsOfBlocks(format, blocks, [1, target.length]), target);
 }
 
-/** Low nibbles are the first 16 values of a block, high nibbles the last 16. */
+/** The low nibbles are the first 16 values of a block, and the high nibbles are the last 16. */
 function readNibbles(blocks: Uint8Array, at: number, steps: Int8Array, out: number, least: number): void {
   for (let i = 0; i < 16; i += 1) {
     const pair = blocks[at + i] ?? 0;
@@ -85,7 +85,7 @@ function readNibbles(blocks: Uint8Array, at: number, steps: Int8Array, out: numb
   }
 }
 
-/** The fifth bits of the 32 values are one 32-bit word before the nibbles. */
+/** The fifth bits of the 32 values are stored in one 32-bit word before the nibbles. */
 function readFiveBits(blocks: Uint8Array, at: number, steps: Int8Array, out: number, least: number): void {
   readNibbles(blocks, at + 4, steps, out, least);
   for (let i = 0; i < 32; i += 1)

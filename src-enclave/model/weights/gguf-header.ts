@@ -1,5 +1,5 @@
-// The header of a GGUF file (versions 2 and 3, little-endian): metadata and the list of tensors, checked before any
-// tensor is read: counts, lengths, types, alignment, bounds, overlap.
+// Parses the header of a GGUF file (versions 2 and 3, little-endian), which holds the metadata and the list of tensors. Counts, lengths,
+// types, alignment, bounds and overlaps are all checked before any tensor is read.
 // https://github.com/ggml-org/ggml/blob/master/docs/gguf.md
 
 import { ByteReader, type NumberGetter } from './byte-reader.ts';
@@ -13,15 +13,15 @@ const LARGEST_ALIGNMENT = 1 << 20;
 const LARGEST_ARRAY_DEPTH = 4;
 const LARGEST_KEY_LENGTH = 65_535;
 
-/** Integers of 64 bits are bigint. */
+/** A metadata value. 64-bit integers are bigints. */
 export type GgufValue = string | number | bigint | boolean | readonly GgufValue[];
 
 export type GgufTensor = {
   readonly name: string;
   readonly type: GgufType;
-  /** Outermost dimension first, as everywhere but in GGML. */
+  /** The shape with the outermost dimension first, which is the reverse of GGML's order. */
   readonly shape: readonly number[];
-  /** From the start of the file. */
+  /** The byte offset from the start of the file. */
   readonly offset: number;
   readonly byteLength: number;
 };
@@ -32,7 +32,7 @@ export type GgufHeader = {
   readonly tensors: ReadonlyMap<string, GgufTensor>;
 };
 
-/** @throws Failure model-corrupt that names the file and what is wrong. */
+/** @throws Failure model-corrupt, naming the file and the problem. */
 export function readGgufHeader(source: ByteSource): GgufHeader {
   const reader = new ByteReader(source);
   if (source.sizeBytes < 24 || reader.uint32() !== MAGIC)
@@ -40,7 +40,7 @@ export function readGgufHeader(source: ByteSource): GgufHeader {
   const version = reader.uint32();
   if (version !== 2 && version !== 3)
     throw corrupt(source.name, `its GGUF version is ${version}, and this program reads versions 2 and 3`);
-  // A tensor takes at least name length, rank, one dimension, type and offset; a pair at least length, type and a byte.
+  // A tensor needs at least a name length, a rank, one dimension, a type and an offset; a metadata entry a key length, a type and one byte.
   const tensorCount = reader.count('the number of tensors', 32);
   const pairCount = reader.count('the number of metadata entries', 13);
   const metadata = readMetadata(source, reader, pairCount);
@@ -67,7 +67,7 @@ function readMetadata(source: ByteSource, reader: ByteReader, count: number): Re
   return metadata;
 }
 
-/** By the number of their type: bytes, and how they are read. */
+/** The size in bytes and the DataView getter for each numeric type ID. */
 const numberTypes: Readonly<Record<number, readonly [bytes: number, getter: NumberGetter]>> = {
   0: [1, 'getUint8'],
   1: [1, 'getInt8'],
@@ -117,7 +117,7 @@ function alignmentOf(source: ByteSource, metadata: ReadonlyMap<string, GgufValue
   return alignment;
 }
 
-// The offset of the result still counts from the start of the data.
+// The offset in the result is still relative to the start of the data section.
 function readTensor(source: ByteSource, reader: ByteReader, alignment: number): GgufTensor {
   const name = reader.string('a tensor name');
   const fail = (reason: string) => corrupt(source.name, `tensor ${quote(name)} ${reason}`);

@@ -1,5 +1,5 @@
-// A GGUF file as transformers would have the model: names, row order of q and k, configuration. As llama.cpp's converters
-// write it (its conversion folder, one file a family).
+// Presents a GGUF file as the equivalent transformers model, by converting its tensor names, the row order of q and k, and its
+// configuration. This reverses what llama.cpp's converters do (its conversion folder has one file per family).
 
 import { Failure } from '../../base/failure.ts';
 import { elementCount } from '../../base/named-tensors.ts';
@@ -13,15 +13,15 @@ import { quote } from './strict-json.ts';
 import type { WeightInfo, WeightStore } from './weight-store.ts';
 
 type Architecture = {
-  /** As in config.json. */
+  /** The `model_type` in config.json. */
   readonly modelType: string;
   readonly layers: string;
-  /** Names within a layer, and those outside of layers. */
+  /** Map llama.cpp's module names to those of transformers: `parts` within a layer, `outer` outside the layers. */
   readonly parts: Readonly<Record<string, string>>;
   readonly outer: Readonly<Record<string, string>>;
   /**
-   * The rows of q and k lie in pairs for an interleaved rotation: per head of size d, row 2i+j of the file is row j*d/2+i of
-   * the transformers tensor.
+   * True if the rows of q and k are stored in pairs for interleaved rotation. In each head of size d, row 2i+j of the file is row j*d/2+i
+   * of the transformers tensor.
    */
   readonly hasPairedRows?: boolean;
 };
@@ -98,7 +98,7 @@ const architectures: ReadonlyMap<string, Architecture> = new Map<string, Archite
 
 type GgufModel = { readonly config: ModelConfig; readonly weights: WeightStore };
 
-/** The transformers name of a llama.cpp tensor name, or null when the architecture has no such tensor. */
+/** Returns the transformers name for a llama.cpp tensor name, or null if the architecture has no such tensor. */
 export function transformersName(name: string, architecture = 'llama'): string | null {
   const known = architectures.get(architecture);
   const [, layer, part = '', kind] = /^(?:blk\.(\d{1,5})\.)?([a-z_]+)\.(weight|bias)$/.exec(name) ?? [];
@@ -108,13 +108,13 @@ export function transformersName(name: string, architecture = 'llama'): string |
   return `${place}${names[part]}.${kind}`;
 }
 
-/** How llama.cpp has a family; null where it is not known here. */
+/** Returns llama.cpp's layout for a model family, or null if the family is not supported in GGUF. */
 export function ggufLayoutOf(modelType: string) {
   const type = { mistral: 'llama', gemma3: 'gemma3_text' }[modelType] ?? modelType;
   const found = [...architectures].find(([, known]) => known.modelType === type);
   if (found === undefined) return null;
   const [architecture, { layers, parts, outer, hasPairedRows = false }] = found;
-  /** The llama.cpp name of a transformers tensor name, or null. */
+  /** Returns the llama.cpp name for a transformers tensor name, or null if there is none. */
   const nameOf = (name: string): string | null => {
     const [, layer, module, kind] = new RegExp(`^(?:${layers}\\.(\\d+)\\.)?(.+)\\.(weight|bias)$`).exec(name) ?? [];
     const [part] = Object.entries(layer === undefined ? outer : parts).find(([, own]) => own === module) ?? [];
@@ -124,8 +124,8 @@ export function ggufLayoutOf(modelType: string) {
 }
 
 /**
- * Reads configuration and weights. Closing the weights closes the file.
- * @throws Failure model-unsupported for other architectures, model-corrupt for missing or absurd metadata.
+ * Reads the configuration and opens the weights. Closing the weights closes the file.
+ * @throws Failure model-unsupported for an unsupported architecture; model-corrupt for missing or out-of-range metadata.
  */
 export function openGgufModel(file: GgufFile): GgufModel {
   const name = String(file.metadata.get('general.architecture'));
@@ -141,7 +141,7 @@ export function openGgufModel(file: GgufFile): GgufModel {
   return { config, weights: makeStore(file, name, architecture, config) };
 }
 
-/** Llama 3.1 files carry what slows their rotation as a tensor, and not as the numbers that a configuration has. */
+/** Llama 3.1 files store their RoPE scaling as a tensor of factors, rather than as configuration parameters. */
 function withRotaryFactors(config: ModelConfig, file: GgufFile): ModelConfig {
   if (config.architecture !== 'rotary' || !file.tensors.has('rope_freqs.weight')) return config;
   const factors = [...file.read('rope_freqs.weight')];
@@ -204,7 +204,7 @@ function configFromMetadata(file: GgufFile, name: string, { modelType }: Archite
         Number(headDim),
       ),
     }),
-    // Zero stands for none.
+    // Zero means that there is no sliding window.
     ...(modelType === 'phi3' && { sliding_window: own('attention.sliding_window') || null }),
     ...(file.tensors.has('rope_factors_short.weight') && {
       original_max_position_embeddings: own('rope.scaling.original_context_length'),
@@ -217,7 +217,9 @@ function configFromMetadata(file: GgufFile, name: string, { modelType }: Archite
   };
 }
 
-/** The file has no key for it: llama.cpp knows the one size that differs by its layers (src/models/gemma3.cpp). */
+/**
+ * GGUF has no key for this value. Like llama.cpp, we recognise the one model size that differs by its layer count (src/models/gemma3.cpp).
+ */
 export function gemmaQueryScalar(layers: number, hiddenPerHead: number, headDim: number): number {
   return layers === 62 ? Math.floor(hiddenPerHead) : headDim;
 }
@@ -237,7 +239,7 @@ function makeStore(
     const [, kind] = /\.([qk])_proj\.(?:weight|bias)$/.exec(name) ?? [];
     return !hasPairedRows || kind === undefined ? null : kind === 'q' ? heads : keyValueHeads;
   };
-  // The file has Gemma's norms with their 1 added.
+  // The file stores Gemma's norm weights with their offset of 1 already added.
   const offsetOf = (name: string): number =>
     config.architecture === 'rotary' && name.endsWith('norm.weight') ? config.normOffset : 0;
   const add = (name: string, source: string, shape: readonly number[], firstRow = 0): void => {
@@ -256,7 +258,7 @@ function makeStore(
   for (const { name: source, shape } of file.tensors.values()) {
     const name = transformersName(source, architectureName);
     if (name !== null) add(name, source, shape);
-    // ChatGLM's own checkpoints have queries, keys and values in one matrix.
+    // ChatGLM's original checkpoints fuse queries, keys and values into one matrix.
     const [, layer, kind] = /^blk\.(\d{1,5})\.attn_qkv\.(weight|bias)$/.exec(source) ?? [];
     if (name !== null || config.architecture !== 'rotary' || layer === undefined) continue;
     let firstRow = 0;
@@ -304,13 +306,13 @@ function partOf(whole: Float32Array, start: number, length: number, isShared: bo
   return part;
 }
 
-/** Where a row belongs: those of a head are (0,0') (1,1') … and become 0 1 … 0' 1' …. */
+/** Maps an interleaved row to its transformers position. Within a head, the order (0,0') (1,1') … becomes 0 1 … 0' 1' …. */
 export function unpairedRow(row: number, headDim: number): number {
   const inHead = row % headDim;
   return row - inHead + (inHead % 2) * (headDim / 2) + (inHead >> 1);
 }
 
-// [heads * headDim, columns]; in place, over a copy.
+// De-interleaves the rows of [heads * headDim, columns] in place, using a temporary copy.
 function withHalvesApart(values: Float32Array, shape: readonly number[], heads: number): Float32Array {
   const rows = shape[0] ?? 0;
   const columns = elementCount(shape.slice(1));

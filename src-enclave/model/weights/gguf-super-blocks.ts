@@ -1,14 +1,17 @@
-// Blocks of 256 values: GGML's K-quants and IQ4_XS. A block has one half-precision scale, and each of its groups of 16
-// or 32 values a small integer scale (and minimum) of its own. Products stay below 24 bits, so they are exact.
-// Layouts as in https://github.com/ggml-org/ggml/blob/master/src/ggml-common.h
+// Decodes GGML's blocks of 256 values: the K-quants and IQ4_XS. A block has one half-precision scale, and each of its groups of 16 or 32
+// values has its own small integer scale (and minimum). Products stay below 24 bits, so they are exact.
+// The layouts follow https://github.com/ggml-org/ggml/blob/master/src/ggml-common.h
 
 import { halfAt } from '../../base/half-floats.ts';
 import type { WeightGroups } from '../../engine/weight-groups.ts';
 
-/** What the 4-bit codes of IQ4_NL and IQ4_XS stand for. */
+/** The values that the 4-bit codes of IQ4_NL and IQ4_XS represent. */
 export const IQ4_VALUES = Int8Array.of(-127, -104, -83, -65, -49, -35, -22, -10, 1, 13, 25, 38, 53, 69, 89, 113);
 
-/** Scales (nibbles low) and minimums (high) of 16 groups, 2-bit quants in planes of 32 bytes, scale, scale of minimums. */
+/**
+ * Layout: 16 group scales (low nibbles) and minimums (high nibbles), 2-bit quants in 32-byte planes, the block's scale, the minimums'
+ * scale.
+ */
 export function readQ2K(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
   const scale = halfAt(blocks, at + 80);
   const minimum = halfAt(blocks, at + 82);
@@ -22,7 +25,7 @@ export function readQ2K(blocks: Uint8Array, at: number, { steps, scales, minimum
   }
 }
 
-/** High bits (a clear one takes 4 off), 2-bit quants, 16 scales of 6 bits less 32, scale. */
+/** Layout: high bits (a clear bit subtracts 4), 2-bit quants, 16 six-bit scales offset by 32, the block's scale. */
 export function readQ3K(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
   const scale = halfAt(blocks, at + 108);
   for (let group = 0; group < 16; group += 1) {
@@ -40,7 +43,7 @@ export function readQ3K(blocks: Uint8Array, at: number, { steps, scales }: Weigh
   }
 }
 
-/** Scale, scale of minimums, 8 scales and minimums of 6 bits, nibbles in planes of 32 bytes. */
+/** Layout: the block's scale, the minimums' scale, 8 six-bit scales and minimums, nibbles in 32-byte planes. */
 export function readQ4K(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
   const scale = halfAt(blocks, at);
   const minimum = halfAt(blocks, at + 2);
@@ -53,7 +56,7 @@ export function readQ4K(blocks: Uint8Array, at: number, { steps, scales, minimum
   }
 }
 
-/** As Q4_K, with the fifth bits (group g in bit g of 32 bytes) before the nibbles. */
+/** Layout: as Q4_K, but with the fifth bits before the nibbles (group g uses bit g of 32 bytes). */
 export function readQ5K(blocks: Uint8Array, at: number, { steps, scales, minimums }: WeightGroups, out: number): void {
   const scale = halfAt(blocks, at);
   const minimum = halfAt(blocks, at + 2);
@@ -70,7 +73,7 @@ export function readQ5K(blocks: Uint8Array, at: number, { steps, scales, minimum
   }
 }
 
-/** Low nibbles in planes of 64 bytes, two high bits in planes of 32, 16 signed scales, scale. */
+/** Layout: low nibbles in 64-byte planes, the two high bits in 32-byte planes, 16 signed scales, the block's scale. */
 export function readQ6K(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
   const scale = halfAt(blocks, at + 208);
   for (let group = 0; group < 16; group += 1) {
@@ -87,7 +90,7 @@ export function readQ6K(blocks: Uint8Array, at: number, { steps, scales }: Weigh
   }
 }
 
-/** Scale, 8 scales of 6 bits less 32 (high bits in 2 bytes, low ones in 4), codes in planes of 16 bytes. */
+/** Layout: the block's scale, 8 six-bit scales offset by 32 (high bits in 2 bytes, low bits in 4), codes in 16-byte planes. */
 export function readIq4Xs(blocks: Uint8Array, at: number, { steps, scales }: WeightGroups, out: number): void {
   const scale = halfAt(blocks, at);
   for (let group = 0; group < 8; group += 1) {
@@ -102,13 +105,13 @@ export function readIq4Xs(blocks: Uint8Array, at: number, { steps, scales }: Wei
   }
 }
 
-/** Where the 2-bit parts of a group of 16 begin: 128 values share 32 bytes, each pair of groups two bits of them. */
+/** Returns the offset of a 16-value group's 2-bit fields. 128 values share 32 bytes, and each pair of groups uses two bits of them. */
 function planeOf(group: number): number {
   return 32 * (group >> 3) + 16 * (group & 1);
 }
 
-// 12 bytes hold 8 scales and 8 minimums of 6 bits: groups 0 to 3 whole, the others as nibbles with their two high bits
-// above the first four.
+// Twelve bytes hold 8 six-bit scales and 8 six-bit minimums. Those of groups 0 to 3 are stored whole. The others are stored as nibbles,
+// with their two high bits in the top bits of the first four groups' bytes.
 function sixBitScale(blocks: Uint8Array, at: number, group: number): number {
   const own = blocks[at + group] ?? 0;
   if (group < 4) return own & 63;

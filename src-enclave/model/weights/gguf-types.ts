@@ -1,5 +1,5 @@
-// The tensor types of GGML: how many values a block holds and in how many bytes. From gguf-py's table; a type outside
-// it has no known size, so a file that uses one cannot be checked and is refused.
+// GGML's tensor types, with the number of values and bytes per block, from gguf-py's table. Any other type has no known size, so a file
+// that uses one cannot be validated and is rejected.
 
 export type GgufType = { readonly name: string; readonly blockLength: number; readonly blockBytes: number };
 

@@ -1,5 +1,5 @@
-// GGUF files as they are: metadata and tensors under their own names. Types that cannot be dequantised here do not
-// keep a file from opening; reading such a tensor does fail. Names and rows of a family: gguf-model.ts.
+// Opens a GGUF file and gives access to its metadata and tensors under their original names. A tensor of an unsupported type fails only
+// when it is read, not when the file is opened. gguf-model.ts converts names and row order for each family.
 
 import { Failure } from '../../base/failure.ts';
 import { elementCount } from '../../base/named-tensors.ts';
@@ -10,15 +10,15 @@ import { readGgufHeader, type GgufHeader, type GgufTensor } from './gguf-header.
 import { quote } from './strict-json.ts';
 import type { WeightFormat } from './weight-store.ts';
 
-/** Blocks are read in pieces of about this size, so that a large tensor is not in memory twice. */
+/** The number of blocks read at a time, so that a large tensor is never in memory twice. */
 const PIECE_BLOCKS = 1 << 16;
 
 export type GgufFile = GgufHeader & {
   readonly path: string;
   readonly name: string;
-  /** A tensor as float32, file order. @throws Failure model-unsupported for other types, model-corrupt. */
+  /** Reads a tensor as float32, in the file's order. @throws Failure model-unsupported for an unsupported type; model-corrupt. */
   read(name: string, shared?: boolean): Float32Array;
-  /** Its bytes as they are. */
+  /** Reads a tensor's raw bytes. */
   readBytes(tensor: GgufTensor): Uint8Array;
   close(): void;
 };
@@ -53,7 +53,7 @@ export function openGguf(path: string): GgufFile {
 const plainFormats = ['F32', 'F16', 'BF16', 'F64', 'I8', 'I16', 'I32', 'I64'] as const;
 const numberArrays = { F64: Float64Array, I8: Int8Array, I16: Int16Array, I32: Int32Array } as const;
 
-/** The weight format of a GGML type, or null when tensors of that type cannot be read as float32. */
+/** Returns the weight format for a GGML type, or null if tensors of that type cannot be read as float32. */
 export function weightFormatOf(typeName: string): WeightFormat | null {
   return plainFormats.find((format) => format === typeName) ?? (isBlockFormat(typeName) ? typeName : null);
 }

@@ -1,5 +1,5 @@
-// Any weight file seen as if its linears were stored in groups of 4 bits: they are rounded when they are read. What is looked up
-// row by row (embeddings) becomes int8 rows; vectors stay as they are.
+// Wraps a weight store so that its linear layers appear as 4-bit groups, quantising them when they are read. Other matrices, such as
+// embeddings, become int8 rows, and vectors are unchanged.
 
 import { elementCount } from '../../base/named-tensors.ts';
 import {

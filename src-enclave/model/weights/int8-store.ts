@@ -1,5 +1,5 @@
-// Any weight file seen as if its matrices were stored as int8 rows: they are quantised when they are read. Vectors (biases,
-// norms) stay as they are. A file that holds int8 rows already is passed through, integer for integer.
+// Wraps a weight store so that its matrices appear as int8 rows, quantising them when they are read. Vectors (biases, norms) and matrices
+// that are already int8 rows are passed through unchanged.
 
 import { dequantiseRows, quantiseRows, type Int8Rows } from '../../engine/int8-rows.ts';
 import { elementCount } from '../../base/named-tensors.ts';

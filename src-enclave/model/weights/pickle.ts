@@ -1,12 +1,12 @@
-// A pickle read as plain data (opcodes: CPython's Lib/pickletools.py). Python would call what a pickle names; here a name stays a
-// string and a call a record of it, so nothing is ever executed. A name that a dictionary of tensors does not need ends the reading.
+// Reads a pickle as plain data (opcodes: CPython's Lib/pickletools.py). Python would call the objects that a pickle names, but here a name
+// stays a string and a call is only recorded, so nothing is ever executed. Any name that a dictionary of tensors does not need is rejected.
 
 import { Failure } from '../../base/failure.ts';
 import type { ByteReader } from './byte-reader.ts';
 import { corrupt } from './byte-source.ts';
 import { quote } from './strict-json.ts';
 
-/** Tuples are arrays, dictionaries maps. */
+/** An unpickled value. Tuples become arrays and dictionaries become maps. */
 export type Pickled =
   | null
   | boolean
@@ -20,13 +20,13 @@ export type Pickled =
 
 const knownNames =
   /^(collections\.OrderedDict|torch\.\w+Storage|torch\._utils\._rebuild_(tensor|tensor_v2|parameter))$/;
-/** A tensor takes some thirty. */
+/** The limit on opcodes per pickle. One tensor needs about thirty. */
 const mostOpcodes = 4_000_000;
 const longestText = 65_536;
 
 /**
- * Reads one pickle, up to its STOP.
- * @throws Failure model-pickled where it holds anything but tensors and plain values; model-corrupt.
+ * Reads one pickle, up to its STOP opcode.
+ * @throws Failure model-pickled if it contains anything but tensors and plain values; model-corrupt.
  */
 export function readPickle(reader: ByteReader, fileName: string): Pickled {
   const stack: Pickled[] = [];
@@ -73,7 +73,7 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
   const called = ([what, given = null]: readonly Pickled[]): Pickled => {
     if (typeof what !== 'object' || what === null || !('name' in what)) throw broken();
     if (what.name !== 'collections.OrderedDict') return { call: what.name, given };
-    // Python 2 hands the pairs over; Python 3 sets them afterwards.
+    // Python 2 passes the pairs as an argument, whereas Python 3 sets them afterwards.
     const pairs = Array.isArray(given) && Array.isArray(given[0]) ? given[0] : [];
     return new Map(pairs.filter((pair) => Array.isArray(pair)).map(([key = null, value = null]) => [key, value]));
   };
@@ -124,7 +124,7 @@ export function readPickle(reader: ByteReader, fileName: string): Pickled {
     s: () => put(last(2)),
     e: () => put(marked()),
     u: () => put(marked()),
-    // BUILD: attributes of the dictionary, which say the versions of its modules.
+    // BUILD sets the dictionary's attributes, which hold the versions of its modules. They are discarded.
     b: () => last(1),
   };
   for (let count = 0; count < mostOpcodes; count++) {

@@ -1,5 +1,5 @@
-// A weight store seen under canonical names, so that the rest of the program knows one spelling per family, that of its
-// model with a language head (`bert.…` and `cls.…`, `model.…` and `lm_head.weight`), and every linear as [out, in].
+// Presents a weight store under canonical names, with every linear weight as [out, in]. The canonical names are those of the family's model
+// with a language head (`bert.…` and `cls.…`, `model.…` and `lm_head.weight`), so other code needs only one spelling.
 
 import { Failure } from '../../base/failure.ts';
 import type { ModelConfig, OwnClassifier } from '../config.ts';
@@ -8,13 +8,13 @@ import { quote } from './strict-json.ts';
 import type { WeightInfo, WeightStore } from './weight-store.ts';
 
 export type CanonicalStore = WeightStore & {
-  /** What the file's own names lack of the canonical ones: the family's prefix for a bare model, else ''. */
+  /** The prefix that the file's names lack: the family's prefix for a bare model, otherwise ''. */
   readonly prefix: string;
 };
 
 /**
- * @param isAsTrained The file has its linears as transformers stores them, which for GPT-2 is [in, out].
- * @throws Failure model-corrupt when two tensors of the file get the same canonical name.
+ * @param isAsTrained True if the file stores linear weights as transformers does, which for GPT-2 is [in, out].
+ * @throws Failure model-corrupt if two tensors in the file map to the same canonical name.
  */
 export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAsTrained = true): CanonicalStore {
   const isTurned = (name: string): boolean => isAsTrained && isStoredTurned(config, name);
@@ -38,20 +38,20 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
   return {
     prefix,
     tensors,
-    // A name that is not listed is passed on, for the store to say what is wrong with it.
+    // An unlisted name is passed through, so that the underlying store can report what is wrong.
     read: (name, shared = false) => {
       const [columns = 0, rows = 0] = tensors.get(name)?.shape ?? [];
       const values = store.read(sourceNames.get(name) ?? name, shared && !isTurned(name));
       return isTurned(name) ? turned(values, rows, columns, shared) : values;
     },
-    // The rows of a turned matrix are not those that were scaled.
+    // The stored scales belong to the original rows, so they do not apply to a transposed matrix.
     int8Rows: (name) => (isTurned(name) ? null : store.int8Rows(sourceNames.get(name) ?? name)),
     groups: (name) => (isTurned(name) ? null : (store.groups?.(sourceNames.get(name) ?? name) ?? null)),
     close: () => store.close(),
   };
 }
 
-/** transformers has GPT-2's linears as [in, out]. */
+/** Returns whether transformers stores this tensor transposed, as [in, out]. It does so for GPT-2's linear layers. */
 export function isStoredTurned({ architecture }: ModelConfig, name: string): boolean {
   return architecture === 'gpt2' && /\.(c_attn|c_proj|c_fc)\.weight$/.test(name);
 }
@@ -60,11 +60,13 @@ function prefixOf(store: WeightStore, { weightPrefix, embeddingName }: ModelConf
   return store.tensors.has(embeddingName.slice(weightPrefix.length)) ? weightPrefix : '';
 }
 
-/** Null for what is not the model's own: copies of tied weights, masks that old programs saved. */
+/**
+ * Returns a tensor's canonical name, or null for one to skip, such as a copy of tied weights or an attention mask that old programs saved.
+ */
 function canonicalName(name: string, prefix: string, config: ModelConfig): string | null {
   switch (config.architecture) {
     case 'rotary': {
-      // Of a model that also sees, the part that reads and writes: as transformers 4 and 5 name it.
+      // Keep only the language part of a multimodal model, under the names that transformers 4 or 5 gives it.
       if (/^(model\.)?(vision_tower|multi_modal_projector)\./.test(name)) return null;
       const own = name.replace(/^language_model\./, '').replace(/^model\.language_model\./, 'model.');
       if (own === 'lm_head.weight') return config.isTied ? null : own;
@@ -73,14 +75,14 @@ function canonicalName(name: string, prefix: string, config: ModelConfig): strin
     case 'gpt2':
       return name === 'lm_head.weight' || /\.attn\.(masked_)?bias$/.test(name) ? null : prefix + name;
     case 'modernbert':
-      // Tied to the word embeddings.
+      // This tensor is tied to the word embeddings.
       if (name === 'decoder.weight') return null;
       return /^(head|decoder|classifier)\./.test(name) ? name : prefix + name;
     case 'encoder': {
-      // Tied to the word embeddings, and written again by some programs.
+      // These duplicate tied tensors, such as the word embeddings. Some programs save them again.
       if (/^(cls\.predictions\.decoder|lm_head\.decoder)\.(weight|bias)$/.test(name)) return null;
       if (name === 'vocab_projector.weight') return null;
-      // The first BERT checkpoints have TensorFlow's names for the two parts of a LayerNorm.
+      // The earliest BERT checkpoints use TensorFlow's names for the two LayerNorm parameters.
       const modern = name
         .replace(/LayerNorm\.gamma$/, 'LayerNorm.weight')
         .replace(/LayerNorm\.beta$/, 'LayerNorm.bias');
@@ -90,7 +92,7 @@ function canonicalName(name: string, prefix: string, config: ModelConfig): strin
   }
 }
 
-/** A family's own classifier lies beside the model, not in it. */
+/** Returns whether a tensor belongs to the family's own classifier, which is outside the base model and so has no prefix. */
 function isOfClassifier(name: string, classifier: OwnClassifier | null): boolean {
   return classifier !== null && [classifier.dense, classifier.output].some((module) => name.startsWith(`${module}.`));
 }

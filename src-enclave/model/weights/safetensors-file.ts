@@ -1,5 +1,5 @@
-// Whole safetensors files with every type as typed arrays: adapter files and reference numbers, not model weights
-// (those are read tensor by tensor: safetensors.ts). Written files are byte for byte what the Python library writes.
+// Reads and writes whole safetensors files as typed arrays, for adapters and reference data. Model weights are instead read tensor by
+// tensor (safetensors.ts). Written files are byte-identical to those of the Python library.
 
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { Failure } from '../../base/failure.ts';
@@ -9,7 +9,7 @@ import { bytesOf } from './float-buffer.ts';
 import { readSafetensorsHeader, type SafetensorsEntry } from './safetensors-header.ts';
 import { quote } from './strict-json.ts';
 
-/** 16-bit floats come as float32; BOOL as 0 and 1. */
+/** A tensor's values. 16-bit floats are converted to float32, and BOOL values are 0 or 1. */
 type SafetensorsValues =
   | { readonly dtype: 'F32' | 'F16' | 'BF16'; readonly values: Float32Array }
   | { readonly dtype: 'F64'; readonly values: Float64Array }
@@ -40,7 +40,7 @@ export function readSafetensorsFile(path: string): SafetensorsFile {
   }
 }
 
-/** A float32 (or 16-bit) tensor of the file. @throws Failure model-corrupt when it is not there or of another type. */
+/** Returns a float32 or 16-bit float tensor from the file. @throws Failure model-corrupt if it is missing or has another type. */
 export function floatTensor(file: SafetensorsFile, name: string): NamedTensor {
   const tensor = file.tensors.get(name);
   if (tensor?.dtype === 'F32' || tensor?.dtype === 'F16' || tensor?.dtype === 'BF16')
@@ -48,14 +48,14 @@ export function floatTensor(file: SafetensorsFile, name: string): NamedTensor {
   throw new Failure('model-corrupt', `${file.name} has no float tensor ${quote(name)}. Use the file it belongs to.`);
 }
 
-/** All of a file that has nothing else. @throws Failure model-corrupt. */
+/** Returns all tensors of a file that contains only float tensors. @throws Failure model-corrupt. */
 export function floatTensors(file: SafetensorsFile): Map<string, NamedTensor> {
   return new Map([...file.tensors.keys()].map((name) => [name, floatTensor(file, name)]));
 }
 
 /**
- * Writes float32 tensors, names sorted as the Python library sorts them (by UTF-8 bytes), the header padded to a
- * multiple of 8. The file is there whole or not at all.
+ * Writes float32 tensors to a file atomically. As in the Python library, names are sorted by their UTF-8 bytes and the header is padded to
+ * a multiple of 8 bytes.
  */
 export async function writeSafetensorsFile(
   path: string,

@@ -1,6 +1,6 @@
-// The header of a safetensors file, checked against every rule of the format before any tensor is read:
-// https://huggingface.co/docs/safetensors. Where the Python library is laxer than the format (duplicate keys, a
-// leading space), the format wins. Nothing is allocated on the word of the file beyond its own size.
+// Parses a safetensors header and checks every rule of the format (https://huggingface.co/docs/safetensors) before any tensor is read.
+// Where the Python library is more lenient (duplicate keys, a leading space), we follow the format. A length stated in the file is never
+// allocated if it exceeds the file's size.
 
 import { elementCount } from '../../base/named-tensors.ts';
 import { corrupt, type ByteSource } from './byte-source.ts';
@@ -34,7 +34,7 @@ export type SafetensorsEntry = {
   readonly name: string;
   readonly dtype: string;
   readonly shape: readonly number[];
-  /** From the start of the file. */
+  /** The byte offset from the start of the file. */
   readonly offset: number;
   readonly byteLength: number;
 };
@@ -44,7 +44,7 @@ type SafetensorsHeader = {
   readonly metadata: ReadonlyMap<string, string>;
 };
 
-/** @throws Failure model-corrupt that names the file and the rule it breaks. */
+/** @throws Failure model-corrupt, naming the file and the rule that it breaks. */
 export function readSafetensorsHeader(source: ByteSource): SafetensorsHeader {
   if (source.sizeBytes < 8) throw corrupt(source.name, 'it is too short for a safetensors header');
   const lengthField = new Uint8Array(8);
@@ -122,7 +122,7 @@ function integerList(value: StrictJson | undefined): readonly number[] | null {
   return list;
 }
 
-// Every byte of the data belongs to exactly one tensor: no hole to hide something in, no two tensors in one place.
+// Checks that every data byte belongs to exactly one tensor, so there are no overlaps and no gaps in which something could be hidden.
 function expectFullCover(source: ByteSource, entries: ReadonlyMap<string, SafetensorsEntry>, dataStart: number): void {
   const inOrder = [...entries.values()].sort(
     (left, right) => left.offset - right.offset || left.byteLength - right.byteLength,

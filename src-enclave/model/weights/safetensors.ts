@@ -1,5 +1,5 @@
-// Model weights in safetensors, or as PyTorch saves them (torch-file.ts): one file, several, or a folder (whole or in shards). Headers are read when opened,
-// tensors on demand. Integer buffers that some checkpoints carry (position_ids) are not weights and are left out.
+// Opens model weights in safetensors or PyTorch format (torch-file.ts) from one file, several files or a folder, which may be sharded.
+// Headers are read on opening, and tensors on demand. Integer buffers such as position_ids are not weights and are skipped.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -33,9 +33,8 @@ const quantizationSchema = z.object({
 const indexSchema = z.object({ weight_map: z.record(z.string(), z.string()) });
 
 /**
- * Opens a file, a list of files, or a folder that holds one of `weightFileNames`.
- * In a folder whose config.json announces the scheme int8-row-symmetric, an I8 tensor NAME with NAME_scale (F32, one
- * per row) is one weight of format INT8_ROWS.
+ * Opens a file, a list of files, or a folder that contains one of `weightFileNames`. If the folder's config.json declares the scheme
+ * int8-row-symmetric, an I8 tensor NAME and its NAME_scale (F32, one per row) form one weight of format INT8_ROWS.
  * @throws Failure model-missing, model-corrupt.
  */
 export function openSafetensors(pathOrPaths: string | readonly string[]): WeightStore {
@@ -59,7 +58,7 @@ export function openSafetensors(pathOrPaths: string | readonly string[]): Weight
   }
 }
 
-/** The weight files of a folder, in the order in which they are read. @throws Failure model-missing, model-corrupt. */
+/** Returns a folder's weight files in reading order. @throws Failure model-missing, model-corrupt. */
 export function weightFilesOf(folder: string): readonly string[] {
   const names = weightFilesAmong((name) => existsSync(join(folder, name)));
   if (names === undefined)
@@ -129,7 +128,7 @@ function makeStore(stored: ReadonlyMap<string, Stored>, close: () => void): Weig
   for (const [name, { source, entry, scale }] of stored) {
     const format = formatOf(entry, scale);
     if (format === null) continue;
-    // Whoever maps the file needs floats at multiples of their size.
+    // Memory-mapping requires the floats to be aligned to 4 bytes.
     const isMappable = format === 'F32' && entry.offset % 4 === 0 && entry.strides === undefined;
     const region = isMappable ? { path: source.path, offset: entry.offset, byteLength: entry.byteLength } : null;
     tensors.set(name, { name, shape: entry.shape, format, region });

@@ -1,12 +1,12 @@
-// JSON as safetensors headers use it: objects, arrays, strings and non-negative integers, nothing else.
-// JSON.parse keeps the last of two equal keys silently and loses digits of large integers; here both are errors.
-// Objects become Maps, so that a key such as __proto__ is only a key. Nesting is bounded.
+// A strict parser for the JSON in safetensors headers, which allows only objects, arrays, strings and non-negative integers, with bounded
+// nesting. Duplicate keys and integers too large to be exact are errors, whereas JSON.parse silently accepts them. Objects become Maps, so
+// a key such as __proto__ is harmless.
 
 export type StrictJson = string | number | readonly StrictJson[] | ReadonlyMap<string, StrictJson>;
 
 const LARGEST_DEPTH = 8;
 
-/** @throws SyntaxError that says what is wrong and where, in words that fit into a longer sentence. */
+/** @throws SyntaxError whose message gives the problem and its position, phrased to fit into a longer sentence. */
 export function parseStrictJson(text: string): StrictJson {
   const parser = new StrictJsonParser(text);
   return parser.parseAll();
@@ -119,7 +119,7 @@ class StrictJsonParser {
   }
 }
 
-/** A name from a foreign file, shortened and escaped, so that it cannot spoil a message or a terminal. */
+/** Shortens and JSON-escapes a name from an untrusted file, so that it cannot corrupt a message or a terminal. */
 export function quote(name: string): string {
   return JSON.stringify(name.length > 120 ? `${name.slice(0, 120)}…` : name);
 }

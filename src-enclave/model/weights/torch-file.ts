@@ -1,5 +1,6 @@
-// Where the tensors of a pytorch_model.bin lie, in both layouts of torch.save (torch/serialization.py): a zip archive with data.pkl
-// and a file for each storage, or, before PyTorch 1.6, five pickles with the storages behind them. Nothing is executed (pickle.ts).
+// Locates the tensors in a pytorch_model.bin without executing anything (pickle.ts). It supports both layouts of torch.save
+// (torch/serialization.py): a zip archive with data.pkl and one file per storage, and, before PyTorch 1.6, five pickles followed by the
+// storages.
 
 import { z } from 'zod';
 
@@ -10,12 +11,12 @@ import { readPickle, type Pickled } from './pickle.ts';
 import type { SafetensorsEntry } from './safetensors-header.ts';
 import { quote } from './strict-json.ts';
 
-/** `strides` where the values do not lie row by row; `byteLength` then spans from the first to the last of them. */
+/** `strides` is set if the tensor is not contiguous and row-major. `byteLength` then spans from its first value to its last. */
 export type TensorEntry = SafetensorsEntry & { readonly strides?: readonly number[] };
 
 type Span = { readonly offset: number; readonly byteLength: number };
 
-/** By the name of PyTorch's storage: the name in safetensors, and the bytes of a value. */
+/** The safetensors dtype and the bytes per value for each PyTorch storage type. */
 const storageTypes: ReadonlyMap<string, readonly [dtype: string, bytes: number]> = new Map([
   ['torch.FloatStorage', ['F32', 4]],
   ['torch.HalfStorage', ['F16', 2]],
@@ -54,7 +55,7 @@ export function readTorchEntries(source: ByteSource): ReadonlyMap<string, Tensor
     const storage = storages.get(key);
     const count = elementCount(shape);
     const span = count === 0 ? 0 : shape.reduce((last, length, axis) => last + (length - 1) * (strides[axis] ?? 0), 1);
-    // Only buffers of integers repeat their values, and those are not read.
+    // Reject floats that repeat stored values. Only integer buffers legitimately do that, and they are never read.
     const isRepeated = count > span && dtype.includes('F');
     if (!storage || strides.length !== shape.length || isRepeated || (first + span) * bytes > storage.byteLength)
       throw corrupt(source.name, `tensor ${quote(name)} does not lie within its storage`);
@@ -67,7 +68,7 @@ export function readTorchEntries(source: ByteSource): ReadonlyMap<string, Tensor
   return entries;
 }
 
-/** Fills `target` row by row from values that lie as `strides` say. */
+/** Copies strided values into `target` in row-major order. */
 export function gatherStrided(lying: Float32Array, { shape, strides = [] }: TensorEntry, target: Float32Array): void {
   let at = 0;
   const walk = (axis: number, start: number): void => {
@@ -127,8 +128,8 @@ function zipLayout(source: ByteSource): Layout {
 }
 
 /**
- * The files of an archive that is not compressed, by their names within its one folder (PKWARE's APPNOTE 4.3, with Zip64). Read
- * here since a checkpoint is opened without waiting, and its tensors are read where they lie.
+ * Lists the files of an uncompressed zip archive by their names within its single folder (PKWARE's APPNOTE 4.3, with Zip64). We parse it
+ * ourselves, because checkpoints are opened synchronously and their tensors are read in place.
  */
 function storedFiles(source: ByteSource): ReadonlyMap<string, Span> {
   const broken = () => corrupt(source.name, 'its archive is incomplete or compressed');
@@ -149,7 +150,7 @@ function storedFiles(source: ByteSource): ReadonlyMap<string, Span> {
     if (head.readUInt32LE(0) !== 0x02014b50 || head.readUInt16LE(10) !== 0) throw broken();
     const [nameLength, extraLength] = [head.readUInt16LE(28), head.readUInt16LE(30)];
     const rest = at(position + 46, nameLength + extraLength);
-    // Numbers that do not fit stand in the extra field of the kind 1, in this order.
+    // Values that do not fit in 32 bits are stored, in this order, in the Zip64 extra field (ID 1).
     let field = nameLength;
     while (field + 4 <= rest.length && rest.readUInt16LE(field) !== 1) field += 4 + rest.readUInt16LE(field + 2);
     field += 4;

@@ -1,4 +1,4 @@
-// How much memory a model's weights take in the engine, which depends on the arithmetic (docs/engines.md).
+// Computes how much memory a model's weights take in the engine, which depends on the arithmetic (docs/engines.md).
 
 import { elementCount } from '../../base/named-tensors.ts';
 import { bitsOfSteps, int4Grouping, isPlainGrouping, type Grouping } from '../../engine/weight-groups.ts';
@@ -6,7 +6,7 @@ import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import { groupingOf, isBlockFormat } from './gguf-blocks.ts';
 import type { WeightFormat, WeightInfo, WeightStore } from './weight-store.ts';
 
-/** Null for a format without groups. */
+/** Returns null if the format is not group-quantised. */
 export function groupingOfFormat(format: WeightFormat): Grouping | null {
   if (format === 'INT4_GROUPS') return int4Grouping;
   return isBlockFormat(format) ? groupingOf(format) : null;

@@ -1,4 +1,4 @@
-// A weight file as the engine wants it: mapped where it already holds float32, read into shared memory otherwise.
+// Adapts a weight store for the engine. Tensors stored as float32 can be memory-mapped, and the others are read into shared memory.
 
 import type { WeightSource } from '../../engine/executor.ts';
 import type { WeightStore } from './weight-store.ts';

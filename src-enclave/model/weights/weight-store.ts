@@ -1,10 +1,10 @@
-// What every weight file offers, whatever its format: named tensors that read as float32.
+// The interface common to all weight file formats: named tensors that can be read as float32.
 
 import type { Int8Rows } from '../../engine/int8-rows.ts';
 import type { WeightGroups } from '../../engine/weight-groups.ts';
 import type { BlockFormat } from './gguf-blocks.ts';
 
-/** Where a tensor's bytes lie as plain little-endian float32, so that an executor may map the file instead of reading it. */
+/** The location of a tensor stored as plain little-endian float32, which an executor can memory-map instead of reading. */
 type FileRegion = { readonly path: string; readonly offset: number; readonly byteLength: number };
 
 type IntegerFormat = 'I8' | 'I16' | 'I32' | 'I64';
@@ -14,7 +14,7 @@ export type WeightInfo = {
   readonly name: string;
   readonly shape: readonly number[];
   readonly format: WeightFormat;
-  /** Set when the stored bytes are already float32 in the layout that `shape` says. */
+  /** Set if the stored bytes are already float32 in the layout given by `shape`, otherwise null. */
   readonly region: FileRegion | null;
 };
 
@@ -27,9 +27,12 @@ export interface WeightStore {
    * @throws Failure model-corrupt when the tensor is not there or the file ends early.
    */
   read(name: string, shared?: boolean): Float32Array;
-  /** The stored integers and scales of a tensor of format INT8_ROWS, over shared memory; null for other formats. */
+  /** Returns the stored integers and scales of an INT8_ROWS tensor in shared memory, or null for other formats. */
   int8Rows(name: string): Int8Rows | null;
-  /** A matrix that is stored in groups, in memory that is the caller's alone; absent where none is. */
+  /**
+   * Returns a group-quantised matrix in memory that the caller owns, or null for any other tensor. Absent if the store has no such
+   * matrices.
+   */
   readonly groups?: (name: string) => WeightGroups | null;
   close(): void;
 }
