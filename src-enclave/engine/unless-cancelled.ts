@@ -1,3 +1,5 @@
+// Lets a caller stop waiting for a promise when its signal is aborted.
+
 import { Failure } from '../base/failure.ts';
 
 /**

@@ -1,5 +1,5 @@
-// Builds the program for attribution. It computes the gradient of one label's lead (its logit margin over the other labels) with respect to
-// the embeddings of the text's tokens.
+// Builds the program for attribution. It computes the gradient of a label's lead (a weighted sum of logits, such as its margin over the
+// runner-up) with respect to the embeddings of the text's tokens.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Program } from '../engine/executor.ts';
