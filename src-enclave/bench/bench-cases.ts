@@ -1,5 +1,5 @@
-// The steps that the benchmark times, and their inputs: fixed token ids and labels by the rule of pytorch_peer.py,
-// so that both sides do the same work.
+// Defines the cases that the benchmark times, and their inputs. Token ids and labels follow the same fixed rule as in pytorch_peer.py, so
+// that both sides do the same work.
 
 import type { Program } from '../engine/executor.ts';
 import { elementCount } from '../base/named-tensors.ts';
@@ -23,9 +23,9 @@ export type BenchCase = {
   readonly name: string;
   readonly model: 'language' | 'encoder';
   readonly shape: CaseShape;
-  /** Largest share of the peer's time that is wanted: of the fastest arithmetic. */
+  /** The target for the fastest arithmetic: the maximum ratio of our time to the peer's time. */
   readonly target: number;
-  /** Nothing is trained: letters are read, `shape.batch` of them at a time. */
+  /** True if the case measures inference instead of training: `shape.batch` letters at a time go through the frozen encoder. */
   readonly isReading?: true;
 };
 
@@ -42,7 +42,7 @@ const lora: CaseShape = {
 };
 
 const encoder: CaseShape = { ...lora, targets: ['query', 'value'] };
-/** As a question with its answer has them. */
+/** One long text in which an eighth of the tokens are labelled, as in a question followed by its response. */
 const letter: CaseShape = { ...lora, batch: 1, labelled: 1 / 8 };
 
 const stepOf = (name: string, model: BenchCase['model'], shape: CaseShape, target = 0.55): BenchCase => ({
@@ -86,7 +86,7 @@ type CaseInputs = {
   readonly inputs: ReadonlyMap<string, Float32Array | Int32Array>;
 };
 
-/** Token ids, labels and rows of a case; `virtualTokens` come before the positions. */
+/** Builds the input tensors of a case. Positions start at `virtualTokens`, because the virtual tokens come first. */
 export function caseInputs(benchCase: BenchCase, vocabulary: number, virtualTokens: number): CaseInputs {
   const { batch, length, labelled } = benchCase.shape;
   const ids = Int32Array.from({ length: batch * length }, (_, i) => ((i * 7919 + 13) % (vocabulary - 10)) + 5);
@@ -119,7 +119,7 @@ export function caseInputs(benchCase: BenchCase, vocabulary: number, virtualToke
   return { bucket: { batch, tokens: length, labelled: positions.length }, inputs };
 }
 
-/** Multiplications and additions of all matrix products of a program. */
+/** Counts the floating-point operations (multiplications and additions) in all matrix products of a program. */
 export function productOperations(program: Program): number {
   const { graph, outputs } = lowerGraph(program.graph, [...program.outputs.values(), ...program.gradients]);
   let operations = 0;

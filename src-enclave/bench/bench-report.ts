@@ -1,12 +1,12 @@
-// What the benchmark found, and how its numbers are summed up.
+// The types of the benchmark's results, and the median that summarises repeated runs.
 
 import type { GpuProvider } from '../engine/gpu-probe-result.ts';
 import { arithmeticSchema, type Arithmetic, type Integers } from '../protocol/results/run-events.ts';
 
 export type WayResult = {
-  /** Median. */
+  /** The median time of one step. */
   readonly seconds: number;
-  /** Of ours to the fastest peer's, pair by pair: the median and the smallest. */
+  /** Our time divided by the fastest peer's time, run by run: `ratio` is the median and `bestRatio` the minimum. Null without a peer. */
   readonly ratio: number | null;
   readonly bestRatio: number | null;
   readonly tokensPerSecond: number;
@@ -16,32 +16,35 @@ export type WayResult = {
 export type PeerName = 'PyTorch' | 'torch.compile' | 'ONNX Runtime';
 type PeerResult = { readonly name: PeerName; readonly seconds: number; readonly peakBytes: number };
 
-/** In float32 on the CPU unless another arithmetic was asked for, and `others`. `peer…` are of the fastest peer. */
+/**
+ * The result of one case. The main figures are for float32 on the CPU unless another arithmetic was requested, and `others` holds the
+ * remaining compute modes. `peerSeconds` and `peerPeakBytes` belong to the fastest peer.
+ */
 export type CaseResult = WayResult & {
   readonly name: string;
   readonly way: 'float32' | Way;
   readonly peers: readonly PeerResult[];
   readonly peerSeconds: number | null;
-  /** Largest ratio that is wanted. */
+  /** The maximum `ratio` that meets the target. */
   readonly target: number;
   readonly peerPeakBytes: number | null;
-  /** Of a step's products, as if no tile of attention were empty; 0 for reading. */
+  /** The throughput of a step's matrix products, counted as if no attention tile were skipped. It is 0 for inference cases. */
   readonly gflops: number;
   readonly others: readonly (WayResult & { readonly way: 'float32' | Way })[];
 };
 
-/** Frozen layers in integers, or all on a GPU. */
+/** A compute mode other than float32 on the CPU: frozen layers in integer arithmetic, or the whole model on a GPU. */
 export type Way = Integers | GpuProvider;
 
 export const isOnProcessor = (way: 'float32' | Way): way is Arithmetic => arithmeticSchema.safeParse(way).success;
 
 export type BenchReport = {
   readonly machine: { readonly processor: string; readonly threads: number; readonly onnxRuntime: string };
-  /** What ONNX Runtime reaches here on products of 1024 × 1024 matrices. */
+  /** The throughput that ONNX Runtime reaches on this machine when it multiplies 1024 × 1024 matrices. */
   readonly gemmGflops: number;
   readonly runs: number;
   readonly results: readonly CaseResult[];
-  /** Test accuracy of the embedded sample, trained in each way; absent where it was not asked for. */
+  /** The test accuracy on the built-in sample after training in each compute mode. Absent unless it was requested. */
   readonly accuracy?: Readonly<Partial<Record<'float32' | Way, number>>>;
 };
 

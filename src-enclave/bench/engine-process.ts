@@ -1,5 +1,5 @@
-// Our side of the benchmark, in a process of its own so that its memory is its own: load, step, info, gemm, as the peer
-// answers them. A step is the whole of a training step: loss, gradients and AdamW.
+// Cloister's side of the benchmark. It runs in a separate process so that its memory use can be measured, and serves the requests load,
+// step, info and gemm as the PyTorch peer does. A step is a complete training step: loss, gradients and AdamW.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -24,7 +24,7 @@ import { adapterConfig, benchCases, caseInputs, productOperations } from './benc
 import { isOnProcessor } from './bench-report.ts';
 import { letterReader } from './reading-case.ts';
 
-/** Absent: as in training. */
+/** The executor's memory setting. If it is absent, the default for training applies. */
 const memory = z.enum(['speed', 'low']).optional();
 const request = z.discriminatedUnion('op', [
   z.object({
@@ -56,11 +56,11 @@ function resetPeakMemory(): void {
   try {
     writeFileSync('/proc/self/clear_refs', '5');
   } catch {
-    // Not Linux, or not allowed: the peak then includes loading.
+    // This is not Linux, or the write is not allowed. The peak then includes loading the model.
   }
 }
 
-/** Gives the loss. */
+/** Runs one step of the loaded case and returns its loss. Null until a case is loaded. */
 let step: ((letters: readonly string[]) => Promise<number>) | null = null;
 
 async function load({
@@ -76,7 +76,7 @@ async function load({
   );
   const checkpoint = openCheckpoint(model);
   const weights = weightSource(checkpoint.weights);
-  // Between two of its steps the others take theirs.
+  // The other processes take their turns between our steps, so idle sessions must be kept for longer than usual.
   const options = { threads, ...(setting && { memory: setting }), restsAfterMs: 60_000 };
   const executor = isOnProcessor(way)
     ? processorExecutor(way, weights, options)
@@ -117,7 +117,7 @@ async function load({
   return { operations: productOperations(program), trainable: length };
 }
 
-/** The best of five runs of four chained products of 1024 × 1024 matrices in ONNX Runtime. */
+/** Measures GFLOPS as the best of five runs of four chained 1024 × 1024 matrix products in ONNX Runtime. */
 async function gemm(threads: number): Promise<object> {
   const [size, products] = [1024, 4];
   const graph = new Graph();

@@ -1,5 +1,5 @@
-// A child process that answers one line of JSON for each line of JSON: our engine or the PyTorch peer. Both are timed
-// inside themselves, so the pipe costs nothing.
+// Wraps a child process that replies to each line of JSON with one line of JSON: either our engine or the PyTorch peer. Both measure their
+// own time, so the pipe's latency does not affect the results.
 
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import { createInterface } from 'node:readline';

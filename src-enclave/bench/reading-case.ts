@@ -1,5 +1,5 @@
-// Whole letters through the frozen encoder, as a first result has them read. Our time is from the texts to a vector for each window.
-// A peer is given the passages ready cut, and has only to tokenize them.
+// The benchmark's inference case: whole letters go through the frozen encoder, as they do before a linear model is fitted. Our time covers
+// everything from the texts to one vector per window. A peer receives passages that are already cut, and only has to tokenise them.
 
 import { expectDefined } from '../base/expect.ts';
 import { sumOf } from '../base/sums.ts';
@@ -28,7 +28,7 @@ export type Letters = {
   readonly tokens: number;
 };
 
-/** For each lap other letters of the sample, as far as it has them. */
+/** Returns `count` letters of the sample for each lap. Letters repeat only after the whole sample has been used. */
 export async function lettersOfLaps(model: string, count: number, laps: number): Promise<readonly Letters[]> {
   const all = Object.values((await loadSample('letters')).examples).flat();
   const checkpoint = openCheckpoint(model);
@@ -52,7 +52,10 @@ export async function lettersOfLaps(model: string, count: number, laps: number):
   }
 }
 
-/** What it gives, for a comparison with the peer, is the mean length of the vectors. */
+/**
+ * Returns a function that runs letters through the encoder. That function returns the mean norm of the vectors, for comparison with the
+ * peer.
+ */
 export function letterReader(
   checkpoint: Checkpoint,
   executor: Executor,

@@ -1,4 +1,5 @@
-// Our training step and our reading against their peers on this machine, step by step in turn: other load then hits all alike.
+// Benchmarks our training step and our inference against their peers (PyTorch, ONNX Runtime) on this machine. The sides take turns step by
+// step, so that background load affects them equally.
 
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
@@ -18,26 +19,28 @@ import { gemmAnswer, infoAnswer, LineProcess, stepAnswer } from './line-process.
 import { lettersOfLaps } from './reading-case.ts';
 
 type BenchOptions = {
-  /** Path of the embedded encoder, and of a Llama model for the other cases; null leaves those out. */
+  /**
+   * `encoder` is the path of the built-in encoder. `languageModel` is the path of a Llama model for the other cases, or null to skip them.
+   */
   readonly encoder: string;
   readonly languageModel: string | null;
   readonly python: string;
   readonly runs: number;
   readonly threads: number;
-  /** Null: as in training. */
+  /** Null to use the same memory setting as training does. */
   readonly memory: MemorySetting | null;
   readonly only: string;
-  /** Null: all. */
+  /** The arithmetic to measure. Null to measure all of them. */
   readonly arithmetic: Arithmetic | null;
-  /** torch.compile is a peer too. */
+  /** True to include torch.compile as a peer. */
   readonly compiles: boolean;
-  /** Measured too. */
+  /** A GPU provider to measure in addition to the CPU, or null for none. */
   readonly graphics: GpuProvider | null;
-  /** Trains the sample in each way; null: no. */
+  /** Trains on the sample in the given compute mode and returns the test accuracy. Null to skip that measurement. */
   readonly accuracy: ((way: 'float32' | Way) => Promise<number>) | null;
 };
 
-/** How far the first loss may be from PyTorch's: rounding to integers moves it. */
+/** How far the first loss may differ from PyTorch's in each compute mode. Quantisation to integers shifts the loss. */
 const tolerances: Readonly<Record<'float32' | Way, number>> = {
   float32: 1e-3,
   int16: 1e-2,
@@ -48,16 +51,16 @@ const tolerances: Readonly<Record<'float32' | Way, number>> = {
   webgpu: 1e-2,
 };
 
-/** A step of this many tokens through a language model is long enough to warm up by itself. */
+/** For a language model with at least this many tokens per text, one warm-up step is enough. */
 const longTokens = 1024;
-/** PyTorch's threads look for more work for 200 ms before they sleep (KMP_DEFAULT_BLOCKTIME in LLVM's openmp/runtime/src/kmp.h). */
+/** PyTorch's threads spin for 200 ms before they sleep (KMP_DEFAULT_BLOCKTIME in LLVM's openmp/runtime/src/kmp.h). */
 const peerSleepsAfterMs = 300;
 
 function waysOf({ arithmetic, graphics }: BenchOptions): readonly ('float32' | Way)[] {
   return [...(arithmetic === null ? arithmeticSchema.options : [arithmetic]), ...(graphics === null ? [] : [graphics])];
 }
 
-/** Those that this Python has the packages for. */
+/** Returns the peers whose packages are installed in the chosen Python. */
 function installedPeers({ python, compiles }: BenchOptions): readonly PeerName[] {
   const has = (...names: readonly string[]): boolean =>
     spawnSync(python, [
@@ -79,7 +82,7 @@ function startEngine(): LineProcess {
 
 const loaded = z.object({ operations: z.number().default(0), trainable: z.number() });
 
-/** @throws Failure engine-failed when the sides do not do the same work. */
+/** Times one case on all sides. @throws Failure engine-failed if the sides do not do the same work. */
 async function measure(
   benchCase: BenchCase,
   model: string,
@@ -128,7 +131,7 @@ async function measure(
         losses.push([way, own.loss]);
         if (lap >= warmUps) seconds.push(own.seconds);
       }
-      // An untrained LoRA adapter is the base model; heads and prefixes begin at random.
+      // Training losses are comparable only for an untrained LoRA adapter, which equals the base model. Heads and prefixes start at random.
       const isKnown = isReading || (lap === 0 && benchCase.model === 'language' && shape.adapter === 'lora');
       for (const { peer, process, seconds } of peers) {
         const their = await process.ask(stepAnswer, { op: 'step', passages });
@@ -183,7 +186,7 @@ async function measure(
   }
 }
 
-/** `say` is told what is being measured, and what makes the numbers worth less. */
+/** Runs the benchmark. `say` receives progress messages, and warnings about anything that makes the figures less reliable. */
 export async function runBench(options: BenchOptions, say: (text: string) => void): Promise<BenchReport> {
   const load = loadavg()[0] ?? 0;
   if (load > 0.3 * cpus().length)

@@ -1,4 +1,4 @@
-// What the sample pairs are learned to in each way of computing: a time is worth nothing without it.
+// Measures the accuracy that training on the sample text pairs reaches in each compute mode, because a timing means little without it.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -8,7 +8,7 @@ import { resolveRunOptions, trainSchema } from '../protocol/options/run-options.
 import { train } from '../runs/train.ts';
 import { isOnProcessor, type Way } from './bench-report.ts';
 
-/** Test accuracy of a whole training, as `cloister train` does it. */
+/** Runs a complete training, as `cloister train` does, and returns its test accuracy. */
 export async function sampleAccuracy(way: 'float32' | Way, threads: number, storeRoot: string): Promise<number> {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-bench-'));
   try {

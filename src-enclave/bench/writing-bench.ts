@@ -1,5 +1,5 @@
-// The time of a written token beside llama.cpp's, answer by answer in turn. Both write 128 tokens behind next to no prompt, which is
-// the test `tg128` of llama-bench (tools/llama-bench/README.md in its repository). Ours has the choice of each token in it too.
+// Compares our time per generated token with llama.cpp's, in alternating runs. Both generate 128 tokens after an almost empty prompt, which
+// is llama-bench's test `tg128` (tools/llama-bench/README.md in its repository). Our time also includes choosing each token.
 
 import { execFile } from 'node:child_process';
 import { cpus } from 'node:os';
@@ -26,7 +26,7 @@ type WritingOptions = {
   readonly threads: number;
 };
 
-/** Times are medians, in seconds for a token. */
+/** The result of the generation benchmark. Times are medians, in seconds per token. */
 export type WritingReport = {
   readonly machine: { readonly processor: string; readonly threads: number };
   readonly model: { readonly name: string; readonly weights: string };
@@ -35,15 +35,15 @@ export type WritingReport = {
   readonly tokens: number;
   readonly seconds: number;
   readonly peerSeconds: number | null;
-  /** Of ours to llama.cpp's, pair by pair. */
+  /** The median ratio of our time to llama.cpp's, run by run. Null if llama.cpp was not measured. */
   readonly ratio: number | null;
-  /** Where so many answers are written as one batch; of one run. */
+  /** The time per token when `answers` responses are generated in one batch, measured in a single run. */
   readonly together: { readonly answers: number; readonly seconds: number };
 };
 
 const peerAnswer = z.tuple([z.looseObject({ avg_ts: z.number().positive() })]);
 
-/** Null where there is no such program. @throws Failure engine-failed. */
+/** Returns llama-bench's seconds per token, or null if the program is not found. @throws Failure engine-failed. */
 async function peerSeconds(
   path: string,
   tokens: number,
@@ -62,7 +62,10 @@ async function peerSeconds(
   }
 }
 
-/** `say` is told why there is no peer. @throws Failure model-unsupported, engine-failed. */
+/**
+ * Runs the generation benchmark. If llama.cpp cannot be measured, `say` receives the reason.
+ * @throws Failure model-unsupported, engine-failed.
+ */
 export async function runWritingBench(
   checkpoint: Checkpoint,
   options: WritingOptions,
@@ -76,7 +79,7 @@ export async function runWritingBench(
   const arithmetic = await suitingArithmetic(checkpoint, options, ['int16']);
   const executor = createExecutor({ engine: 'onnx', arithmetic }, weightSource(checkpoint.weights), threads);
   const [generator, parameters] = [new TextGenerator(definition, executor), sharedFloats(definition.layout.length)];
-  /** From the first token, which comes of reading the prompt. */
+  /** Returns the seconds per token. Timing starts after the first token, which results from processing the prompt. */
   const ownSeconds = async (answers: number, skipped = 0): Promise<number> => {
     const prompts = Array.from({ length: answers }, (_, answer) => [answer]);
     const how = { maxNewTokens: tokens + 1, stopIds: new Set<number>(), sampling: greedy, seed: 0 };
@@ -85,7 +88,7 @@ export async function runWritingBench(
     return (performance.now() - (times[skipped] ?? Number.NaN)) / 1000 / (times.length - 1 - skipped) / answers;
   };
   try {
-    // The first answer has its programs compiled.
+    // The first run compiles the programs, so its time is discarded.
     await ownSeconds(1);
     const [own, theirs]: [number[], number[]] = [[], []];
     for (let run = 0; run < runs; run++) {

@@ -1,6 +1,7 @@
-// An ONNX model for batches of any size, from the engine's, whose graphs are each for one size. Every size in such a graph is a
-// polynomial in batch and tokens: it is found from graphs of a few sizes, checked on one more, and computed from the input's shape.
-// Tables that grow with the tokens (rotary angles, distances) are those of the longest text, cut to size.
+// Builds an ONNX model with dynamic batch size and sequence length from the engine's graphs, each of which has one fixed size.
+// Every dimension in such a graph is a polynomial in batch and tokens, which is fitted to graphs of a few sizes, checked on one more, and
+// evaluated at run time from the input's shape. Tables that grow with the tokens (rotary angles, distances) are stored for the longest text
+// and sliced to size.
 
 import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../base/expect.ts';
@@ -8,15 +9,15 @@ import { elementCount } from '../base/named-tensors.ts';
 import type { OnnxInitializer, OnnxModel, OnnxNode } from '../engine/onnx/model-writer.ts';
 import { bytesOf } from '../model/weights/float-buffer.ts';
 
-/** Of 1, t, t², b, b·t, b·t², for b texts of t tokens. */
+/** The coefficients of 1, t, t², b, b·t and b·t², for a batch of b texts with t tokens each. */
 type Polynomial = readonly number[];
 
-/** Unlike the other sizes of a model, so that no reshape is left out by chance. */
+/** The probe sizes differ from a model's other dimensions, so that no reshape is omitted because two sizes happen to be equal. */
 const [firstBatch, firstTokens, step] = [7, 101, 6];
 const probes = [0, 1].flatMap((b) => [0, 1, 2].map((t) => [firstBatch + b * step, firstTokens + t * step] as const));
 const checkedBatch = 11;
 
-/** Through its values at the probes. */
+/** Returns the polynomial that takes the given values at the `probes`. */
 function fitted(values: readonly number[]): Polynomial {
   const inTokens = ([y0 = 0, y1 = 0, y2 = 0]: readonly number[]): readonly number[] => {
     const square = (y2 - 2 * y1 + y0) / (2 * step * step);
@@ -48,7 +49,7 @@ const bytesIn = ({ data }: OnnxInitializer): Uint8Array => ('bytes' in data ? da
 const numbersIn = (given: OnnxInitializer): readonly number[] =>
   Array.from(new BigInt64Array(bytesIn(given).slice().buffer), Number);
 
-/** Whether the smaller table is the part of the larger one that begins at `starts`; both of 32-bit values. */
+/** Returns true if `small` equals the slice of `large` that begins at `starts`. Both tables must hold 32-bit values. */
 function liesAt(small: OnnxInitializer, large: OnnxInitializer, starts: readonly number[]): boolean {
   const [part, whole] = [small, large].map((table) => new Uint32Array(bytesIn(table).slice().buffer));
   const placeOf = (index: number): number =>
@@ -60,9 +61,10 @@ function liesAt(small: OnnxInitializer, large: OnnxInitializer, starts: readonly
 }
 
 /**
- * @param emit The model for one size, with its sizes in it.
- * @param shaped An input of the new model, [batch, tokens].
- * @throws TypeError where the graph depends on its size in another way.
+ * Returns the nodes and initialisers of a graph that accepts any batch size, and texts of up to `mostTokens` tokens.
+ * @param emit Builds the model for one fixed size.
+ * @param shaped The name of an input of the new model that has the shape [batch, tokens].
+ * @throws TypeError if the graph depends on its size in an unsupported way.
  */
 export function forAnySize(
   emit: (batch: number, tokens: number) => OnnxModel,
@@ -81,7 +83,7 @@ export function forAnySize(
     node('Concat', ['powers', 'powers_of_batch'], 'terms', { axis: { int: 0 } }),
   ];
   const constant = (given: OnnxInitializer): string => initializers.set(given.name, given) && given.name;
-  /** @param lists The same sizes in each model. */
+  /** Adds nodes that compute a list of dimensions at run time, and returns their output's name. @param lists That list in each model. */
   const sizes = (lists: readonly (readonly number[])[]): string => {
     const last = expectDefined(lists.at(-1), 'sizes');
     const polynomials = last.map((_, at) => fitted(lists.slice(0, -1).map((list) => list[at] ?? 0)));

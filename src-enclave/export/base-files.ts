@@ -1,4 +1,4 @@
-// What a base model has beside its weights, whatever its form.
+// Reads what an export needs from a base model besides its weights: configuration, tokenizer, GGUF metadata and licence files.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,10 @@ declare global {
   }
 }
 
-/** To be written again, with its numbers as they are spelled: transformers refuses 2 where it expects 2.0. Empty for no file. */
+/**
+ * Reads a JSON file of the base model so that it can be written out again, or returns an empty object if the file is missing. Numbers keep
+ * their original spelling, because transformers rejects 2 where it expects 2.0.
+ */
 export function baseJson({ path }: Checkpoint, name: string): Readonly<Record<string, unknown>> {
   const file = join(path, name);
   const asSpelled = (_key: string, value: unknown, context?: { readonly source: string }): unknown =>
@@ -28,7 +31,10 @@ export function baseJson({ path }: Checkpoint, name: string): Readonly<Record<st
   return existsSync(file) ? fieldsSchema.parse(JSON.parse(readFileSync(file, 'utf8'), asSpelled)) : {};
 }
 
-/** tokenizer.json of a folder, also of one that has a vocabulary only. It neither cuts nor pads, as Cloister's does not. */
+/**
+ * Returns the model folder's tokenizer.json, or builds one if the folder has only a vocabulary. Truncation and padding are switched off, as
+ * in Cloister's tokenizer.
+ */
 export function tokenizerJson({ path, config }: Checkpoint): Readonly<Record<string, unknown>> {
   const file = join(path, 'tokenizer.json');
   const json: unknown = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : tokenizerJsonOfVocabulary(path);
@@ -40,7 +46,7 @@ export function tokenizerJson({ path, config }: Checkpoint): Readonly<Record<str
   };
 }
 
-/** Null for a folder. */
+/** Returns the metadata of a GGUF model, or null if the model is a folder. */
 export function ggufMetadata({ kind, path }: Checkpoint): ReadonlyMap<string, GgufValue> | null {
   if (kind !== 'gguf') return null;
   const file = openGguf(path);
@@ -48,7 +54,7 @@ export function ggufMetadata({ kind, path }: Checkpoint): ReadonlyMap<string, Gg
   return file.metadata;
 }
 
-/** They go wherever the weights go. */
+/** Returns the base model's licence files, which must be distributed together with its weights. */
 export function licenceFiles({ kind, path }: Checkpoint): readonly ExportFile[] {
   const entries = kind === 'folder' ? readdirSync(path, { withFileTypes: true }) : [];
   return entries

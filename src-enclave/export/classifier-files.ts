@@ -1,10 +1,10 @@
-// What belongs to a classifier's answer and is no part of its network: windows, word counts, calibration and threshold.
+// Exports and describes the parts of a classifier that lie outside its network: windows, word counts, calibration and thresholds.
 
 import { classesOf, isTokenHead } from '../model/model-definition.ts';
 import { readingToAsk } from '../runs/plan/choose-reading.ts';
 import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
 
-/** As transformers calls those that have no names. */
+/** Returns the label names. If there are none, they are named `LABEL_0`, `LABEL_1` and so on, as in transformers. */
 export function labelsOf({ sidecar, published, definition }: Trained): readonly string[] {
   return (
     sidecar?.labels ??
@@ -16,7 +16,7 @@ export function labelsOf({ sidecar, published, definition }: Trained): readonly 
 export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
   head.kind === 'classification' && head.isMultiLabel === true;
 
-/** cloister.json and decision.json, as docs/adapter-format.md describes them. */
+/** Returns cloister.json and, if there is a decision rule, decision.json. See docs/adapter-format.md. */
 export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const { sidecar, decision } = trained;
   return [

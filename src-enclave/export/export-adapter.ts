@@ -1,4 +1,4 @@
-// Copies an adapter in PEFT's layout to a new folder, with its card. The base model is not needed.
+// Copies an adapter in PEFT's layout to a new folder, together with its model card. The base model is not needed.
 
 import { resolve } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
@@ -11,13 +11,13 @@ import { fileOf } from './export-parts.ts';
 import { writeFiles, type WrittenFile } from './write-files.ts';
 
 type AdapterExport = Pick<ReleaseRequest, 'object' | 'fallback'> & {
-  /** The adapter's own folder. */
+  /** The folder that directly contains the adapter's files. */
   readonly adapter: string;
   readonly out: string;
   readonly card: CardContent;
 };
 
-/** Nothing is left of an export that fails. @throws Failure as `releaseModel` and `writeFiles`. */
+/** Exports the adapter. A failed export leaves no files behind. @throws Failure as `releaseModel` and `writeFiles` do. */
 export async function exportAdapter({ out, card, ...request }: AdapterExport, records: LocalRecords): Promise<void> {
   await releaseModel({ ...request, format: 'peft' }, records, async (release) => {
     const facts = expectDefined(release.adapter ?? undefined, 'adapter');

@@ -1,4 +1,5 @@
-// A trained model in a format of other programs, with its card: the one way for the command and the app (docs/export.md).
+// Exports a trained model, with its model card, in a format that other programs can load. The CLI and the app both use this entry point
+// (see docs/export.md).
 
 import { basename, dirname, extname, join, resolve } from 'node:path';
 
@@ -36,26 +37,29 @@ const formats: Readonly<Record<ExportFormat, (job: ExportJob) => Exported>> = {
 
 export type ExportOptions = ExportChoice &
   Pick<ReleaseRequest, 'object' | 'fallback'> & {
-    /** The folder of a run, of a hospital's study or of an adapter; null for `model` as it was published. */
+    /** The folder of a run, of a hospital's study or of an adapter. Null to export `model` as it was published. */
     readonly adapter: string | null;
-    /** Null: the one that the adapter names. */
+    /** The base model. Null to use the one that the adapter names. */
     readonly model: string | null;
     readonly storeRoot: string;
-    /** A new folder; or a .gguf file, beside which the others then lie under its name. */
+    /** A new folder, or a .gguf file. With a .gguf file, the other files are written next to it, prefixed with its name. */
     readonly out: string;
-    /** The folder of the run whose result the card gives. By default it is the run that the adapter lies in. */
+    /** The folder of the run whose result the model card reports. The default is the run that contains the adapter. */
     readonly run?: string;
   };
 
 export type ExportResult = {
   readonly format: ExportFormat;
   readonly precision: Precision;
-  /** The weights first, the card last. */
+  /** The files that were written, with the weights first and the model card last. */
   readonly files: readonly WrittenFile[];
   readonly warnings: readonly string[];
 };
 
-/** Nothing is left of one that fails. @throws Failure option-invalid, and as `openAnswerer`, `releaseModel` and `writeFiles`. */
+/**
+ * Exports the model. A failed export leaves no files behind.
+ * @throws Failure option-invalid, and as `openAnswerer`, `releaseModel` and `writeFiles` do.
+ */
 export async function exportModel(
   options: ExportOptions,
   records: LocalRecords,
@@ -120,7 +124,10 @@ function withSidecarToPassOn(trained: Trained, { adapter }: Release): Trained {
   return { ...trained, sidecar: { ...sidecar, ...baseModel, provenance: adapter.provenance } };
 }
 
-/** Prefixes and prompts are no change of the weights; only a graph has a place for them. */
+/**
+ * Throws if the format cannot hold this model. Prefixes and prompts cannot be merged into the weights; only the ONNX graph can hold an
+ * encoder's prefix.
+ */
 function expectMergeable(format: ExportFormat, { definition: { adapterConfig, config, head } }: Trained): void {
   if (isEncoder(config) && head.kind === 'languageModel')
     throw cannotHold(format, 'an encoder without a classifier', null);

@@ -1,4 +1,5 @@
-// What every format is given, and what it makes of it: files whose size is known before a byte of them is computed.
+// The input and output types that all export formats share, with helpers to build files. The size of each output file is known before any
+// of its bytes are computed.
 
 import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -6,30 +7,30 @@ import type { ExportFormat, Precision } from '../protocol/results/export-formats
 import type { Answerer } from '../runs/open-adapter.ts';
 
 export type Trained = Answerer & {
-  /** Tensors of the base that the adapter brings whole; `checkpoint` has them already. */
+  /** Base-model tensors that the adapter replaces in full. They are already applied to `checkpoint`. */
   readonly changed?: NamedTensors;
 };
 
 export type ExportFile = {
   readonly name: string;
   readonly sizeBytes: number;
-  /** Computed as they are asked for. */
+  /** Yields the file's content in chunks, which are computed on demand. */
   readonly pieces: () => Iterable<Uint8Array>;
 };
 
 export type ExportJob = {
   readonly trained: Trained;
   readonly precision: Precision;
-  /** What a file of that name is called where it is written. */
+  /** Maps a file's standard name to the name under which it is written. */
   readonly nameOf: (name: string) => string;
 };
 
 export type Exported = {
-  /** The weights first. */
+  /** The files to write, with the weights first. */
   readonly files: readonly [ExportFile, ...ExportFile[]];
-  /** Markdown, for the card. */
+  /** Instructions for loading the export, as Markdown lines for the model card. */
   readonly loading: readonly string[];
-  /** Where it would answer otherwise than Cloister does, and what to do about that. */
+  /** Warnings about where the export would predict differently from Cloister, and what to do about it. */
   readonly cautions: readonly string[];
 };
 
@@ -49,7 +50,9 @@ export const codeBlock = (language: string, ...lines: readonly string[]): readon
   '',
 ];
 
-/** Says what a format cannot hold, and which can; `null`: none but the adapter's own folder. */
+/**
+ * Builds the failure for something that `format` cannot hold. `instead` is a format that can, or null if only the adapter's own folder can.
+ */
 export function cannotHold(format: ExportFormat, what: string, instead: ExportFormat | null): Failure {
   const remedy =
     instead === null

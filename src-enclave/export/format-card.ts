@@ -1,4 +1,4 @@
-// What the card of an export in another program's format says: how to load it, and where it may predict differently.
+// Builds the model card of an export in another program's format, including how to load it and where it may predict differently.
 
 import type { ExportFormat, Precision } from '../protocol/results/export-formats.ts';
 import { bullets, type CardContent } from '../runs/release/model-card.ts';
@@ -10,7 +10,7 @@ type FormatFacts = Omit<Exported, 'files'> & {
   readonly trained: Trained;
   readonly format: ExportFormat;
   readonly precision: Precision;
-  /** Null for a base model as it was published. */
+  /** Null if a base model is exported as it was published, without an adapter. */
   readonly adapter: { readonly sha256: string; readonly result: readonly string[] } | null;
 };
 

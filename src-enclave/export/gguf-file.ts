@@ -1,10 +1,10 @@
-// Writes the container of GGUF, version 3 (https://github.com/ggml-org/ggml/blob/master/docs/gguf.md).
+// Writes the GGUF container format, version 3 (https://github.com/ggml-org/ggml/blob/master/docs/gguf.md).
 
 import { roundUp } from '../base/round-up.ts';
 import type { ExportFile } from './export-parts.ts';
 import { placeTensors, tensorFile, type StoredTensor } from './tensor-bytes.ts';
 
-/** llama.cpp refuses a key of another type than it expects. A plain number is a uint32. */
+/** A typed metadata value. llama.cpp rejects a key whose type is not the one it expects. A plain number is written as a uint32. */
 export type GgufEntry =
   | string
   | boolean
@@ -14,7 +14,7 @@ export type GgufEntry =
   | { readonly integers: readonly number[] }
   | { readonly floats: readonly number[] };
 
-/** Those that are undefined are left out. */
+/** The metadata of a GGUF file. Keys whose value is undefined are not written. */
 export type GgufKeys = Readonly<Record<string, GgufEntry | undefined>>;
 
 const alignment = 32;

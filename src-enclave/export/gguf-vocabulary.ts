@@ -1,4 +1,4 @@
-// A model's tokenizer as the keys of a GGUF file: the way back of model/tokenizer/gguf-tokenizer.ts, which names its sources.
+// Converts a model's tokenizer into GGUF metadata. This is the inverse of model/tokenizer/gguf-tokenizer.ts, which cites the sources.
 
 import { z } from 'zod';
 
@@ -28,7 +28,7 @@ const bpeSchema = z.object({
   }),
 });
 
-/** @throws Failure option-invalid for a tokenizer that llama.cpp would split texts otherwise with. */
+/** Returns the `tokenizer.*` keys. @throws Failure option-invalid if llama.cpp would split texts differently from this tokenizer. */
 export function vocabularyKeys(checkpoint: Checkpoint, template: TrainedTemplate): GgufKeys {
   const { start, endIds, jinja } = template;
   const metadata = ggufMetadata(checkpoint);
@@ -46,7 +46,7 @@ export function vocabularyKeys(checkpoint: Checkpoint, template: TrainedTemplate
   };
 }
 
-/** Whether it is Phi-3's tokenizer, in which a line break after a special token is no token. */
+/** Returns true for Phi-3's tokenizer, which drops a line break that follows a special token. */
 export function swallowsSpace(checkpoint: Checkpoint): boolean {
   const tokenizer = checkpoint.tokenizer();
   const hasTokens = ['<s>', '</s>', '<unk>', '<|endoftext|>'].every((token) => tokenizer.tokenId(token) !== null);
@@ -79,14 +79,14 @@ function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKey
   }
   for (const { id, content, special } of json.added_tokens) {
     tokens[id] = content;
-    // Gemma lists its runs of spaces as added, in a spelling that only merges arrive at.
+    // Gemma lists runs of spaces as added tokens, but in a spelling that only merges can produce, so they stay normal tokens.
     if (!/^▁+$/.test(content))
       types[id] = content === unknown ? tokenTypes.unknown : special ? tokenTypes.control : tokenTypes.added;
   }
   if (new Set(tokens).size < tokens.length) throw cannotHold('gguf', 'two tokens of one spelling', 'safetensors');
   const common = { pre, tokens: { strings: tokens }, token_type: { integers: types } };
   if (!isSentencePiece) return { model: 'gpt2', ...common, merges: { strings: merges } };
-  // SentencePiece joins first what has the best score: here, what the earliest merge makes.
+  // SentencePiece merges the pair with the highest score first, so the result of the earliest merge gets the highest score.
   const rankOf = new Map(merges.map((merge, rank) => [merge.replace(' ', ''), rank] as const).toReversed());
   const steps = JSON.stringify([json.normalizer, json.pre_tokenizer]);
   return {
@@ -94,7 +94,7 @@ function keysOfJson(checkpoint: Checkpoint, { start }: TrainedTemplate): GgufKey
     ...common,
     scores: { floats: tokens.map((token) => -(rankOf.get(token) ?? merges.length)) },
     unknown_token_id: vocab[unknown ?? ''],
-    // llama.cpp puts the space after every special token; `first` only where a text begins without one.
+    // llama.cpp adds the space after every special token. The scheme `first` adds it only if a text does not begin with one.
     add_space_prefix: /"Prepend"|"always"|"add_prefix_space":true/.test(steps) || (steps.includes('"first"') && !start),
   };
 }

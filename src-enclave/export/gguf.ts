@@ -1,5 +1,5 @@
-// A decoder for llama.cpp and Ollama: merged into one GGUF file, or its LoRA alone. Keys and tensors as llama.cpp's converters write
-// them (its conversion folder, convert_lora_to_gguf.py) and its loaders read them (src/models, src/llama-adapter.cpp).
+// Exports a decoder for llama.cpp and Ollama, either merged into one GGUF file or as a separate LoRA. Keys and tensors match what
+// llama.cpp's converters write (its conversion folder, convert_lora_to_gguf.py) and its loaders read (src/models, src/llama-adapter.cpp).
 
 import { expectDefined } from '../base/expect.ts';
 import { elementCount } from '../base/named-tensors.ts';
@@ -17,7 +17,7 @@ import { blockLength, type StoredTensor } from './tensor-bytes.ts';
 import { ollamaTemplate, trainedTemplate } from './trained-template.ts';
 
 const fileTypes = { f32: 0, f16: 1, q8_0: 7, bf16: 32 };
-/** Ollama cuts a longer conversation without a word, and keeps memory for all of it. */
+/** The cap on the Modelfile's context length. Ollama silently truncates longer conversations, but reserves memory for the whole context. */
 const usualContext = 8192;
 
 function layoutOf(format: ExportFormat, { definition: { config, head } }: Trained) {
@@ -25,7 +25,7 @@ function layoutOf(format: ExportFormat, { definition: { config, head } }: Traine
   if (head.kind !== 'languageModel') throw cannotHold(format, 'a classifier', 'safetensors');
   const layout = ggufLayoutOf(config.modelType);
   if (layout === null) throw cannotHold(format, `a model of the type ${config.modelType}`, 'safetensors');
-  /** Of a weight, a bias or LoRA's B, whose rows are the outputs of a module. */
+  /** Reads a weight, a bias or LoRA's B matrix, whose rows are a module's outputs, and returns the rows in GGUF's order. */
   const inFileOrder = (module: string, { shape, read }: Omit<LazyTensor, 'name'>): Float32Array => {
     const values = read();
     if (!layout.hasPairedRows || !/\.[qk]_proj\b/.test(module)) return values;
@@ -41,7 +41,10 @@ function layoutOf(format: ExportFormat, { definition: { config, head } }: Traine
   return { architecture: layout.architecture, config, nameOf, inFileOrder };
 }
 
-/** Vectors and the table of positions stay float32; rows that are no whole blocks become f16, as in llama.cpp's converter. */
+/**
+ * Chooses a tensor's precision as llama.cpp's converter does. Vectors and position embeddings stay float32, and Q8_0 falls back to f16 if a
+ * row is not a whole number of blocks.
+ */
 function stored(tensor: LazyTensor, precision: Precision): StoredTensor {
   if (tensor.shape.length < 2 || tensor.name.startsWith('position_embd')) return { ...tensor, precision: 'f32' };
   const isWhole = precision !== 'q8_0' || (tensor.shape[1] ?? 0) % blockLength === 0;
@@ -50,7 +53,7 @@ function stored(tensor: LazyTensor, precision: Precision): StoredTensor {
 
 type Positions = { readonly keys: GgufKeys; readonly tensors: readonly LazyTensor[] };
 
-/** @throws Failure option-invalid where llama.cpp would not scale them. */
+/** Returns the keys and tensors for RoPE scaling. @throws Failure option-invalid if llama.cpp would not apply this scaling. */
 function scaledPositions(config: LlamaConfig, architecture: string): Positions {
   const { ropeScaling: scaling } = config;
   if (scaling === null) return { keys: {}, tensors: [] };
@@ -71,7 +74,7 @@ function scaledPositions(config: LlamaConfig, architecture: string): Positions {
         'rope.scaling.attn_factor': { float: amplitude },
         'rope.scaling.original_context_length': config.maxPositions,
       },
-      // llama.cpp chooses by the size of its context, not of the text: both are those that were trained with.
+      // llama.cpp chooses between these by its context size, not by the text's length, so both hold the factors used in training.
       tensors: [named('rope_factors_short'), named('rope_factors_long')],
     };
   if (amplitude === undefined && new Set(factors).size === 1)
@@ -81,7 +84,7 @@ function scaledPositions(config: LlamaConfig, architecture: string): Positions {
 }
 
 function slidingKeys({ sliding }: LlamaConfig): GgufKeys {
-  // Zero says that there is none.
+  // A window size of zero means that the model has no sliding window.
   if (sliding === null) return { 'attention.sliding_window': 0 };
   const { isSliding, window, ropeTheta } = sliding;
   const period = [...isSliding, false].indexOf(false) + 1;
@@ -116,14 +119,17 @@ function sizeKeys(config: LlamaConfig | Gpt2Config, architecture: string): GgufK
   };
 }
 
-/** Gemma's norms with their 1 added; that of the queries also makes up for a scale of attention that llama.cpp would not assume. */
+/**
+ * Adds Gemma's offset of 1 to the weights of a norm. The query norm also compensates for any difference between the model's attention scale
+ * and the one that llama.cpp assumes.
+ */
 function gemmaNorm(name: string, values: Float32Array, config: LlamaConfig): Float32Array {
   const assumed = gemmaQueryScalar(config.layers, config.hiddenSize / config.heads, config.headDim);
   const factor = name.endsWith('q_norm.weight') ? config.attentionScale * Math.sqrt(assumed) : 1;
   return values.map((value) => (value + 1) * factor);
 }
 
-/** @throws Failure option-invalid for what the format cannot hold. */
+/** Exports the merged model as a GGUF file with a Modelfile. @throws Failure option-invalid if the format cannot hold the model. */
 export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported {
   const { checkpoint } = trained;
   const { architecture, config, ...layout } = layoutOf('gguf', trained);
@@ -140,7 +146,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
   const keys = {
     'general.architecture': architecture,
     'general.type': 'model',
-    // llama.cpp knows by the name that Phi-3's special tokens swallow the white space after them.
+    // llama.cpp uses the model's name to recognise Phi-3, whose special tokens strip the white space that follows them.
     'general.name': `${checkpoint.name}${swallowsSpace(checkpoint) ? ' (phi3)' : ''}`,
     'general.file_type': fileTypes[precision],
     'general.quantization_version': 2,
@@ -172,7 +178,7 @@ export function mergedGguf({ trained, precision, nameOf }: ExportJob): Exported 
   };
 }
 
-/** @throws Failure option-invalid for what the format cannot hold. */
+/** Exports only the LoRA adapter as a GGUF file. @throws Failure option-invalid if the format cannot hold the adapter. */
 export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
   const { definition, parameters, checkpoint, changed } = trained;
   const { architecture, ...layout } = layoutOf('gguf-lora', trained);
@@ -189,7 +195,7 @@ export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
     const names = loraNames(site.path);
     const [a, b] = [expectDefined(parameters.get(names.a), names.a), expectDefined(parameters.get(names.b), names.b)];
     const weight = layout.nameOf(`${site.path}.weight`);
-    // llama.cpp scales by the one alpha over each rank: what rsLoRA and patterns make of the scale goes into B.
+    // llama.cpp scales by a single alpha divided by each module's rank. Any other scale (rsLoRA, patterns) is folded into B.
     const scaled = { shape: b.shape, read: () => b.values.map((value) => (value * scale * rank) / alpha) };
     return [
       { name: `${weight}.lora_a`, shape: a.shape, read: () => a.values },

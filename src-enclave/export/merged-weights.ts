@@ -1,5 +1,5 @@
-// The base model with its adapter multiplied out, a tensor at a time: what PEFT's merge_and_unload gives. SPF first, then LoRA
-// (W + s·B·A; DoRA brings each output to its trained length) or IA3. Prefixes and prompts change no weight and are left out.
+// Merges an adapter into the base model one tensor at a time, with the same result as PEFT's merge_and_unload. SPF is applied first, then
+// LoRA (W + s·B·A; DoRA rescales each output to its trained magnitude) or IA3. Prefixes and prompts change no weights and are ignored.
 
 import { expectDefined } from '../base/expect.ts';
 import { vectorLengths } from '../model/adapters/adapter.ts';
@@ -18,7 +18,10 @@ export type LazyTensor = {
 
 type Merging = Pick<Trained, 'definition' | 'parameters' | 'checkpoint'>;
 
-/** Under canonical names, every linear as [out, in]. A decoder has `lm_head.weight` unless that is the table of embeddings. */
+/**
+ * Returns the merged tensors under their canonical names, with every linear layer as [out, in]. A decoder includes `lm_head.weight` unless
+ * it is tied to the embedding table.
+ */
 export function mergedWeights({ definition, parameters, checkpoint }: Merging): readonly LazyTensor[] {
   const { adapterConfig: adapter, config } = definition;
   const { weights } = checkpoint;
@@ -43,7 +46,7 @@ export function mergedWeights({ definition, parameters, checkpoint }: Merging): 
     .map(({ name, shape }) => ({ name, shape, read: () => read(name) }));
   const isTied = !isEncoder(config) && !tensors.some(({ name }) => name === 'lm_head.weight');
   if (!isTied || !targets.some(({ site }) => site.isEmbedding)) return tensors;
-  // LoRA on a tied table changes what is read, not what is written: the output keeps the table as it was.
+  // LoRA on tied embeddings changes only the input side, so the output layer gets a copy of the original table.
   const shape = [config.vocabSize, config.hiddenSize];
   return [...tensors, { name: 'lm_head.weight', shape, read: () => weights.read(config.embeddingName) }];
 }

@@ -1,5 +1,5 @@
-// An encoder with its adapter and head as an ONNX model with the inputs that transformers' own exports have, and a script that
-// answers with it as Cloister does. The graph is the engine's; the weights lie in a file beside it.
+// Exports an encoder with its adapter and head as an ONNX model, together with a script that predicts as Cloister does. The model has the
+// same inputs as transformers' own exports. The graph comes from the engine, and the weights are in a separate file.
 
 import { readFileSync } from 'node:fs';
 import { wordFileName, wordTensors } from '../model/adapters/word-file.ts';
@@ -31,11 +31,11 @@ import { placeTensors, tensorFile } from './tensor-bytes.ts';
 
 const dataFile = 'model.onnx.data';
 const alignment = 64;
-/** Tables of positions hold texts of so many tokens at least. */
+/** The exported position tables cover texts of at least this many tokens. */
 const leastTokens = 512;
 const toInt32 = { to: { int: 6 } };
 
-/** The engine's inputs by those of transformers. */
+/** Maps the engine's input names to the names that transformers uses. */
 const inputNames: Readonly<Record<string, string>> = {
   ids: 'input_ids',
   mask: 'attention_mask',
@@ -102,7 +102,10 @@ function network(trained: Trained): { readonly model: OnnxModel; readonly data: 
   return { model, data: tensorFile(dataFile, new Uint8Array(), placed, alignment) };
 }
 
-/** With `probabilities`, calibrated. Word counts are an input that has to be given: without them the answer would be another. */
+/**
+ * Adds the calibrated output `probabilities`. If the model uses word counts, their logits are a required input, because the prediction
+ * would differ without them.
+ */
 function withProbabilities(model: OnnxModel, trained: Trained): OnnxModel {
   const { definition, decision } = trained;
   const classes = classesOf(definition.head);
@@ -135,7 +138,7 @@ function wordFiles({ definition: { words } }: Trained): readonly ExportFile[] {
   return [safetensorsFile(wordFileName, tensors)];
 }
 
-/** @throws Failure option-invalid for what the format cannot hold. */
+/** Exports an encoder as ONNX. @throws Failure option-invalid if the format cannot hold the model. */
 export function encoderOnnx({ trained }: ExportJob): Exported {
   const { definition, checkpoint } = trained;
   const { config, head } = definition;

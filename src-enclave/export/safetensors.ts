@@ -1,5 +1,5 @@
-// A merged model as a folder that transformers and vLLM load by themselves: one that writes, or a classifier that transformers has
-// a class for.
+// Exports a merged model as a folder that transformers and vLLM can load directly. It supports generative models, and classifiers for which
+// transformers has a class.
 
 import { roundUp } from '../base/round-up.ts';
 import { publishedPooling } from '../model/adapters/stored-head.ts';
@@ -25,7 +25,7 @@ import { trainedTemplate } from './trained-template.ts';
 
 const dtypes: Readonly<Record<string, string>> = { f32: 'float32', f16: 'float16', bf16: 'bfloat16' };
 
-/** How transformers begins the names of a family's classes, where that is not its type with a capital. */
+/** The prefix of a family's class names in transformers, if it is not simply the capitalised model type. */
 const classNames: Readonly<Record<string, string>> = {
   'deberta-v2': 'DebertaV2',
   distilbert: 'DistilBert',
@@ -95,7 +95,7 @@ function classifier(trained: Trained): Kind {
   const instead = isEncoder(config) ? 'onnx' : null;
   if (definition.words !== null) throw cannotHold('safetensors', 'the word counts that are part of this head', instead);
   const isByToken = isTokenHead(head);
-  // ModernBERT's token classifier has a layer of its own in front.
+  // ModernBERT's token classifier in transformers has an extra layer before the head, so it cannot hold ours.
   if (
     head.kind !== 'classification' ||
     (isByToken ? config.architecture !== 'encoder' : head.pooling !== publishedPooling(config))
@@ -137,7 +137,7 @@ function classifier(trained: Trained): Kind {
   };
 }
 
-/** @throws Failure option-invalid for what the format cannot hold. */
+/** Exports the merged model as safetensors. @throws Failure option-invalid if the format cannot hold the model. */
 export function mergedSafetensors({ trained, precision }: ExportJob): Exported {
   const { checkpoint, definition } = trained;
   const { config } = definition;
@@ -157,7 +157,7 @@ export function mergedSafetensors({ trained, precision }: ExportJob): Exported {
   };
   const published = baseJson(checkpoint, 'config.json');
   const text = config.modelType === 'gemma3' ? gemma3TextFields(published, 'config.json') : published;
-  // Neither the code that a publisher's folder had, nor its way to store weights, is in this one.
+  // Remove the fields that describe the publisher's custom code and weight storage, because the export contains neither.
   const gone = { auto_map: undefined, quantization: undefined, num_labels: undefined, _name_or_path: undefined };
   const dtype = { dtype: dtypes[precision], torch_dtype: dtypes[precision] };
   const tokenizerConfig = {

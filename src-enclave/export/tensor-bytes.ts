@@ -1,5 +1,5 @@
-// Tensors as the bytes of a file, in pieces, so that one tensor is all that is ever held. Q8_0 as ggml's quantize_row_q8_0_ref:
-// blocks of 32 values, each a half-precision scale and 32 signed bytes.
+// Serialises tensors in chunks, so that only one tensor is in memory at a time. Q8_0 follows ggml's quantize_row_q8_0_ref: each block of 32
+// values has a half-precision scale and 32 signed bytes.
 
 import { Failure } from '../base/failure.ts';
 import { narrowFloat16 } from '../base/half-floats.ts';
@@ -20,7 +20,7 @@ const largestHalf = 65_504;
 
 const bytesPerValue = { f32: 4, f16: 2, bf16: 2, q8_0: blockBytes / blockLength };
 
-/** One after the other, each at a multiple of `alignment`. */
+/** Lays the tensors out consecutively, each at an offset that is a multiple of `alignment`. */
 export function placeTensors(tensors: readonly StoredTensor[], alignment: number): readonly PlacedTensor[] {
   let end = 0;
   return tensors.map((tensor) => {
@@ -30,7 +30,10 @@ export function placeTensors(tensors: readonly StoredTensor[], alignment: number
   });
 }
 
-/** Its pieces throw Failure adapter-invalid for values that are not numbers, option-invalid for those that are too large. */
+/**
+ * Returns a file that consists of `header` followed by the tensors. Reading its pieces throws Failure adapter-invalid for values that are
+ * not finite, and option-invalid for values that are too large for the precision.
+ */
 export function tensorFile(
   name: string,
   header: Uint8Array,
@@ -68,7 +71,7 @@ function encoded(values: Float32Array, { name, precision }: StoredTensor): Uint8
     case 'f16':
       return bytesOf(halvesOf(values));
     case 'bf16': {
-      // To the nearest, ties to even.
+      // Round to nearest, with ties to even.
       const halves = new Uint16Array(values.length);
       halves.set(bitsOf(values).map((bits) => (bits + 0x7fff + ((bits >>> 16) & 1)) >>> 16));
       return bytesOf(halves);

@@ -1,5 +1,5 @@
-// The chat template that gives other programs the prompts that an adapter was trained on: as Jinja for llama.cpp and transformers,
-// and in Go's syntax for Ollama, which reads no Jinja (its docs/modelfile.mdx and docs/template.mdx).
+// Builds a chat template that makes other programs produce the prompts that an adapter was trained on. It is written in Jinja for llama.cpp
+// and transformers, and in Go's syntax for Ollama, which does not read Jinja (see its docs/modelfile.mdx and docs/template.mdx).
 
 import { templateOf } from '../model/tokenizer/chat-conversation.ts';
 import type { ChatFormat } from '../model/tokenizer/chat-format.ts';
@@ -12,16 +12,16 @@ import type { Trained } from './export-parts.ts';
 
 export type TrainedTemplate = {
   readonly jinja: string;
-  /** The prompt for these roles, with `mark` for what each says. */
+  /** Renders the prompt for a conversation with these roles, with `mark` as the content of each message. */
   readonly prompt: (...roles: readonly string[]) => string;
-  /** The token that the tokenizer begins a text with, where what was trained on has it too. */
+  /** The tokenizer's beginning-of-sequence token. Null if there is none, or if the training texts did not begin with it. */
   readonly start: { readonly id: number; readonly text: string } | null;
-  /** The one that ends an answer in training first. */
+  /** The ids of the stop tokens. The token that ends a response in training comes first. */
   readonly endIds: readonly number[];
 };
 
 const mark = 'SAID7f3a';
-/** JSON's strings are also those of Jinja and of Go. */
+/** Quotes text for a template. A JSON string literal is also valid in Jinja and in Go. */
 const literal = (text: string): string => (text === '' ? '' : `{{ ${JSON.stringify(text)} }}`);
 
 export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoint' | 'sidecar'>): TrainedTemplate {
@@ -35,7 +35,7 @@ export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoi
       bos_token: source.bosToken,
       eos_token: source.eosToken,
     });
-  // Training has no clock: Llama 3.2 then writes a fixed date.
+  // Training gives the template no current date, so Llama 3.2 uses a fixed one. The exported template must do the same.
   let jinja = templateOf(source, (token) => tokenizer.tokenId(token) !== null).replaceAll(
     'strftime_now is defined',
     'false',
@@ -58,13 +58,16 @@ export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoi
   };
 }
 
-/** For conversations that bring none. */
+/** Returns a template that adds the system prompt to conversations that do not have their own. */
 function withSystem(template: string, system: string): string {
   const turn = `{'role': 'system', 'content': ${JSON.stringify(system)} }`;
   return `{% if messages[0]['role'] != 'system' %}{% set messages = [${turn}] + messages %}{% endif %}{{ '' }}${template}`;
 }
 
-/** Single questions are trained without the system turn that some templates add by themselves (chat-format.ts). */
+/**
+ * Builds a template from the chat format. Single questions are trained without the default system turn that some templates add (see
+ * chat-format.ts).
+ */
 function ofFormat({ before, between, lead, after }: ChatFormat): string {
   const said = (opening: string, closing: string): string =>
     `${literal(opening)}{{ message['content'] }}${literal(closing)}`;
@@ -78,7 +81,9 @@ function ofFormat({ before, between, lead, after }: ChatFormat): string {
   );
 }
 
-/** From what the Jinja writes between the turns. Ollama puts the first token there itself. */
+/**
+ * Derives Ollama's template from the text that the Jinja template puts between turns. The start token is omitted, because Ollama adds it.
+ */
 export function ollamaTemplate({ prompt, start }: TrainedTemplate): string {
   const around = (...roles: readonly string[]): readonly string[] => {
     const text = prompt(...roles);
@@ -90,7 +95,7 @@ export function ollamaTemplate({ prompt, start }: TrainedTemplate): string {
     const found = around('system', 'user');
     if (found.length === 3) system = [...found];
   } catch (error) {
-    // A model without system turns gets the text before its first question.
+    // If the model does not support system turns, the system text goes before the first question.
     if (!(error instanceof TemplateRefusal)) throw error;
   }
   return (

@@ -1,5 +1,5 @@
-// The files of an export are there whole or not at all: written in a hidden folder beside their place, synced, then renamed. Nothing
-// that is there already is replaced.
+// Writes the files of an export either completely or not at all. They are written to a hidden folder next to their destination, synced, and
+// then renamed. Existing files are never replaced.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
@@ -17,12 +17,12 @@ export type WrittenFile = { readonly name: string; readonly sizeBytes: number; r
 export type WriteControls = {
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** All is written, and nothing is in its place yet. Where it throws, nothing will be. */
+  /** Called after all files are written and before any is moved to its destination. If it throws, the export is discarded. */
   readonly beforeShown?: (files: readonly WrittenFile[]) => Promise<unknown>;
   readonly freeBytes?: FreeBytes;
 };
 
-/** A new or empty `folder` for the files; or, with `isShared`, one that has other things too. */
+/** The destination of an export. `folder` must be new or empty unless `isShared` is true, in which case it may contain other files. */
 type Place = { readonly folder: string; readonly isShared: boolean };
 
 function expectFree({ folder, isShared }: Place, files: readonly ExportFile[]): void {
@@ -33,7 +33,10 @@ function expectFree({ folder, isShared }: Place, files: readonly ExportFile[]): 
   if (taken !== undefined) throw new Failure('run-exists', `${taken} is there already. Give a new name.`);
 }
 
-/** @throws Failure run-exists, disk-full, no-permission, option-invalid, cancelled, and those of the files' pieces. */
+/**
+ * Writes the files and returns their sizes and hashes.
+ * @throws Failure run-exists, disk-full, no-permission, option-invalid, cancelled, and whatever the files' `pieces` throw.
+ */
 export async function writeFiles(
   place: Place,
   files: readonly ExportFile[],
@@ -61,7 +64,7 @@ export async function writeFiles(
     expectFree(place, files);
     await controls.beforeShown?.(written);
     if (isShared) {
-      // The weights last: where they are, all is.
+      // Move the weights last, so that their presence implies that the export is complete.
       for (const { name } of files.toReversed()) {
         await rename(join(hidden, name), join(folder, name));
         made.push(join(folder, name));

@@ -1,5 +1,5 @@
-// Frames of a study in steps as Flower carries them: in one array, which to Flower is floats without meaning. Each frame has its length
-// before it as a 32-bit integer, and is filled up to whole words.
+// Packs the frames of synchronous training into a single array, which Flower carries as opaque floats. Each frame is preceded by its length
+// as a 32-bit integer, and padded to a multiple of four bytes.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { roundUp } from '../base/round-up.ts';
@@ -18,7 +18,7 @@ export function packFrames(frames: readonly Uint8Array[]): Uint8Array<ArrayBuffe
   return packed;
 }
 
-/** A frame that claims more than there is ends with the bytes, and is refused by whoever reads it. */
+/** Splits packed bytes into frames. A frame whose declared length exceeds the data is cut short, and its reader then rejects it. */
 export function unpackFrames(packed: Uint8Array): Uint8Array[] {
   const view = new DataView(packed.buffer, packed.byteOffset, packed.byteLength);
   const frames: Uint8Array[] = [];
@@ -36,7 +36,7 @@ export function arraysOf(frames: readonly Uint8Array[]): NamedTensors {
   return new Map([[arrayName, { shape: [values.length], values }]]);
 }
 
-/** Null for a message of another app's kind. */
+/** Returns the frames in a message's arrays, or null if the message comes from another kind of app and has no array of frames. */
 export function framesOf(arrays: NamedTensors | null): Uint8Array[] | null {
   const values = arrays?.get(arrayName)?.values;
   return values ? unpackFrames(new Uint8Array(values.buffer, values.byteOffset, values.byteLength)) : null;

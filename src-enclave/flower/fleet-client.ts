@@ -1,5 +1,5 @@
-// A node's calls to a SuperLink, over HTTP as flwr 1.40 and later have it (flwr/supernode/fleet_http_client.py). A node is its
-// P-384 key: it signs the time with each call.
+// The client with which a node calls a SuperLink, using the HTTP API of flwr 1.40 and later (flwr/supernode/fleet_http_client.py). A node
+// is identified by its P-384 key, with which it signs the current time in each call.
 
 import { createPublicKey, sign, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
@@ -8,7 +8,7 @@ import { parseJsonBytes } from '../base/json.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
 import { answers, decodeFleet, encodeFleet, type FleetType } from './fleet-messages.ts';
 
-/** `date`: the header of that name. */
+/** An HTTP response. `date` is the value of its Date header. */
 export type HttpAnswer = { readonly status: number; readonly body: Uint8Array; readonly date?: string | undefined };
 export type Post = (
   path: string,
@@ -22,7 +22,7 @@ type Call<T> = {
   readonly asked: FleetType;
   readonly answered: FleetType;
   readonly schema: z.ZodType<T>;
-  /** What its bytes are counted as. */
+  /** The traffic category under which the bytes of this call are counted. */
   readonly use: SealedClass;
 };
 
@@ -49,7 +49,7 @@ export const fleetCalls = {
   confirm: call('confirm-message-received', ['ConfirmMessageReceivedRequest', 'Empty'], nothing, 'heartbeats'),
 } as const;
 
-/** The SuperLink said no. */
+/** The error thrown when the SuperLink rejects a call with an HTTP error status. */
 export class FleetRefusal extends Error {
   override readonly name = 'FleetRefusal';
   readonly status: number;
@@ -71,10 +71,13 @@ function told(body: Uint8Array): string {
   }
 }
 
-/** A SuperLink takes signed times so far from its own (SYSTEM_TIME_TOLERANCE and TIMESTAMP_TOLERANCE of flwr 1.42). */
+/** How far a signed timestamp may be from the SuperLink's clock (SYSTEM_TIME_TOLERANCE and TIMESTAMP_TOLERANCE of flwr 1.42). */
 const [mostSecondsAhead, mostSecondsBehind] = [5, 305];
 
-/** The header has whole seconds, and is not a number where there is none. @throws Failure enrolment-refused. */
+/**
+ * Throws if our clock is outside the SuperLink's tolerance. `serverMs` comes from the Date header, so it has a resolution of one second and
+ * is NaN if the header is missing. @throws Failure enrolment-refused.
+ */
 function expectSameTime(signedMs: number, serverMs: number): void {
   const ahead = Math.floor((signedMs - serverMs) / 1000);
   if (!(ahead >= mostSecondsAhead || -ahead >= mostSecondsBehind)) return;
@@ -95,7 +98,10 @@ export class FleetClient {
     this.publicKey = Buffer.from(createPublicKey(key).export({ type: 'spki', format: 'pem' }));
   }
 
-  /** @throws FleetRefusal; Failure server-unreachable, transport-closed, message-invalid. */
+  /**
+   * Sends a signed request and decodes the response. @throws FleetRefusal; Failure server-unreachable, transport-closed, message-invalid,
+   * enrolment-refused.
+   */
   async call<T>(
     { path, asked, answered, schema, use }: Call<T>,
     request: Readonly<Record<string, unknown>>,

@@ -1,5 +1,5 @@
-// The messages of Flower's Fleet API, with names and numbers of flwr 1.42 (flwr/proto/*.proto), as far as a node needs them.
-// Whole numbers of 64 bits are decimal text.
+// Defines the messages of Flower's Fleet API that a node needs, with the names and field numbers of flwr 1.42 (flwr/proto/*.proto). 64-bit
+// integers are represented as decimal strings.
 
 import protobuf from 'protobufjs/light.js';
 import { z } from 'zod';
@@ -62,7 +62,7 @@ const types = {
   ConfigRecord: { items: [1, 'ConfigItem', 'repeated'] },
   RegisterNodeFleetRequest: { public_key: [1, 'bytes'] },
   ActivateNodeRequest: { public_key: [1, 'bytes'], heartbeat_interval: [2, 'double'] },
-  /** Also the answer to a registration. */
+  /** This type is also used to decode the response to a registration. */
   ActivateNodeResponse: { node_id: [1, 'uint64'] },
   DeactivateNodeRequest: { node_id: [1, 'uint64'] },
   SendNodeHeartbeatRequest: { node: [1, 'Node'], heartbeat_interval: [2, 'double'] },
@@ -106,7 +106,7 @@ export function encodeFleet(type: FleetType, value: Readonly<Record<string, unkn
   return new Uint8Array(definition.encode(definition.fromObject(value)).finish());
 }
 
-/** @throws Failure message-invalid for bytes that are no such message. */
+/** Decodes and validates a message. @throws Failure message-invalid if the bytes are not a valid message of this type. */
 export function decodeFleet<T>(type: FleetType, schema: z.ZodType<T>, bytes: Uint8Array): T {
   const definition = root.lookupType(type);
   return orFail('message-invalid', `The SuperLink sent a ${type} that is not valid. Tell whoever runs it.`, () => {

@@ -1,5 +1,5 @@
-// A node of a Flower federation: it registers, keeps alive, and takes messages one by one, each once its app is the approved one.
-// Nothing that a SuperLink sends is run: the app bundle is hashed, never opened.
+// A node of a Flower federation. It registers, sends heartbeats and receives messages one at a time, accepting only those of the approved
+// app. No code from a SuperLink is run: the app bundle is hashed but never opened.
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { sha256Hex } from '../base/digest.ts';
@@ -10,16 +10,16 @@ import { allObjects, idsOf, treeOf } from './objects.ts';
 import { readAsked, replyObject, type Asked, type Refusal, type Reply } from './records.ts';
 import type { TakenMessage, TakenMessageFile } from './taken-message.ts';
 
-/** Seconds; two may be missed (HEARTBEAT_DEFAULT_INTERVAL and HEARTBEAT_PATIENCE of flwr 1.42). */
+/** The heartbeat interval. The SuperLink waits for two intervals (HEARTBEAT_DEFAULT_INTERVAL and HEARTBEAT_PATIENCE of flwr 1.42). */
 const heartbeatSeconds = 30;
 const usualPullMs = 3000;
-/** The server's app sends its objects after the message. */
+/** How often to ask for an object. The server app uploads a message's objects after the message itself, so they may arrive late. */
 const objectTries = 120;
 const objectRetryMs = 500;
-/** An answer that is cut again and again is begun anew with the connection. */
+/** The maximum number of upload sessions for one reply. If they all expire, the node starts again with a new connection. */
 const mostSessions = 10;
 
-/** ErrorCode of flwr/common/constant.py. */
+/** Values of ErrorCode in flwr/common/constant.py. */
 export const refusalCodes = { failedPrecondition: 6, otherApp: 7 } as const;
 
 export type FlowerMessage = Asked & { readonly type: string; readonly taken: TakenMessage };
@@ -27,11 +27,11 @@ export type FlowerMessage = Asked & { readonly type: string; readonly taken: Tak
 type FlowerNodeOptions = {
   readonly fleet: FleetClient;
   readonly taken: TakenMessageFile;
-  /** SHA-256 of the app bundle that was approved. */
+  /** The SHA-256 hash of the approved app bundle. */
   readonly app: string;
-  /** More is refused: what an adapter of this study can take, with its names. */
+  /** The size limit for a message: the most that an adapter of this study can take up, including its tensor names. */
   readonly mostBytes: number;
-  /** What was not answered with a result, in words for a person here. */
+  /** Receives an explanation for the local user when this node or the SuperLink refuses something. */
   readonly onRefused: (reason: string) => void;
   readonly nowMs: () => number;
   readonly pullEveryMs?: number;
@@ -47,7 +47,7 @@ export class FlowerNode {
     this.#options = options;
   }
 
-  /** @throws Failure enrolment-refused, server-unreachable. */
+  /** Brings the node online and starts its heartbeat. @throws Failure enrolment-refused, server-unreachable. */
   async activate(signal: AbortSignal): Promise<void> {
     const { fleet } = this.#options;
     try {
@@ -62,7 +62,7 @@ export class FlowerNode {
     }
     this.#heartbeat ??= setInterval(
       () => {
-        // The next call says what is wrong.
+        // A failed heartbeat is ignored, because the next regular call will report the problem.
         fleet
           .call(fleetCalls.heartbeat, { node: this.#node, heartbeat_interval: heartbeatSeconds })
           .catch(() => undefined);
@@ -72,8 +72,9 @@ export class FlowerNode {
   }
 
   /**
-   * Activation is for nodes that are registered and not online. A node whose process was killed stays online until two heartbeats
-   * were missed (activate_node of flwr/server/superlink/linkstate); until then its key is in use.
+   * Activates the node, registering it first if necessary, and returns its id. Only a registered node that is offline can be activated. A
+   * node whose process was killed counts as online until it has missed two heartbeats (activate_node in flwr/server/superlink/linkstate),
+   * and until then its key is "in use".
    */
   async #enrol(signal: AbortSignal): Promise<string> {
     const { fleet, nowMs, onRefused, pullEveryMs = usualPullMs } = this.#options;
@@ -88,7 +89,7 @@ export class FlowerNode {
         if (!(error instanceof FleetRefusal)) throw error;
       }
       try {
-        // The first time, or the SuperLink has forgotten it.
+        // Either this is the node's first connection, or the SuperLink has forgotten the node.
         await fleet.call(fleetCalls.register, key);
         return await activate();
       } catch (error) {
@@ -107,12 +108,12 @@ export class FlowerNode {
     return { node_id: this.#id };
   }
 
-  /** The next message that is meant for this study; others are refused in words. */
+  /** Returns the next readable message of the approved app. Other messages are refused with an explanation. */
   async next(signal: AbortSignal): Promise<FlowerMessage> {
     for (;;) {
       const taken = (await this.#options.taken.read()) ?? (await this.#pull(signal));
       const { metadata } = taken;
-      // Of a node that this computer was before: nobody waits for the answer.
+      // The message was sent to an earlier node id of this computer, so nobody is waiting for the reply.
       if (metadata.dst_node_id !== this.#id) {
         await this.#options.taken.clear();
         continue;
@@ -123,7 +124,7 @@ export class FlowerNode {
         await this.refuse(taken, refusal);
       } catch (error) {
         if (error instanceof FleetRefusal) {
-          // Its run has ended, or was stopped: nobody waits for the answer.
+          // The message's run has ended or was stopped, so nobody is waiting for the reply.
           this.#options.onRefused(`A message cannot be answered: ${error.message}`);
           await this.#options.taken.clear();
           continue;
@@ -136,7 +137,7 @@ export class FlowerNode {
     }
   }
 
-  /** Each message is handed out once, so it is written down before anything else. */
+  /** Polls for the next message. The SuperLink delivers each message only once, so it is saved to disk before anything else happens. */
   async #pull(signal: AbortSignal): Promise<TakenMessage> {
     const { fleet, taken, nowMs, pullEveryMs = usualPullMs } = this.#options;
     for (;;) {
@@ -154,7 +155,7 @@ export class FlowerNode {
     }
   }
 
-  /** Null where the run's app is the approved one. */
+  /** Returns a refusal if the message's run uses an app other than the approved one, and null otherwise. */
   async #otherApp({ run_id: run }: Metadata): Promise<Refusal | null> {
     const { fleet, app } = this.#options;
     if (this.#approvedRuns.has(run)) return null;
@@ -218,7 +219,7 @@ export class FlowerNode {
       group_id: asked.group_id,
       message_type: asked.message_type,
       created_at: takenAt,
-      // It lives no longer than the question.
+      // The reply expires at the same time as the request.
       ttl: asked.created_at + asked.ttl - takenAt,
       ...(target === undefined ? {} : { src_task_id: target }),
       ...(source === undefined ? {} : { dst_task_id: source }),
@@ -255,7 +256,7 @@ export class FlowerNode {
             object_content: object.content,
             session_id: session,
           });
-          // The session has expired on a slow line: what has arrived is not asked for again.
+          // If the object was not stored, the session expired (on a slow link). The next session asks only for what is still missing.
           isWhole &&= stored;
         }
       }
@@ -274,7 +275,7 @@ export class FlowerNode {
   async leave(): Promise<void> {
     await this.#options.taken.clear();
     await this.#options.fleet.call(fleetCalls.unregister, { node_id: this.#id }).catch((error: unknown) => {
-      // Its operator registers nodes by hand, and takes them out so.
+      // A refusal is expected if the SuperLink's operator registers and removes nodes manually.
       if (!(error instanceof FleetRefusal)) throw error;
     });
   }

@@ -1,5 +1,5 @@
-// A Flower federation as a hospital's participant sees any other: messages to train become announced rounds, messages to
-// evaluate bring a round's result, and what the participant sends is the answer.
+// Adapts a Flower federation to the transport that a hospital's participant uses for training in rounds. A `train` message announces a
+// round, an `evaluate` message publishes a round's result, and the participant's contribution is sent as the reply.
 
 import type { Transport } from '../channel/transport.ts';
 import { Failure } from '../base/failure.ts';
@@ -8,15 +8,15 @@ import { hasOnlyFiniteValues } from '../federation/tensor-checks.ts';
 import { decodeFrame, encodeFrame, type FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { refusalCodes, type FlowerMessage, type FlowerNode } from './flower-node.ts';
 
-/** Of the shared adapter, on this hospital's own held-out rows. */
+/** The metrics of the shared adapter on this hospital's own held-out rows. */
 export type Judged = { readonly examples: number; readonly loss: number; readonly accuracy?: number | undefined };
 
 type FlowerStudy = {
-  /** The terms that were approved here, by hash: the server's app says which study it runs. */
+  /** The hash of the terms that this hospital approved. Training and evaluation messages from the server app must carry the same hash. */
   readonly termsHash: string;
   readonly rounds: number;
   readonly quorum: number;
-  /** Hash of the adapter that round 1 starts from. */
+  /** The hash of the adapter that round 1 starts from. */
   readonly initialAdapter: string;
 };
 
@@ -26,9 +26,9 @@ const whole = (value: unknown, least: number): number | null =>
 export class FlowerTransport implements Transport {
   readonly #node: FlowerNode;
   readonly #study: FlowerStudy;
-  /** To train on; its answer is what the participant sends next. */
+  /** The pending `train` message. The participant's next contribution is sent as the reply to it. */
   #training: FlowerMessage | null = null;
-  /** A round's result, answered once it was tried here. */
+  /** The pending `evaluate` message with a round's result. It is answered after the adapter has been evaluated locally. */
   #result: { readonly message: FlowerMessage; readonly round: number } | null = null;
   #judged: Judged | null = null;
   #hasLeft = false;
@@ -39,7 +39,7 @@ export class FlowerTransport implements Transport {
     this.#study = study;
   }
 
-  /** How the shared adapter did, before the next frame is asked for. */
+  /** Records the shared adapter's metrics for the pending `evaluate` message. Call this before the next `receive`. */
   tellJudged(judged: Judged): void {
     this.#judged = judged;
   }
@@ -51,7 +51,7 @@ export class FlowerTransport implements Transport {
       await this.#node.leave();
       this.#hasLeft = true;
     }
-    // Whoever joined has registered already.
+    // Only contributions are forwarded. A `join` needs no message, because the node has already registered.
     if (message.kind !== 'contribute' || tensors === null || this.#training === null) return;
     const { examples, loss } = message;
     await this.#node.answer(this.#training.taken, {
@@ -84,7 +84,7 @@ export class FlowerTransport implements Transport {
     await this.#node.answer(taken, { metrics });
   }
 
-  /** Null where the message was answered already. */
+  /** Converts a Flower message into a frame. Returns null if the message was answered or refused here instead. */
   async #frameOf(asked: FlowerMessage): Promise<Uint8Array | null> {
     const { termsHash, rounds, quorum } = this.#study;
     const { type, config, arrays, taken } = asked;
@@ -119,7 +119,7 @@ export class FlowerTransport implements Transport {
     return encodeFrame(message, arrays);
   }
 
-  /** Why it cannot be answered, in words for whoever runs the server's app. */
+  /** Returns the reason to refuse a message, worded for the operator of the server app, or null if there is none. */
   #problemOf({ type, config, arrays }: FlowerMessage): string | null {
     const { termsHash, rounds, initialAdapter } = this.#study;
     if (type !== 'train' && type !== 'evaluate')

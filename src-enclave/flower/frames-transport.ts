@@ -1,5 +1,6 @@
-// A Flower federation as the line between a hospital and the coordinator of masked steps. In Flower only the server's app asks: each of
-// its messages brings some frames, perhaps none, and the answer has what the hospital sent since the last.
+// Carries frames over Flower between a hospital and the coordinator of synchronous training with secure aggregation. In Flower only the
+// server app sends requests, so each request brings zero or more frames, and the reply holds the frames that the hospital has queued since
+// its last reply.
 
 import { Failure } from '../base/failure.ts';
 import type { Transport } from '../channel/transport.ts';
@@ -18,7 +19,7 @@ function kindOf(frame: Uint8Array): string | null {
   }
 }
 
-/** Larger frames have values, and end nothing. */
+/** Frames of this size or more carry values and cannot be `leave` or `finished`, so they need not be decoded here. */
 const smallBytes = 1024;
 const isOf = (frame: Uint8Array, kind: string): boolean => frame.length < smallBytes && kindOf(frame) === kind;
 
@@ -38,7 +39,7 @@ export class FramesTransport implements Transport {
   async send(frame: Uint8Array): Promise<void> {
     this.#expectOpen();
     if (!isOf(frame, 'leave')) return void this.#sent.push(frame);
-    // Nobody asks a node that is gone: the coordinator goes on at its deadline.
+    // An unregistered node gets no more requests, so `leave` is confirmed locally. The coordinator continues at its deadline.
     await this.#node.leave();
     this.#arrived = [encodeFrame({ kind: 'left' }, null)];
   }
@@ -55,7 +56,8 @@ export class FramesTransport implements Transport {
 
   async #answer(): Promise<void> {
     if (this.#taken === null) return;
-    // The first message may be one that an earlier connection began to answer, and a SuperLink drops second answers: the join waits.
+    // An earlier connection may have begun to reply to the first message, and a SuperLink drops second replies. The first reply is
+    // therefore empty, and the queued `join` goes out with the next one.
     const frames = this.#hasAnswered ? this.#sent.splice(0) : [];
     await this.#node.answer(this.#taken, { arrays: arraysOf(frames) });
     [this.#taken, this.#hasAnswered] = [null, true];
@@ -69,7 +71,7 @@ export class FramesTransport implements Transport {
       return await this.#node.refuse(taken, { code: refusalCodes.failedPrecondition, reason });
     }
     this.#run ??= taken.metadata.run_id;
-    // Its coordinator knows no connection; the message is kept for the next one.
+    // The coordinator of a new run does not know this connection. The message stays on disk for the next connection.
     if (taken.metadata.run_id !== this.#run)
       throw new Failure('transport-closed', 'The app of this study was started again.');
     [this.#taken, this.#arrived] = [taken, frames];

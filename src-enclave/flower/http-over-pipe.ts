@@ -1,4 +1,5 @@
-// HTTP from a process that can open no connection: the bytes go through its relay. TLS ends here, so the relay sees ciphertext.
+// An HTTP client for a process that cannot open network connections and sends its bytes through a relay instead. TLS terminates in this
+// process, so with https the relay sees only ciphertext.
 
 import { Agent, request } from 'node:http';
 import { Duplex } from 'node:stream';
@@ -9,16 +10,16 @@ import type { Transport } from '../channel/transport.ts';
 import type { SealedClass } from '../protocol/study/hospital-events.ts';
 import type { HttpAnswer, Post } from './fleet-client.ts';
 
-/** An object has 5 MiB at most, and a head. */
+/** The size limit for a response. A Flower object has at most 5 MiB of content plus a header. */
 const largestAnswerBytes = 8 * 1024 * 1024;
 const silenceMs = 60_000;
 
-/** The relay's pipe as what Node's HTTP takes for a socket: it only ever sets how a socket behaves. */
+/** Wraps the relay's pipe as a socket for Node's HTTP client. The socket methods that only set options do nothing. */
 class PipeSocket extends Duplex {
   readonly #pipe: Transport;
   readonly #use: () => SealedClass;
 
-  /** @param use What the bytes that are being written are for. */
+  /** @param use Returns the traffic category of the bytes that are currently being written. */
   constructor(pipe: Transport, use: () => SealedClass) {
     super();
     this.#pipe = pipe;
@@ -63,14 +64,14 @@ class PipeSocket extends Duplex {
 }
 
 type HttpOptions = {
-  /** https:// or http:// with host and port. */
+  /** The server's URL: https:// or http://, with host and port. */
   readonly server: string;
   readonly open: (server: string) => Promise<Transport>;
-  /** PEM certificates that are believed. Left out: those of the runtime. */
+  /** The trusted CA certificates in PEM format. If absent, the runtime's default certificates are used. */
   readonly authorities?: readonly string[];
 };
 
-/** Calls go one after the other over one connection, so that bytes are counted as what they are. */
+/** Creates the client. Calls run one at a time over a single connection, so that bytes are counted in the right traffic category. */
 export function httpOverPipe({ server, open, authorities }: HttpOptions): {
   readonly post: Post;
   readonly close: () => void;

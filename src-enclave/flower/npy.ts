@@ -1,5 +1,5 @@
-// Arrays as numpy saves them (https://numpy.org/doc/stable/reference/generated/numpy.lib.format.html), floats only. Pickled
-// objects, which could run code, are no floats.
+// Reads and writes NumPy's .npy format (https://numpy.org/doc/stable/reference/generated/numpy.lib.format.html). Only float arrays are
+// accepted, which rules out pickled objects that could run code.
 
 import { elementCount, type NamedTensor } from '../base/named-tensors.ts';
 import { halfAt } from '../base/half-floats.ts';
@@ -7,7 +7,7 @@ import { halfAt } from '../base/half-floats.ts';
 const magic = Buffer.from('\x93NUMPY', 'latin1');
 const headerEnd = 64;
 
-/** Version 1.0, little-endian float32, rows first. */
+/** Writes a tensor in format version 1.0, as little-endian float32 in row-major order. */
 export function writeNpy({ shape, values }: NamedTensor): Uint8Array {
   const sizes = shape.length === 1 ? `${shape[0]},` : shape.join(', ');
   const text = `{'descr': '<f4', 'fortran_order': False, 'shape': (${sizes}), }`;
@@ -23,7 +23,7 @@ export function writeNpy({ shape, values }: NamedTensor): Uint8Array {
 
 const headerPattern = /^\{'descr': '<f([248])', 'fortran_order': (True|False), 'shape': \(([\d, ]{0,200})\), \}\s*$/;
 
-/** Throws TypeError for anything but floats. */
+/** Reads an array as float32. @throws TypeError if the bytes are not a valid array of floats. */
 export function readNpy(bytes: Uint8Array): NamedTensor {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (file.length < 12 || !file.subarray(0, 6).equals(magic)) throw new TypeError('an array is not saved by numpy');
@@ -36,7 +36,7 @@ export function readNpy(bytes: Uint8Array): NamedTensor {
   const shape = sizes.split(',').flatMap((text) => (text.trim() === '' ? [] : [Number(text)]));
   const count = elementCount(shape);
   const width = Number(size);
-  // Copied: the bytes may begin anywhere.
+  // The bytes are copied because their offset may not be aligned for a typed array.
   const data = new Uint8Array(file.subarray(end));
   if (data.length !== count * width) throw new TypeError('an array has another length than its shape');
   const values =
@@ -48,7 +48,7 @@ export function readNpy(bytes: Uint8Array): NamedTensor {
   return { shape, values: order === 'True' ? rowsFirst(shape, values) : values };
 }
 
-/** From the order of Fortran, in which the first index runs fastest. */
+/** Converts values from Fortran order, in which the first index varies fastest, to row-major order. */
 function rowsFirst(shape: readonly number[], values: Float32Array): Float32Array {
   const result = new Float32Array(values.length);
   const index = shape.map(() => 0);

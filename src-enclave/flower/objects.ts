@@ -1,5 +1,5 @@
-// Flower's content-addressed objects: `<class> <ids of children, by comma> <length>`, a zero byte, the body. The id is the
-// SHA-256 of all that (flwr/supercore/inflatable/inflatable_object.py of flwr 1.42).
+// Builds and reads Flower's content-addressed objects. An object consists of `<class> <comma-separated child ids> <length>`, a zero byte
+// and the body. Its id is the SHA-256 hash of all of that (flwr/supercore/inflatable/inflatable_object.py in flwr 1.42).
 
 import { createHash } from 'node:crypto';
 import type { ObjectTree } from './fleet-messages.ts';
@@ -14,7 +14,7 @@ export type FlowerObject = {
 
 export const idOf = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex');
 
-/** Children that are alike are named once. */
+/** Builds an object. Identical children are listed only once. */
 export function makeObject(kind: ObjectClass, body: Uint8Array, all: readonly FlowerObject[] = []): FlowerObject {
   const children = [...new Map(all.map((child) => [child.id, child])).values()];
   const head = Buffer.from(`${kind} ${children.map(({ id }) => id).join(',')} ${body.length}\0`);
@@ -26,7 +26,7 @@ export function treeOf({ id, children }: FlowerObject): ObjectTree {
   return { object_id: id, children: children.map(treeOf) };
 }
 
-/** With all below it, each once. */
+/** Returns the object and all its descendants, keyed by id. */
 export function allObjects(object: FlowerObject): ReadonlyMap<string, FlowerObject> {
   return new Map([...object.children.flatMap((child) => [...allObjects(child)]), [object.id, object]]);
 }
@@ -37,7 +37,9 @@ export function idsOf(tree: ObjectTree): ReadonlySet<string> {
 
 const headPattern = /^([A-Za-z]{1,40}) ((?:[0-9a-f]{64}(?:,[0-9a-f]{64})*)?) (\d{1,12})$/;
 
-/** Throws TypeError for what is not the object that the id names, or not of the class that is expected. */
+/**
+ * Returns an object's child ids and body. @throws TypeError if it is missing, damaged, does not match its id, or is not of class `kind`.
+ */
 export function readObject(
   contents: ReadonlyMap<string, Uint8Array>,
   id: string,
@@ -54,7 +56,7 @@ export function readObject(
   return { children: head[2] === '' || head[2] === undefined ? [] : head[2].split(','), body };
 }
 
-/** Like `readObject`, for a body that is a JSON object from names to ids of its children. */
+/** Reads an object whose body is a JSON map from names to the ids of its children. It throws as `readObject` does. */
 export function readNames(
   contents: ReadonlyMap<string, Uint8Array>,
   id: string,

@@ -1,5 +1,5 @@
-// What a Flower message holds: adapters as arrays under their PEFT names, choices as a ConfigRecord, figures as a MetricRecord.
-// The server names them `arrays`, `config` and `metrics`, as Flower's own strategies do.
+// Encodes and decodes the content of Flower messages: adapters as arrays under their PEFT names, settings as a ConfigRecord and metrics as
+// a MetricRecord. The records are named `arrays`, `config` and `metrics`, as in Flower's own strategies.
 
 import { z } from 'zod';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -8,7 +8,7 @@ import { configSchema, decodeFleet, encodeFleet, type Metadata } from './fleet-m
 import { readNpy, writeNpy } from './npy.ts';
 import { makeObject, readNames, readObject, type FlowerObject } from './objects.ts';
 
-/** Larger arrays travel in pieces of this size: FLWR_PRIVATE_MAX_ARRAY_CHUNK_SIZE of flwr 1.42. */
+/** Larger arrays are sent in chunks of this size (FLWR_PRIVATE_MAX_ARRAY_CHUNK_SIZE in flwr 1.42). */
 const chunkBytes = 5 * 1024 * 1024;
 
 const json = (value: unknown): Uint8Array => new Uint8Array(Buffer.from(JSON.stringify(value)));
@@ -34,7 +34,7 @@ function arraysObject(tensors: NamedTensors): FlowerObject {
   return makeObject('ArrayRecord', json(names), [...arrays.values()]);
 }
 
-/** Whole numbers as such, others as floats. */
+/** Encodes the metrics whose keys are in `whole` as integers, and the others as doubles. */
 function metricsObject(metrics: Readonly<Record<string, number>>, whole: ReadonlySet<string>): FlowerObject {
   const items = Object.entries(metrics).map(([key, value]) => ({
     key,
@@ -59,7 +59,7 @@ function configObject(config: Readonly<Record<string, string | number>>): Flower
 export type Reply = {
   readonly arrays?: NamedTensors;
   readonly config?: Readonly<Record<string, string | number>>;
-  /** `num-examples` is what Flower's strategies weigh by. */
+  /** Flower's strategies weight each reply by `num-examples`. */
   readonly metrics?: Readonly<Record<string, number>> & { readonly 'num-examples': number };
 };
 export type Refusal = { readonly code: number; readonly reason: string };
@@ -109,7 +109,7 @@ function readConfig(contents: ReadonlyMap<string, Uint8Array>, id: string): Read
   );
 }
 
-/** Throws TypeError, SyntaxError, ZodError or Failure for what does not follow the format. */
+/** Decodes a request's arrays and settings. @throws TypeError, SyntaxError, ZodError or Failure if the content is malformed. */
 export function readAsked(contents: ReadonlyMap<string, Uint8Array>, messageId: string): Asked {
   const { children } = readObject(contents, messageId, 'Message');
   const records = readNames(contents, children[0] ?? '', 'RecordDict');

@@ -1,5 +1,5 @@
-// The message that a node has taken and not answered yet: a SuperLink hands out each once. It is kept until its answer has
-// arrived, so that a node that was killed gives the same answer, and only that one counts.
+// Stores the message that a node has received but not yet answered, because a SuperLink delivers each message only once. It is kept until
+// the reply has arrived, so that a node that was killed sends the same reply after a restart, and only that reply counts.
 
 import { readFile, rm } from 'node:fs/promises';
 import { z } from 'zod';
@@ -11,7 +11,7 @@ const takenSchema = z.strictObject({
   schema: z.literal(1),
   metadata: metadataSchema,
   tree: treeSchema,
-  /** Unix seconds: the answer says so whenever it is made, since its id depends on it. */
+  /** When the message was received, in Unix seconds. The reply always uses this as its creation time, because its id depends on it. */
   takenAt: z.number(),
 });
 export type TakenMessage = z.infer<typeof takenSchema>;
@@ -23,7 +23,7 @@ export class TakenMessageFile {
     this.#path = path;
   }
 
-  /** Null where there is none, or it was damaged: the server then asks again. */
+  /** Returns the stored message. Returns null if there is none or the file is damaged, in which case the server asks again. */
   async read(): Promise<TakenMessage | null> {
     try {
       return takenSchema.parse(JSON.parse(await readFile(this.#path, 'utf8')));

@@ -1,5 +1,5 @@
-// Centralised training, with all rows in one place: the run of `train`, a fold of its cross-validation, a virtual hospital by itself, or all
-// hospitals' rows together. They all go by the same recipe.
+// Centralised training, with all rows at one site. The same recipe serves `train`, each fold of its cross-validation, and the local-only
+// and centralised baselines of a simulation.
 
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import { bytesOfStates } from '../training/activations/cut-parts.ts';
@@ -15,10 +15,10 @@ import { trainerOptions } from '../recipe/schedule.ts';
 import { plannedRecipe } from '../protocol/results/run-events.ts';
 import type { TimedStep } from '../training/resumable-training.ts';
 
-/** Windows that are read between two signs of progress. */
+/** The number of windows that the frozen model processes between two progress events. */
 const windowsInPiece = 128;
 
-/** Has the frozen model read what it has not yet; nothing where the run has none. */
+/** Runs the texts that are not yet cached through the frozen model, and reports progress. Does nothing if the run has no frozen model. */
 export async function* readOnce(
   context: RunContext,
   texts: readonly EncodedText[],
@@ -43,15 +43,15 @@ export async function* readOnce(
 }
 
 type Training = {
-  /** Its place in the journal. */
+  /** The name under which this training's progress is journalled. */
   readonly name: string;
   readonly stream: number;
   readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers;
-  /** Null: the step is not shown. */
+  /** Returns the event for a step, or null if the step should not be reported. */
   readonly toEvent: (step: TimedStep) => RunEvent | null;
 };
 
-/** All its passes, with nobody watching. */
+/** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
 export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
   return async function* (texts, initial, labelOffsets, isExtended) {
     const { plan } = context.prepared;
@@ -74,13 +74,15 @@ type InOnePlace = {
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
   readonly tune: Tune<RunEvent>;
-  /** Somebody chose how long the adapter is trained. */
+  /** True if the user chose how long to fine-tune the adapter. */
   readonly isTuningAsked: boolean;
-  /** It is the run's own model: how the fitted head does on the validation rows is told. */
+  /** True for the run's main model, whose linear stage is reported with its validation metrics. */
   readonly isOwn?: boolean;
 };
 
-/** Of texts that the run's frozen model has read. */
+/**
+ * Fits the linear model and then fine-tunes the adapter if that is needed. The texts must already have gone through the run's frozen model.
+ */
 export async function* learnInOnePlace(
   context: RunContext,
   { tune, isOwn = false, ...toLearn }: InOnePlace,

@@ -1,5 +1,5 @@
-// The rows of a run as tokens, in pieces: whoever stops it waits for one of them only. Texts that the dataset does not hold are read
-// again, and no more of them than a piece is in memory.
+// Tokenises the rows of a run in chunks, so that cancelling waits for one chunk at most. Texts that the dataset does not keep in memory are
+// read again from their source, one chunk at a time.
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { throwIfCancelled } from '../base/failure.ts';
@@ -16,10 +16,10 @@ import type { DataControls } from './run-data.ts';
 
 const together = 128;
 
-/** The texts of a part, in its order, and how many of them lost their end. */
+/** The encoded texts of one part of the split, in their original order, and the number that were truncated. */
 type EncodedPart = { readonly texts: readonly EncodedText[]; readonly truncated: number };
 
-/** @throws Failure as `encodeExamples`, and `cancelled`. */
+/** Encodes the training, validation and test sets. @throws Failure cancelled, and as `encodeExamples` does. */
 export async function encodeRows(
   dataset: TaskDataset,
   tokenizer: TextTokenizer,
@@ -31,7 +31,7 @@ export async function encodeRows(
   const pool = new TokenPool(config.vocabSize);
   const encoded = parts.map((part) => ({ texts: Array.from<EncodedText>({ length: part.length }), truncated: 0 }));
   const encode = async (piece: readonly Placed[]): Promise<void> => {
-    // Nothing else has its turn while a piece is encoded.
+    // Encoding a chunk blocks the event loop, so yield to it first.
     await turn();
     throwIfCancelled(signal);
     for (const { part, place, example } of piece) {
@@ -72,7 +72,7 @@ async function* readPlaces(
   readAgain: NonNullable<TaskDataset['readAgain']>,
   { signal, onReading }: DataControls,
 ): AsyncGenerator<Placed, void, void> {
-  /** By row: the number of its example among all, from 1. */
+  /** The highest row index. `numbers` maps each row index to its example's position across all parts, counted from 1 (0 means unused). */
   const last = parts.reduce((most, part) => part.reduce((row, example) => Math.max(row, example.row), most), -1);
   const numbers = new Uint32Array(last + 1);
   let count = 0;

@@ -18,7 +18,7 @@ export async function* reportLinearModel(
   const { prepared, folder, lineage } = context;
   const origin = { ...prepared, lineage, definition: prepared.definition.withWords(words) };
   await saveRunAdapter(join(folder.path, linearFolder), origin, parameters, decision);
-  // A run that is stopped here has left a model, which a withdrawal must list.
+  // If the run is stopped now it still leaves a model behind, which a later withdrawal must list.
   if (prepared.plan.federation === null)
     prepared.registered?.roundTrained(1, adapterHash(splitParameters(prepared.definition.layout, parameters)));
   const figures = [

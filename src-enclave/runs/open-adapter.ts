@@ -1,4 +1,4 @@
-// A saved adapter with the base model it belongs to, for the commands that use one.
+// Opens a saved adapter together with its base model, for the commands that use a trained model.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ import { initialParameters, openNamedModel } from './run-model.ts';
 type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'storeRoot'>;
 type EvaluateChoice = ModelChoice & Partial<Pick<EvaluateOptions, 'task'>>;
 
-/** LoRA changes nothing until it is trained: with it, a model writes as it was published. */
+/** A placeholder adapter. An untrained LoRA changes nothing, so the model generates text exactly as it was published. */
 export const untrained: LoraConfig = {
   kind: 'lora',
   rank: 1,
@@ -39,7 +39,7 @@ const baseModelSchema = z.looseObject({
   baseModel: z.string().optional(),
 });
 
-/** The base model that the adapter names; the embedded one for an adapter of Cloister's that names none. */
+/** Returns the base model that the adapter names. A Cloister adapter that names none uses the built-in model. */
 export function namedBaseModel(folder: string): string {
   const file = ['adapter_config.json', 'cloister.json'].find((name) => existsSync(join(folder, name)));
   if (file === undefined) return 'minilm-med';
@@ -55,13 +55,16 @@ export function namedBaseModel(folder: string): string {
   );
 }
 
-/** What answers a text: an adapter with its base model, the classifier that a model was published with, or a model that writes. */
+/** A model that is ready for inference: an adapter with its base model, a published classifier, or a published generative model. */
 export type Answerer = Pick<LoadedAdapter, 'definition' | 'parameters' | 'sidecar' | 'decision'> & {
   readonly checkpoint: Checkpoint;
   readonly published: PublishedClassifier | null;
 };
 
-/** @throws Failure model-unsupported for a model that can neither classify nor write by itself, and as openAdapter. */
+/**
+ * Opens the adapter, or the published model if no adapter is given.
+ * @throws Failure model-unsupported if a model without an adapter can neither classify nor generate, and as `openAdapter` does.
+ */
 export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
   const { adapter, model, task } = options;
   if (adapter !== null) return { ...(await openAdapter({ ...options, adapter })), published: null };
@@ -92,8 +95,8 @@ export async function openAnswerer(options: EvaluateChoice): Promise<Answerer> {
 }
 
 /**
- * @param options `adapter` is the folder of a run or of an adapter; `model` null is the one that the adapter names.
- * @throws Failure adapter-invalid, adapter-mismatch, and those of opening a model.
+ * @param options `adapter` is the folder of a run or of an adapter. If `model` is null, the base model that the adapter names is used.
+ * @throws Failure adapter-invalid, adapter-mismatch, and the failures of opening a model.
  */
 export async function openAdapter(
   options: Omit<ModelChoice, 'adapter'> & { readonly adapter: string },

@@ -1,5 +1,5 @@
-// From a person's options to everything a run needs: model, data as tokens, adapter, engine and the plan that says it
-// all. Whatever cannot work is refused here, before a run folder is made.
+// Turns the user's options into everything that a run needs: the model, the tokenised data, the adapter, the engine, and the plan that
+// describes them. Anything that cannot work is refused here, before a run folder is created.
 
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
@@ -55,7 +55,7 @@ export type Parts<T> = { readonly train: T; readonly validation: T; readonly tes
 export type PreparedRun = {
   readonly plan: RunPlan;
   readonly recipe: Recipe;
-  /** Explains the choice between steps and rounds, if the user left it open. */
+  /** Explains the choice between synchronous training and training in rounds, if the user left it open. */
   readonly proposal: Proposal | null;
   readonly definition: ModelDefinition;
   readonly session: ModelSession;
@@ -65,21 +65,21 @@ export type PreparedRun = {
   readonly texts: Parts<readonly EncodedText[]>;
   readonly labels: readonly string[];
   readonly evaluator: Evaluator;
-  /** The texts of each hospital, by its id; null without a federation. */
+  /** The training texts of each hospital, by hospital id. Null for centralised training. */
   readonly hospitals: ReadonlyMap<string, readonly EncodedText[]> | null;
-  /** The same as places in `texts.train`. */
+  /** The same assignment as `hospitals`, as indices into `texts.train`. */
   readonly hospitalRows: ReadonlyMap<string, readonly number[]> | null;
   readonly initial: Float32Array;
-  /** Test rows that a model that writes is to answer. */
+  /** The test rows for which a generative model will generate responses. */
   readonly toAnswer: readonly EncodedText[];
   readonly tokenizer: TextTokenizer;
-  /** Null where the plan has no head fitted first. */
+  /** The frozen model for the linear stage. Null if the plan has no linear stage. */
   readonly frozen: FrozenModel | null;
-  /** Fingerprint of all tokens and labels, their order and who holds them: a run continues only with the same. */
+  /** A fingerprint of all tokens and labels, their order and their assignment to hospitals. A run can resume only if it is unchanged. */
   readonly inputsSha256: string;
-  /** Null for a file and for the sample. */
+  /** The registered dataset. Null if the data is a file or a sample. */
   readonly registered: OpenDataset | null;
-  /** What reading the rows came upon. */
+  /** Notes about anything unusual that was found while the data and the model were read. */
   readonly dataNotes: readonly DataNote[];
   dispose(): Promise<void>;
 };
@@ -142,9 +142,9 @@ async function inputsSha256(
 }
 
 /**
- * Reads model and data and builds the session.
- * @param datasets Opens registered datasets; null where there are none.
- * @throws Failure for everything a person can put right; nothing has been written then.
+ * Reads the model and the data, and builds the session.
+ * @param datasets Opens registered datasets. Null if none are available.
+ * @throws Failure for any problem that the user can fix. Nothing has been written in that case.
  */
 export async function prepareRun(
   options: SimulateOptions | TrainOptions,
@@ -187,7 +187,7 @@ function expectFolds({ task, headFirst }: Recipe, canHold: boolean): void {
   );
 }
 
-/** Of letters that are longer together, only the tokens are held. */
+/** If the texts have more characters than this in total, only their tokens are kept in memory. */
 const mostCharacters = 16_000_000;
 
 async function prepareWith(
@@ -199,7 +199,7 @@ async function prepareWith(
 ): Promise<Omit<PreparedRun, 'dispose'>> {
   const { config } = checkpoint;
   const command = 'hospitals' in options ? 'simulate' : 'train';
-  // Refused before any data is read.
+  // Invalid options are refused before any data is read.
   const federation = 'hospitals' in options ? federationOf(options, config) : null;
   if (federation?.split) expectSupport(options.task, 'split');
   expectAskedLayers({ ...options, federation }, config.layers);
@@ -243,7 +243,7 @@ async function prepareWith(
   const textsByHospital = parts && new Map(sites.map(({ id, texts }) => [id, texts]));
 
   const { shielding } = options;
-  // An accelerator multiplies integers of its own kind.
+  // An accelerator uses its own integer arithmetic, so a shielded run does not choose one here.
   const computing = await computingFor(
     checkpoint,
     shielding === null ? options : { ...options, arithmetic: 'float32' },
@@ -306,7 +306,7 @@ async function prepareWith(
     training: {
       ...plannedTraining(recipe),
       ...(folds !== null && { folds }),
-      // DP-SGD draws its batches, so the plan records their expected size.
+      // DP-SGD samples its batches at random, so the plan records their expected size.
       ...(ownNoise && { batchSize: Math.max(1, Math.round(ownNoise.sampleRate * ownNoise.people)) }),
     },
     ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
@@ -325,7 +325,8 @@ async function prepareWith(
   };
   const texts = { train: train.texts, validation: validation.texts, test: test.texts };
   const fingerprint = await inputsSha256(texts, parts, controls.signal);
-  // Without a head to fit, `train` reads its training rows only, and keeps their states on the disk, as a split model's server does.
+  // Without a linear stage, `train` computes hidden states only for its training rows and keeps them on disk, as the server does in split
+  // training.
   const isOnDisk = command === 'train' && recipe.headFirst === null && supports(dataset.task, 'split');
   const executor = await openExecutor(computing);
   const session = openSession(definition, executor, isOnDisk ? 0 : recipe.frozenLayers, Object.values(texts));

@@ -1,4 +1,4 @@
-// Whether a GPU trains the built-in model right, and faster than the CPU does: by a step of it on both.
+// Checks whether a GPU trains the built-in model correctly and faster than the CPU, by running the same training step on both.
 
 import { expectDefined } from '../../base/expect.ts';
 import { fasterIntegers } from '../../engine/choose-arithmetic.ts';
@@ -16,15 +16,15 @@ import { defineModel, embeddedModels, initialParameters } from '../run-model.ts'
 import { classTarget } from '../../model/objectives/objective.ts';
 import { timeStep } from '../../local/time-step.ts';
 
-/** The processor's other work goes on meanwhile, so a little faster is not faster. */
+/** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
 const largestShare = 0.7;
-/** Of gradients in float32, as a share of their length. */
+/** The maximum distance between the GPU's and the CPU's float32 gradients, relative to their norm. */
 const tolerance = 0.01;
 const [rows, tokens] = [16, 64];
 
 type Step = { readonly seconds: number; readonly gradients: Float32Array };
 
-/** The faster of two steps, once its program is there. */
+/** Runs one step to compile the program and get the gradients, then returns the time of the faster of two more steps. */
 async function timedStep(open: (weights: WeightSource) => Executor): Promise<Step> {
   const checkpoint = openCheckpoint(expectDefined(embeddedModels()['minilm-med'], 'embedded model'));
   const executor = open(weightSource(checkpoint.weights));
@@ -46,7 +46,10 @@ async function timedStep(open: (weights: WeightSource) => Executor): Promise<Ste
   }
 }
 
-/** Null where there is none, or none that is right and faster. @param storeRoot Where the processor's arithmetic is kept. */
+/**
+ * Returns the GPU provider, or null if no GPU is both correct and faster than the CPU.
+ * @param storeRoot The folder that caches which integer arithmetic is fast on this CPU.
+ */
 export async function fasterGpu(storeRoot: string, threads: number): Promise<GpuProvider | null> {
   const graphics = await chooseGpu().catch(() => null);
   if (graphics === null) return null;

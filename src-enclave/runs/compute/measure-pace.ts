@@ -1,5 +1,5 @@
-// How fast this computer is in the arithmetic of a run: measured on the built-in model, with tokens that are nobody's text, and carried
-// over to another by its products, since that one may be too large to open for an estimate.
+// Measures this computer's speed in a run's arithmetic, using the built-in model and synthetic tokens. The result is extrapolated to other
+// models by their number of multiplications, because they may be too large to load just for an estimate.
 
 import { createExecutor, resolveComputing, type ComputingChoice } from '../../engine/choose-engine.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
@@ -13,21 +13,24 @@ import { withSession } from '../../local/open-model.ts';
 import { madeUpTexts, timeStep } from '../../local/time-step.ts';
 import { sumOf } from '../../base/sums.ts';
 
-/** With the arithmetic that was chosen for the run. */
+/** The computing settings of a run, including the arithmetic that was chosen for it. */
 export type Computer = ComputingChoice & { readonly threads: number };
 
 const probe = { texts: 16, tokens: 64, times: 3 };
 
-/** An attention product costs so many of a frozen matrix in a step: it is float32, and the way back has five to their one. */
+/**
+ * The cost of a multiplication in attention relative to one with a frozen matrix, in a training step. Attention runs in float32, and its
+ * backward pass has five products where a frozen matrix has one.
+ */
 const attentionCost = 2.5;
 
-/** What a token of a sequence of this length is multiplied with. A decoder's queries see half of the keys. */
+/** Estimates the multiplications per token in a sequence of `tokens` tokens. A decoder's queries attend to half of the keys on average. */
 export function tokenProducts(config: ModelConfig, tokens: number): number {
   const { layers, heads, headDim } = config;
   return layerWeights(config) + attentionCost * layers * heads * headDim * tokens * (isEncoder(config) ? 2 : 1);
 }
 
-/** Seconds for one of `tokenProducts`. */
+/** Returns the seconds per multiplication, as counted by `tokenProducts`. */
 export async function measurePace(computer: Computer): Promise<number> {
   const { storeRoot, threads } = computer;
   const checkpoint = await openNamedModel(storeRoot, adapterOptions.model.default);

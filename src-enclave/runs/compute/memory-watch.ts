@@ -1,12 +1,12 @@
-// The most memory that a run needed. On Linux the proportional set (Pss, proc(5)): the resident set counts a page of the model's file
-// once for every session that has mapped it. It has no high-water mark of its own, so it is read while the run goes on. The hospitals of a
-// simulation are processes of their own, and count.
+// Tracks the peak memory use of a run, including child processes such as a simulation's hospitals. On Linux it uses the proportional set
+// size (Pss, proc(5)), because the resident set counts a page of the model file once for every session that maps it. Pss has no high-water
+// mark, so it is sampled during the run.
 
 import { readdirSync, readFileSync } from 'node:fs';
 
 const everyMs = 1000;
 
-/** Null where the system does not tell, or the process has ended. */
+/** Returns a process's Pss in bytes, or null if the system does not report it or the process has ended. */
 function proportionalBytesOf(pid: number): number | null {
   try {
     const kilobytes = /^Pss:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))?.[1];
@@ -16,7 +16,7 @@ function proportionalBytesOf(pid: number): number | null {
   }
 }
 
-/** What a process started, and what these did. None where the system does not tell. */
+/** Returns the ids of all descendants of a process, or an empty list if the system does not report them. */
 function startedBy(pid: number): readonly number[] {
   try {
     const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
@@ -39,10 +39,10 @@ export class MemoryWatch {
   readonly #timer: NodeJS.Timeout | null;
   readonly #beforeBytes: number;
 
-  /** @param beforeBytes What the run needed before it was stopped. */
+  /** @param beforeBytes The peak that a resumed run had reached before it was stopped. */
   constructor(beforeBytes = 0) {
     this.#beforeBytes = beforeBytes;
-    // It must not keep a process alive whose run is over.
+    // The timer must not keep the process alive after the run has ended.
     this.#timer = this.#largest === null ? null : setInterval(() => this.#look(), everyMs).unref();
   }
 
@@ -50,13 +50,16 @@ export class MemoryWatch {
     this.#largest = Math.max(this.#largest ?? 0, proportionalBytes() ?? 0);
   }
 
-  /** Of this process and all that it started; where the system does not tell, its own largest resident set since it started. */
+  /**
+   * Takes another sample and returns the peak of this process plus its descendants. If Pss is unavailable, it returns this process's
+   * maximum resident set size since it started.
+   */
   peakBytes(): number {
     if (this.#largest !== null) this.#look();
     return this.seenBytes;
   }
 
-  /** The same as far as it was seen, without looking again. */
+  /** The peak observed so far, without taking a new sample. */
   get seenBytes(): number {
     return Math.max(this.#beforeBytes, this.#largest ?? process.resourceUsage().maxRSS * 1024);
   }

@@ -1,6 +1,6 @@
-// What a model is computed with. Integers of 8 bits are not right for every model: in some, a few huge numbers of
-// a row leave the others hardly a step of the rounding (Dettmers et al. 2022, LLM.int8(), section 3). So each is tried before they are
-// taken: texts go through it both ways.
+// Chooses the engine and arithmetic for a model. int8 does not suit every model, because a few outliers in a row can leave almost no
+// quantisation levels for the other values (Dettmers et al. 2022, LLM.int8(), section 3). A model is therefore tested before int8 is
+// chosen, by running sample texts in both float32 and int8.
 
 import { memoryBytes } from '../../base/memory.ts';
 import { bearsInt8, fasterIntegers } from '../../engine/choose-arithmetic.ts';
@@ -26,10 +26,10 @@ const texts = [
   'Blood sugar is well controlled; continue metformin 500 mg twice daily.',
   'What causes kidney stones, and how can they be prevented?',
 ];
-/** Random directions to look at what the model makes of a text from. */
+/** The number of random directions onto which the model's representation of a text is projected. */
 const directions = 64;
 
-/** How far rounding moves what the model makes of texts, in times of how far these are apart (docs/engines.md has examples). */
+/** Returns the int8 quantisation error of the model's outputs, relative to their spread across texts (see docs/engines.md for examples). */
 export async function movedByRounding(checkpoint: Checkpoint, threads: number): Promise<number> {
   const { config, weights } = checkpoint;
   const pooling = isEncoder(config) ? 'mean' : 'last';
@@ -62,7 +62,10 @@ export async function movedByRounding(checkpoint: Checkpoint, threads: number): 
   return Math.sqrt(moved / apart);
 }
 
-/** On the CPU: the best integers of this computer that suit the model, else float32. @throws Failure engine-failed. */
+/**
+ * Chooses the CPU arithmetic: the best integer arithmetic on this computer that suits the model, or else float32.
+ * @throws Failure engine-failed.
+ */
 export async function suitingArithmetic(
   checkpoint: Checkpoint,
   { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
@@ -71,24 +74,27 @@ export async function suitingArithmetic(
   const suits = async (integers: Integers): Promise<boolean> => {
     if (integers === 'int16') return true;
     if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
-    // The trial needs the model in float32.
+    // The int8 check needs the model to fit into memory in float32.
     if (weightBytes(checkpoint.weights, 'float32') > memoryBytes()) return false;
     return await bearsInt8(storeRoot, checkpoint.sha256(), async () => await movedByRounding(checkpoint, threads));
   };
   const faster = among.length === 0 ? [] : (await fasterIntegers(storeRoot)).filter((one) => among.includes(one));
-  // Only these write fast, and multiply groups without making them float32 or rounding them again.
+  // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
   const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
   if (faster.includes('int16') && (isGrouped || !isEncoder(checkpoint.config))) return 'int16';
   for (const integers of faster) if (await suits(integers)) return integers;
   return 'float32';
 }
 
-/** What is asked for, or what suits this computer and this model. @throws Failure engine-failed, option-invalid. */
+/**
+ * Returns the requested engine and arithmetic, or those that suit this computer and model.
+ * @throws Failure engine-failed, option-invalid.
+ */
 export async function computingFor(
   checkpoint: Checkpoint,
   choice: ComputingChoice & { readonly threads: number },
 ): Promise<Computing> {
-  // Whoever names ONNX Runtime gets it.
+  // If the user asks for ONNX Runtime, int16 is excluded because it would run on a different executor.
   const among = choice.engine === 'onnx' ? (['int8'] as const) : integersSchema.options;
   return await resolveComputing(choice, async () => await suitingArithmetic(checkpoint, choice, among));
 }

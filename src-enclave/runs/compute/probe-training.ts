@@ -1,4 +1,5 @@
-// What training on some texts takes on this computer: a few real steps on them, timed. For an import, before there is a dataset.
+// Measures the time and memory that training on some texts needs on this computer, by timing a few real steps. It is used during an import,
+// before a dataset exists.
 
 import { openCheckpoint, type Checkpoint } from '../../model/checkpoint.ts';
 import { isEncoder } from '../../model/config.ts';
@@ -16,10 +17,10 @@ import { defineModel, embeddedModels, initialParameters, openNamedModel } from '
 import { writes } from '../../protocol/tasks/index.ts';
 import { encodeExamples } from '../../tasks/index.ts';
 
-/** Each is done twice: the first time its program is built. */
+/** The number of steps to time. Each runs twice, because the first run compiles its program. */
 const steps = 3;
 
-/** With the options that `cloister train` has where nobody chooses others. */
+/** Returns a function that times training with the default options of `cloister train`. */
 export function trainingProbe({
   cores,
   storeRoot,
@@ -63,7 +64,7 @@ export function trainingProbe({
   };
 }
 
-/** Answers in words need a model that writes; none comes with the program. @throws Failure model-missing. */
+/** Opens the smallest generative model in the store. None ships with Cloister. @throws Failure model-missing. */
 async function smallestWriter(storeRoot: string): Promise<Checkpoint> {
   const store = createModelStore(storeRoot, { embedded: embeddedModels() });
   const known = (await store.list()).toSorted((a, b) => a.parameters - b.parameters);

@@ -1,5 +1,5 @@
-// The engine of a run. One with accelerators is handed in (shielded-engine.ts): this module is also loaded by processes that must
-// not be able to open connections or start others.
+// Opens the engine of a run. An engine with accelerators (shielded-engine.ts) is injected rather than imported, because this module is also
+// loaded by processes that must not be able to open connections or start other processes.
 
 import { createExecutor, type Computing } from '../../engine/choose-engine.ts';
 import type { Executor } from '../../engine/executor.ts';
@@ -9,19 +9,19 @@ import { weightSource } from '../../model/weights/weight-source.ts';
 import type { MaskMode } from '../../protocol/results/run-events.ts';
 
 type RunEngine = { readonly executor: Executor; readonly dispose: () => Promise<void> };
-/** `shielding` is the plan's: a run that is continued keeps its own. */
+/** The settings of an engine. `shielding` comes from the plan, so a resumed run keeps its original mode. */
 type EngineChoice = {
   readonly threads: number;
   readonly shielding: MaskMode | null;
-  /** Where accelerators listen; none: they are started here. */
+  /** The addresses of the accelerators. If the list is empty, accelerators are started on this computer. */
   readonly accelerator: readonly string[];
   readonly computing: Computing;
-  /** What the audit log calls the run. */
+  /** The run's name in the audit log. */
   readonly run?: string;
 };
 export type OpenEngine = (checkpoint: Checkpoint, choice: EngineChoice) => Promise<RunEngine>;
 
-/** An engine in this process. @throws Failure option-invalid for a shielded run. */
+/** Opens an engine in this process, without accelerators. @throws Failure option-invalid for a shielded run. */
 export const openPlainEngine: OpenEngine = async ({ weights }, { threads, shielding, computing }) => {
   if (shielding !== null)
     throw new Failure(

@@ -1,5 +1,5 @@
-// What shielding costs on this computer: the same training step plain and shielded, taken in turn so that whatever else the
-// computer does weighs on all of them. The texts are made up; the model and its shapes are real.
+// Measures the overhead of shielding on this computer. The same training step runs with and without shielding in turn, so that background
+// load affects all variants equally. The texts are synthetic, but the model and its shapes are real.
 
 import { expectDefined } from '../../base/expect.ts';
 import { createRandom } from '../../base/random.ts';
@@ -23,21 +23,21 @@ import { innerExecutor } from './shielded-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../tasks/index.ts';
 
-/** `ready`: masks were prepared before the step, which is left out of its time and told apart. */
+/** The variants to measure. With `ready`, the one-time pads are prepared before the step, and that time is reported separately. */
 export type CostKind = 'plain' | 'ready' | 'book' | 'two-accelerators';
 
 type StepCost = ShieldingCosts & {
   readonly kind: CostKind;
-  /** Medians over the steps. */
+  /** The time of a step. This and the inherited costs are medians over the steps. */
   readonly milliseconds: number;
-  /** Of the plain step's time. */
+  /** The step's time divided by the time of the unshielded step. */
   readonly ratio: number;
 };
 
 export type CostTable = {
   readonly model: string;
   readonly accelerator: string;
-  /** Of the plain step. */
+  /** The arithmetic of the unshielded step. */
   readonly arithmetic: Arithmetic;
   readonly batch: number;
   readonly tokens: number;
@@ -58,7 +58,10 @@ type CostRequest = {
 
 type Subject = { readonly step: CompiledProgram & { prepare?(): Promise<void> }; readonly costs: ShieldingCosts };
 
-/** @param options As of a training run; `task` generation takes a language model's head. @throws Failure. */
+/**
+ * Times each variant. A BERT model gets a classification head, and any other model a language-model head.
+ * @param options The same options as for a training run. @throws Failure.
+ */
 export async function measureShieldedCosts(
   options: TrainOptions,
   { steps, kinds, start }: CostRequest,
@@ -73,7 +76,7 @@ export async function measureShieldedCosts(
   const arithmetic = options.arithmetic === 'auto' ? await suitingArithmetic(checkpoint, options) : options.arithmetic;
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
   const [first = '', second] = host.addresses;
-  // Between two of its steps the others take theirs.
+  // The other variants take their turns between this executor's steps, so idle sessions must be kept for longer than usual.
   const plain = processorExecutor(arithmetic, weights, { threads, restsAfterMs: 60_000 });
   const accelerator = new Accelerator(first);
   const shielded = (at: Accelerator, masks: Multiplier): ShieldedExecutor =>
@@ -110,7 +113,7 @@ export async function measureShieldedCosts(
         const startedMs = performance.now();
         await subject.step.run({ inputs, parameters, dropout: { seed: options.seed, step } });
         const milliseconds = performance.now() - startedMs;
-        // The first step of each warms up.
+        // The first step of each variant is a warm-up and is not counted.
         if (step > 0)
           measured.set(kind, [...(measured.get(kind) ?? []), { milliseconds, costs: { ...subject.costs } }]);
         Object.assign(subject.costs, noCosts());

@@ -1,4 +1,5 @@
-// The engine of a shielded run: our own kernels in this process, and accelerators elsewhere for the frozen linears.
+// Opens the engine of a shielded run. The frozen linear layers run on external accelerators, and everything else runs on our own kernels in
+// this process.
 
 import { createExecutor } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
@@ -16,9 +17,9 @@ import { openPlainEngine, type OpenEngine } from './run-engine.ts';
 type ShieldingParts = {
   /** Starts accelerators on this computer. @throws Failure accelerator-failed. */
   readonly start: (count: number, threads: number) => Promise<Accelerators>;
-  /** Where a process without a network reaches those of other computers. */
+  /** Maps the address of a remote accelerator to the relay address through which a process without network access reaches it. */
   readonly relayed?: ReadonlyMap<string, string>;
-  /** Is told of accelerators that a person named, and of one that was caught. */
+  /** The audit log. It records the use of accelerators that the user named, and any accelerator that returns a wrong result. */
   readonly log: Pick<AuditLog, 'append'>;
 };
 
@@ -27,12 +28,12 @@ type ComputedFor = Pick<AuditEvent, 'object' | 'study'>;
 export type AcceleratorChoice = {
   readonly threads: number;
   readonly masks: MaskMode;
-  /** Where they listen; none: they are started here. */
+  /** The accelerator addresses that the user gave. If the list is empty, accelerators are started on this computer. */
   readonly named: readonly string[];
   readonly of: ComputedFor;
 };
 
-/** @throws Failure accelerator-failed. */
+/** Starts local accelerators, or logs and returns those that the user named. @throws Failure accelerator-failed. */
 export async function openAccelerators(
   { start, log, relayed }: ShieldingParts,
   { threads, masks, named, of }: AcceleratorChoice,
@@ -42,7 +43,7 @@ export async function openAccelerators(
   return { addresses: named.map((address) => relayed?.get(address) ?? address), stop: async () => undefined };
 }
 
-/** Writes down where accelerators are, before they are used. What cannot be logged is not done: it may be another computer. */
+/** Logs the accelerators' addresses before they are used. They may be on other computers, so they must not be used if logging fails. */
 export async function logUsed(
   log: Pick<AuditLog, 'append'>,
   of: ComputedFor,
@@ -57,7 +58,7 @@ export async function logUsed(
   });
 }
 
-/** Writes down that an accelerator gave a wrong answer. @param layers Of the model, as far as they are known. */
+/** Logs that an accelerator returned a wrong result. @param layers The affected layers of the model, if they are known. */
 export async function logRefused(
   log: Pick<AuditLog, 'append'>,
   of: ComputedFor,
@@ -74,16 +75,18 @@ export async function logRefused(
 
 type ExecutorChoice = {
   readonly threads: number;
-  /** One, or a second that multiplies the masks. */
+  /** The address of the accelerator, optionally followed by that of a second one, which multiplies the one-time pads. */
   readonly addresses: readonly string[];
   readonly onMisbehaviour?: OnMisbehaviour;
 };
 
-/** For what stays inside: the kernels of int16, for their attention. No frozen matrix reaches them. */
+/**
+ * Creates the executor for the work that stays in this process. It uses the int16 kernels for their attention; no frozen matrix reaches it.
+ */
 export const innerExecutor = (weights: WeightSource, threads: number): Executor =>
   createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads);
 
-/** What goes wrong with an accelerator is told by the first program. */
+/** Creates a shielded executor. Problems with an accelerator are not reported here, but when the first program uses it. */
 export function createShieldedExecutor(
   weights: WeightSource,
   { threads, addresses: [first = '', second], onMisbehaviour }: ExecutorChoice,
@@ -118,7 +121,7 @@ export function anyEngine(parts: ShieldingParts): OpenEngine {
   };
 }
 
-/** `layer1`, `layer2` … */
+/** Returns the values under numbered keys, such as `layer1` and `layer2`. */
 function namedFrom(name: string, values: readonly string[]): Record<string, string> {
   return Object.fromEntries(values.map((value, index) => [`${name}${index + 1}`, value]));
 }

@@ -1,5 +1,5 @@
-// Whether a model that writes answers learned to: a perplexity says little by itself, and much beside that of the model which training
-// began with.
+// Compares a generative model's perplexity with its perplexity before training. The value says little on its own, but the comparison shows
+// whether the model has learned.
 
 import type { Metrics } from '../../protocol/results/run-events.ts';
 import { glanceRows } from './evaluated-rows.ts';
@@ -7,11 +7,11 @@ import { glanceRows } from './evaluated-rows.ts';
 type Trained = {
   readonly parameters: Float32Array;
   readonly initial: Float32Array | (() => Promise<Float32Array>);
-  /** On at most so many of the rows that `metrics` are of. */
+  /** Evaluates the parameters on at most `limit` of the rows on which `metrics` were measured. */
   readonly evaluate: (parameters: Float32Array, limit: number) => Promise<{ readonly metrics: Metrics }>;
 };
 
-/** The metrics with what the untrained model has on some of the same rows. As they are where answers are labels. */
+/** Adds the trained and untrained perplexity, measured on the same subset of rows. A classifier's metrics are returned unchanged. */
 export async function besideUntrained(metrics: Metrics, { parameters, initial, evaluate }: Trained): Promise<Metrics> {
   if (metrics.perplexity === undefined) return metrics;
   const perplexityOf = async (values: Float32Array): Promise<number> =>

@@ -1,5 +1,5 @@
-// `train --folds`: every row is judged by a model that did not see it, trained as the run's own is, and so is counting words. That tests
-// on all cases of a rare finding, where a tenth of the rows would hold a handful.
+// Cross-validation for `train --folds`. Every row is predicted by a model that did not see it and was trained like the run's main model,
+// and likewise by the word-count baseline. This tests on all positives of a rare label, of which a 10% test set would hold only a handful.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
@@ -19,13 +19,16 @@ import { hasLabelSets } from '../../protocol/tasks/index.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
-/** What a label's calibrated logit must reach beyond the others', or beyond 0 where a text may have several. */
+/** Returns a label's threshold as log-odds: the margin that its calibrated logit needs over the others, or over 0 in a multi-label task. */
 function hurdleOf(decision: Decision | null, label: number): number {
   const { finding = null, labels } = decision ?? {};
   return logOdds(labels?.[label]?.threshold ?? (label === finding?.label ? finding.threshold : 0.5));
 }
 
-/** Calibrated, and moved so that they need no decision to give the same labels: those of all folds can then be pooled. */
+/**
+ * Returns calibrated logits, shifted by the thresholds so that they give the same labels without a decision rule. The logits of all folds
+ * can then be pooled.
+ */
 function comparable(
   { plan, evaluator }: PreparedRun,
   logits: readonly ArrayLike<number>[],
@@ -50,10 +53,10 @@ function dealt({ texts, plan }: PreparedRun) {
     }));
 }
 
-/** `foldsIfFew`: taken without `folds`, where the test rows hold too few cases. */
+/** `foldsIfFew` is the number of folds to use if `folds` is not set and the test set has too few positives. */
 export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
 
-/** The run with folds where its test rows hold too few cases, if that is wanted and a head is fitted first. */
+/** Switches cross-validation on if `foldsIfFew` is set, the run has a linear stage, and the test set has too few positives. */
 export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
   const { plan, registered } = prepared;
   if (registered !== null && isSelected(registered.card)) return prepared;
@@ -62,7 +65,7 @@ export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: Fol
   return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };
 }
 
-/** The folds that are left; each is journalled. For a run whose frozen model has read all texts. */
+/** Runs the remaining folds and journals each one. All texts must already have gone through the run's frozen model. */
 export async function* crossValidate(
   context: RunContext,
   options: TrainOptions,
@@ -92,7 +95,7 @@ export async function* crossValidate(
   }
 }
 
-/** Of all folds together, at the threshold of the run's own model: the figures move with that. */
+/** Returns the metrics of all folds pooled, at the threshold of the run's main model, so that they change when that threshold is moved. */
 export function crossValidated({ prepared, state }: RunContext): Evaluation {
   const [{ labels, evaluator }, { decision }] = [prepared, state];
   const folds = dealt(prepared);

@@ -1,4 +1,4 @@
-// `cloister evaluate`: a saved adapter on rows of a file.
+// Implements `cloister evaluate`, which measures a saved adapter or a published model on a file, a dataset or a sample.
 
 import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -28,7 +28,9 @@ import { evaluatorOf } from '../../tasks/index.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
-/** Where no rows are named, an adapter with the task and labels of the sample letters is measured on those. */
+/**
+ * Returns the task to evaluate. If the user chose no data, an adapter with the task and labels of the sample letters is evaluated on those.
+ */
 function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Trained | null): EvaluateOptions['task'] {
   const { letters } = samples;
   const isOpen = data === null && dataset === null && !given.includes('task') && !given.includes('sample');
@@ -37,7 +39,7 @@ function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Traine
     : task;
 }
 
-/** Ends with the `result` event, whose `test` holds the metrics of the chosen rows. */
+/** Runs the evaluation. The last event is `result`, whose `test` holds the metrics of the chosen rows. */
 export async function* evaluate(
   named: EvaluateOptions,
   signal: AbortSignal,

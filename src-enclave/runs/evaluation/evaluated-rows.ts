@@ -1,7 +1,9 @@
-// How many rows a model is judged on, and in which batches.
+// The batch size for evaluation, and the limits on how many rows are evaluated.
 
 export const evaluationBatch = 16;
-/** Validation rows that a hospital's own model is tried on in every round: enough to follow it, and quick. */
+/** The number of validation rows for quick checks, such as of a hospital's local model in every round. It is enough to follow progress. */
 export const glanceRows = 64;
-/** Test rows that each hospital's training alone is tried on: what is told is the mean over all hospitals, which is as sure with them. */
+/**
+ * The number of test rows for each local-only model. Only the mean over all hospitals is reported, and this many make it precise enough.
+ */
 export const aloneRows = 300;

@@ -1,5 +1,5 @@
-// Which row of a classifier stands for which label. PEFT's adapters do not say: an order is assumed, shown, and taken back where
-// another one fits the answers better, so that no accuracy is told that only the order made.
+// Matches a classifier's outputs to labels. PEFT adapters do not record their label order, so one is assumed and shown to the user. It is
+// rejected if another order fits the predictions better, so that no accuracy is reported that is only an artefact of the order.
 
 import type { TaskDataset } from '../../data/task-data.ts';
 import { Failure } from '../../base/failure.ts';
@@ -8,13 +8,13 @@ import type { Confusion } from '../../protocol/results/run-events.ts';
 import { formatPercent } from '../../report/format.ts';
 import { withLabels } from '../run-data.ts';
 
-/** Of so many labels all orders are compared. */
+/** The maximum number of labels for which all permutations are compared. */
 const mostCompared = 7;
 
 /**
- * The rows with their labels in the order of a published classifier.
- * @param isNamed A person gave the labels in this order.
- * @throws Failure label-unknown where they are none of its own.
+ * Returns the dataset with its labels in the order of a published classifier.
+ * @param isNamed True if the user gave the labels in this order.
+ * @throws Failure label-unknown if the labels do not match the classifier's.
  */
 export function inPublishedOrder(dataset: TaskDataset, published: PublishedClassifier, isNamed: boolean): TaskDataset {
   const labels = inOrderOfClassifier(dataset.labels, published);
@@ -36,11 +36,11 @@ export function assumedOrder({ labels, examples }: TaskDataset): string {
   return `The adapter does not name its labels. Its answers are taken for: ${order.join(', ')}. Where that is not their order, name them in it with --labels.`;
 }
 
-/** @throws Failure label-unknown where the answers agree with more rows in another order. */
+/** @throws Failure label-unknown if another label order would make more of the predictions correct. */
 export function expectLikeliestOrder({ labels, counts }: Confusion): void {
   if (labels.length > mostCompared) return;
   const rows = counts.flat().reduce((sum, count) => sum + count, 0);
-  // order[answer] is the label that the answer is taken for.
+  // order[answer] is the label that the output with index `answer` is taken to mean.
   const agreeing = (order: readonly number[]): number =>
     order.reduce((sum, label, answer) => sum + (counts[label]?.[answer] ?? 0), 0);
   const assumed = labels.map((_, label) => label);

@@ -1,6 +1,6 @@
-// Tries on a person's own model what somebody else might: to tell from the model which texts it learned from. Two attacks, each on rows
-// of the training and on held-out ones. `loss`: what was learned by heart is answered more surely. `ratio`: how much more surely than by
-// a model that never saw it, so that easy texts are not taken for learned ones (Watson et al. 2022, arXiv 2111.08440).
+// Runs two membership inference attacks on the user's own model, comparing training rows with held-out rows. The `loss` attack relies on
+// memorised texts having a lower loss. The `ratio` attack compares that loss with a reference model that never saw the text, so that easy
+// texts are not mistaken for training texts (Watson et al. 2022, arXiv 2111.08440).
 
 import { join } from 'node:path';
 import { expectDefined } from '../../base/expect.ts';
@@ -26,10 +26,10 @@ import { writes } from '../../protocol/tasks/index.ts';
 
 export type MembershipTest = {
   readonly attacks: Readonly<Record<'loss' | 'ratio', AttackResult>>;
-  /** Texts of each kind. */
+  /** The number of training texts (`learned`) and held-out texts (`others`) that were attacked. */
   readonly learned: number;
   readonly others: number;
-  /** The best guess that the run's noise allows; null unless the run and all its parents used differential privacy. */
+  /** The highest attack accuracy that the privacy guarantee allows. Null unless the run and all its parents used differential privacy. */
   readonly allowed: number | null;
 };
 
@@ -43,10 +43,10 @@ async function allowedGuesses(folder: string): Promise<number | null> {
   return 1 - (1 - guarantee.delta) / (1 + Math.exp(guarantee.epsilon));
 }
 
-/** Of each kind. More tell little more. */
+/** The maximum number of training texts, and of held-out texts, to attack. More would add little precision. */
 const mostTexts = 400;
 const fewestTexts = 20;
-/** Of the model that never saw them. */
+/** The step budget for training the reference model, which always gets at least one epoch. */
 const mostSteps = 60;
 
 async function lossesOf(
@@ -69,7 +69,7 @@ async function lossesOf(
   return losses;
 }
 
-/** A model like the one in question that learned from other texts; where text is written, the model before any training. */
+/** Trains the reference model like the target model, but on other texts. For a generative task it returns the untrained parameters. */
 async function reference(
   { plan, recipe, session, initial }: PreparedRun,
   texts: readonly EncodedText[],
@@ -85,8 +85,9 @@ async function reference(
 }
 
 /**
- * @param folder Of a run that has ended. @param given Options that would go on with it.
- * @throws Failure run-missing, run-invalid, data-empty for too few rows, and those of reading model and data.
+ * Attacks the adapter of a run.
+ * @param folder The folder of a finished run. @param given Options that would resume that run.
+ * @throws Failure run-missing, run-invalid, data-empty if there are too few rows, and the failures of reading the model and the data.
  */
 export async function testMembership(
   folder: string,
@@ -99,10 +100,10 @@ export async function testMembership(
   try {
     const { definition, texts } = prepared;
     const { parameters: named, definition: saved } = loadAdapter(join(folder, 'adapter'), definition.config);
-    // Word counts tell, too.
+    // The word-count head can also reveal membership, so it is included.
     const session = new ModelSession(definition.withWords(saved.words), prepared.executor, prepared.session.states);
     const parameters = flatParameters(definition.layout, named);
-    // Rows may alternate in what they are.
+    // Shuffle first, because the rows may follow an alternating pattern that would bias the split into even and odd below.
     const { shuffle } = createRandom(1, 'membership');
     const learned = shuffle([...texts.train]).slice(0, mostTexts);
     const held = shuffle([...texts.validation, ...texts.test]).slice(0, 2 * mostTexts);

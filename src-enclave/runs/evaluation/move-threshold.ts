@@ -1,5 +1,6 @@
-// Moves the threshold of a saved model, by what was kept of its held-out rows: no text is read. Where the model lies in the folder of its
-// run or study, the result at the new threshold is appended to the events there, of which the last counts: every page says the same.
+// Changes the decision threshold of a saved model, using the operating points stored from its held-out rows, so that no text is read. If
+// the model is in the folder of its run or study, the result at the new threshold is appended to the events there. The last event counts,
+// so all views stay consistent.
 
 import { existsSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
@@ -17,10 +18,10 @@ import { RunFolder } from '../folder/run-folder.ts';
 type Tested = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 type Fitted = Decision & { readonly finding: NonNullable<Decision['finding']> };
 
-/** `test` is null for an adapter that was taken out of its run. */
+/** The outcome of moving a threshold. `test` is null if the adapter is not in the folder of a run or study with a test result. */
 export type Moved = { readonly decision: Fitted; readonly test: Metrics | null };
 
-/** @throws Failure adapter-invalid; option-invalid for a model without a threshold. */
+/** Reads an adapter's decision rule. @throws Failure adapter-invalid; option-invalid if the model has no threshold. */
 export function thresholdOf(adapter: string): Fitted {
   if (!existsSync(join(adapter, 'adapter_model.safetensors')))
     throw new Failure(
@@ -43,7 +44,7 @@ function movedTo(decision: Fitted, find: number | null): Fitted {
   return { ...decision, finding: { ...finding, threshold, movedToFind: find } };
 }
 
-/** @param tested At the threshold that training chose. */
+/** Recomputes the test metrics for a moved threshold. @param tested The metrics at the threshold that training chose. */
 function atThreshold(tested: Tested, { finding: { label, threshold, movedToFind } }: Fitted): Tested {
   const { mostGiven: _before, finding, ...metrics } = tested.metrics;
   const point = finding?.choices?.points.find((one) => one.threshold === threshold);
@@ -109,8 +110,9 @@ async function save(adapter: string, decision: Fitted): Promise<Metrics | null> 
 }
 
 /**
- * @param find So many of 100 held-out cases are to be found; null: the threshold that training chose.
- * @throws Failure as thresholdOf; data-folder-in-use, disk-full, no-permission.
+ * Moves the threshold and saves it.
+ * @param find The target sensitivity on the held-out positives, in per cent. Null restores the threshold that training chose.
+ * @throws Failure data-folder-in-use, disk-full, no-permission, and as `thresholdOf` does.
  */
 export async function moveThreshold(adapter: string, find: number | null): Promise<Moved> {
   const decision = movedTo(thresholdOf(adapter), find);

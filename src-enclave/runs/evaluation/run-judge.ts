@@ -1,4 +1,5 @@
-// How the models of a run are measured: on validation rows as they are, on test rows with what was fitted on held-out rows.
+// Evaluates the models of a run. Validation uses the raw outputs, while testing applies the decision rule (calibration and threshold) that
+// was fitted on held-out rows.
 
 import { isDeepStrictEqual } from 'node:util';
 import { briefly } from '../../protocol/results/case-figures.ts';
@@ -18,17 +19,17 @@ import type { Decision } from '../../protocol/results/decision.ts';
 
 export type Split = 'validation' | 'test';
 
-/** With the label that each row was given. */
+/** An evaluation together with the prediction for each row. */
 export type Judged = { readonly evaluation: Evaluation; readonly said: readonly Said[] };
 
-/** What a training ends with. Only a head that was fitted first brings more than parameters. */
+/** The outcome of a training. The fields other than `parameters` are present only if there was a linear stage. */
 export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
 
 export class RunJudge {
   readonly #prepared: PreparedRun;
   readonly #signal: AbortSignal;
   readonly #onSign: (() => void) | undefined;
-  /** The last model that all validation rows were put to: it is mostly the one that is kept. */
+  /** Caches the logits of the last model that was evaluated on the whole validation set, which is usually the model that is kept. */
   #last: { readonly parameters: Float32Array; readonly logits: Judgement['logits'] } | null = null;
 
   constructor(prepared: PreparedRun, signal: AbortSignal, onSign: (() => void) | undefined) {
@@ -53,13 +54,15 @@ export class RunJudge {
     return judgement;
   }
 
-  /** On a split, or on at most `limit` of its rows, evenly spread. */
+  /** Evaluates on a split, or on at most `limit` evenly spaced rows of it. */
   async judge(trained: Trained, split: Split, limit: number, decision: Decision | null): Promise<Judged> {
     const { metrics, confusion, said } = await this.#judgement(trained, split, limit, decision);
     return { evaluation: { metrics: briefly(metrics), confusion }, said };
   }
 
-  /** On all test rows, with curves. The baseline is fitted without noise, so a run with differential privacy has none. */
+  /**
+   * Evaluates on the whole test set, with curves. The word-count baseline is fitted without differential privacy, so a DP-SGD run omits it.
+   */
   async test(trained: Trained, decision: Decision | null): Promise<Judged> {
     const { texts, evaluator, plan } = this.#prepared;
     const judgement = await this.#judgement(trained, 'test', Infinity, decision);
@@ -70,7 +73,9 @@ export class RunJudge {
     return { evaluation: { metrics, confusion }, said };
   }
 
-  /** With what a model that writes answers to test rows; `isOwn`: beside what it did before training. */
+  /**
+   * Adds the metrics of the text that a generative model produces for test rows. If `isOwn`, they are compared with the untrained model's.
+   */
   async withAnswers({ evaluation, said }: Judged, { parameters }: Trained, isOwn: boolean): Promise<Judged> {
     const { session, tokenizer, toAnswer, initial } = this.#prepared;
     const patience = { signal: this.#signal, onSign: this.#onSign };
@@ -78,7 +83,9 @@ export class RunJudge {
     return { evaluation: { ...evaluation, metrics: { ...evaluation.metrics, ...written } }, said };
   }
 
-  /** Its own, else fitted on the validation rows, or on at most `limit` of them. Null without any, and for a model that writes. */
+  /**
+   * Returns the model's decision rule, or fits one on at most `limit` validation rows. Null without such rows, and for a generative model.
+   */
   async decisionOf({ parameters, decision }: Trained, limit = Infinity): Promise<Decision | null> {
     if (decision !== undefined) return decision;
     const { texts, labels, evaluator } = this.#prepared;

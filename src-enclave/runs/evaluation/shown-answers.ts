@@ -1,4 +1,4 @@
-// Answers beside the expected ones, for a person who asked to read them. They go to that person and are kept nowhere.
+// Pairs generated responses with the expected ones, for a user who asked to read them. They are shown to that user and never stored.
 
 import { defaultMasked } from '../../data/identifiers/default-masked.ts';
 import type { ShownAnswer } from '../../protocol/results/written.ts';
@@ -6,7 +6,7 @@ import type { EncodedText } from '../../training/batching/encode.ts';
 import { unsupportedIn } from '../../training/evaluation/unsupported.ts';
 import { answerAnew, type Writer } from '../../training/generation/answers.ts';
 
-/** What a template puts around turns: <|im_start|>, <start_of_turn>, [INST]. */
+/** Removes the special tokens that a chat template puts around turns, such as <|im_start|>, <start_of_turn> and [INST]. */
 function withoutSpecial(input: string, { tokenizer }: Writer): string {
   const spellings = tokenizer.specialIds.map((id) => tokenizer.decode([id], { keepSpecial: true }));
   return spellings
@@ -15,7 +15,7 @@ function withoutSpecial(input: string, { tokenizer }: Writer): string {
     .trim();
 }
 
-/** @param isPublic Nothing is masked then. */
+/** Generates the responses and redacts identifiers in all texts. @param isPublic True for public data, which is not redacted. */
 export async function shownAnswers(
   writer: Writer,
   texts: readonly EncodedText[],

@@ -1,4 +1,5 @@
-// Whether a model that writes says what was wanted: it answers some test rows, which it reads whole even where training cut them.
+// Scores a generative model by generating responses for some test rows and comparing them with the expected ones. The prompts are not
+// truncated to the length used in training.
 
 import type { Example, TaskDataset } from '../../data/task-data.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
@@ -12,7 +13,7 @@ import { encodeRows } from '../encode-rows.ts';
 
 type Model = { readonly checkpoint: Checkpoint; readonly definition: ModelDefinition };
 
-/** At most `count` of the examples, evenly spread; none for a model that gives labels. */
+/** Encodes at most `count` evenly spaced examples for generation. Returns an empty list for a classifier. */
 export async function textsToAnswer(
   dataset: TaskDataset,
   examples: readonly Example[],
@@ -22,13 +23,16 @@ export async function textsToAnswer(
 ): Promise<readonly EncodedText[]> {
   if (definition.head.kind !== 'languageModel' || count === 0) return [];
   const chosen = { ...dataset, examples: { train: [], validation: [], test: evenlySpread(examples, count) } };
-  // Adapters of versions that halved every row are asked as they were trained.
+  // Adapters from earlier releases, which halved every row, are prompted with the length limit that they were trained with.
   const maxTokens = Math.max(reading.maxTokens, reading.whole ? mostAskedTokens(definition) : 0);
   const whole = { ...readingOf(reading), maxTokens };
   return (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test.texts;
 }
 
-/** Nothing without texts. @param initial What training began with, where the model is to be seen beside that. */
+/**
+ * Returns the metrics of the generated responses, or an empty object if there are no texts.
+ * @param initial The parameters before training, to compare with. Null skips the comparison.
+ */
 export async function scoreWriting(
   writer: Writer,
   texts: readonly EncodedText[],

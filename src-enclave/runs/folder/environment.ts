@@ -1,4 +1,4 @@
-// The machine and the versions that a result was made with.
+// Describes the machine and the software versions that produced a result.
 
 import { availableParallelism, cpus } from 'node:os';
 import { productVersion } from '../../base/assets.ts';

@@ -1,4 +1,5 @@
-// The adapter of a run as a folder in PEFT's layout: of a finished run, and of the last combined round of one that is not.
+// Saves a run's adapter as a folder in PEFT's layout. This is the final adapter, or that of the last completed round if the run is
+// unfinished.
 
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
 import { saveAdapter } from '../../model/adapters/adapter-files.ts';
@@ -13,7 +14,7 @@ import type { CompleteModel } from '../../training/linear/fit-linear.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { hasLabelSets } from '../../protocol/tasks/index.ts';
 
-/** The folder within a run's that holds its linear model until the run has its result. */
+/** The subfolder of a run that holds its linear model until the run has finished. */
 export const linearFolder = 'linear-adapter';
 
 type TrainedModel = {
@@ -29,7 +30,7 @@ type AdapterFacts = Reading & {
   readonly labels: readonly string[];
   readonly modelSha256: string;
   readonly isSimulated: boolean;
-  /** Null only for the copy of a virtual hospital, which the record of its simulation describes. */
+  /** Null only for a virtual hospital's copy of the adapter, which is covered by the simulation's provenance record. */
   readonly lineage: Lineage | null;
   readonly masking?: Masking | undefined;
   readonly splitsByHash?: true | undefined;
@@ -46,7 +47,10 @@ export async function saveRunAdapter(
   await saveTrainedAdapter(folder, model, facts, parameters, decision);
 }
 
-/** Saves what a study published: an adapter, and with it the word head and decision if it has them. @throws Failure disk-full, no-permission. */
+/**
+ * Saves the model that a study published: its adapter, plus the word-count head and decision rule if it has them.
+ * @throws Failure disk-full, no-permission.
+ */
 export async function savePublishedModel(
   folder: string,
   { definition, ...model }: TrainedModel,

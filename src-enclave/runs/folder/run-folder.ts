@@ -1,5 +1,5 @@
-// What a run leaves on disk: plan.json, options.json, metrics.jsonl, the journal, the adapter and report.html. Events are
-// appended as they happen; on a restart the file is cut back to what the journalled state knows of.
+// Manages a run's folder: plan.json, options.json, metrics.jsonl, the journal, the adapter and report.html. Events are appended to
+// metrics.jsonl as they happen. When a run resumes, that file is truncated to the length recorded in the journal.
 
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, stat, truncate, type FileHandle } from 'node:fs/promises';
@@ -33,7 +33,7 @@ async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T> {
   }
 }
 
-/** Beside a run that the app started. */
+/** The entries that the app adds to the folder of a run that it started. */
 export const appFiles = { run: 'app-run.json', source: 'source' } as const;
 const ofApp: ReadonlySet<string> = new Set(Object.values(appFiles));
 
@@ -50,7 +50,7 @@ async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>):
   }
 }
 
-/** `isRemasked`: a newer identifiers check has masked other words of the same file. */
+/** `isRemasked` is true if a newer version of the identifier check has redacted different words in the same file. */
 type ResumedRun = { readonly folder: RunFolder; readonly state: RunState; readonly isRemasked: boolean };
 
 export class RunFolder {
@@ -69,8 +69,8 @@ export class RunFolder {
   }
 
   /**
-   * A new run folder; makes it and its parents, and keeps other programs out of it until it is closed.
-   * @throws Failure run-exists when there is something in it already; data-folder-in-use; no-permission; disk-full.
+   * Creates a new run folder, including its parents, and locks it against other programs until it is closed.
+   * @throws Failure run-exists if the folder is not empty; data-folder-in-use, no-permission, disk-full.
    */
   static async create(path: string, plan: RunPlan, options: unknown): Promise<RunFolder> {
     const make = async (lock: FolderLock): Promise<RunFolder> => {
@@ -83,7 +83,7 @@ export class RunFolder {
       await writeFileAtomically(join(path, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`);
       return await RunFolder.#open(path, lock, 0);
     };
-    // It holds adapters, which can carry traces of the texts.
+    // Only the owner may read the folder, because adapters can reveal information about the training texts.
     await asRunFailure(path, mkdir(path, { recursive: true, mode: 0o700 }));
     return await takeRun(path, async (lock) => await asRunFailure(path, make(lock)));
   }
@@ -119,8 +119,8 @@ export class RunFolder {
   }
 
   /**
-   * Appends events to a run that has ended, and writes its report anew. Returns them.
-   * @throws Failure run-invalid for one that has not; data-folder-in-use, no-permission, disk-full.
+   * Appends events to a finished run, regenerates its report and returns the new events.
+   * @throws Failure run-invalid if the run has not finished; data-folder-in-use, no-permission, disk-full.
    */
   static async amend(
     path: string,
@@ -183,13 +183,13 @@ function changed(path: string, what: string): Failure {
   );
 }
 
-/** A file is masked again at every start, by the identifiers check of that day. */
+/** Returns true if the version of the identifier check has changed. A file is redacted again at every start, by the current version. */
 const hasOtherCheck = (saved: RunPlan, { data }: RunPlan): boolean =>
   data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
 
-/** Runs that do not say how their classifier began had a new one. */
+/** Returns a canonical form of a plan for comparison. A plan that does not record its starting classifier had a new one. */
 function comparable({ adapter: { classifier, ...all }, ...plan }: RunPlan): string {
-  // Earlier plans did not have these; options.json keeps them the same.
+  // Plans of earlier releases lack these fields. options.json already ensures that they do not change.
   const { rslora: _rslora, biases: _biases, projection: _projection, ...adapter } = all;
   const { masking: _masking, ...data } = plan.data;
   return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
@@ -207,7 +207,7 @@ export async function readRunPlan(path: string): Promise<RunPlan> {
   }
 }
 
-/** Compares with plan.json, or writes it where the run was stopped before it could. */
+/** Checks the plan against plan.json and returns the saved plan. Writes plan.json first if the run was stopped before it could. */
 async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
   const file = join(path, 'plan.json');
   if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
@@ -224,8 +224,8 @@ async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
 const optionsSchema = z.record(z.string(), z.unknown());
 
 /**
- * The options an earlier run of `command` was started with.
- * @throws Failure run-missing, run-invalid, or option-invalid when another command made it.
+ * Returns the options with which an earlier run of `command` was started.
+ * @throws Failure run-missing, run-invalid, or option-invalid if a different command created the run.
  */
 export async function readRunOptions(
   path: string,
@@ -252,8 +252,8 @@ export async function readRunOptions(
       'option-invalid',
       `The run in ${path} was made by cloister ${made}. Continue it with cloister ${made} --resume ${path}.`,
     );
-  // Runs that do not say were computed in float32, and trained to their end as they began, with a new classifier; simulations in
-  // rounds, whose mean was taken as it is. Rows were drawn one by one.
+  // These defaults describe earlier releases, whose runs did not record these options. They used float32, no restarts and a new classifier,
+  // and split the data by row rather than by person. Their simulations trained in rounds with plain FedAvg.
   const unsaid = {
     restarts: null,
     readsMean: false,
@@ -271,17 +271,17 @@ export async function readRunOptions(
   return { ...unsaid, ...options, ...ofFormerSample(options) };
 }
 
-/** A run that names no rows at all is on the former sample, and goes on as one on that file. */
+/** An old run that names no data at all used the former sample. Returns the options that resume it as a run on that sample's file. */
 function ofFormerSample(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   if ('sample' in options || (options['data'] ?? options['dataset'] ?? null) !== null) return {};
-  // Simulations on it were never lengthened.
+  // Simulations on that sample never had their epochs extended, so the number of epochs stays fixed.
   const numbers = options['open'];
   const fixed =
     'hospitals' in options && Array.isArray(numbers) ? { open: numbers.filter((one) => one !== 'epochs') } : {};
   return { isOfFormerSample: true, ...samples.pairs.columns, ...fixed };
 }
 
-/** The newest run under a folder of runs. @throws Failure run-missing. */
+/** Returns the path of the newest run in a folder of runs. @throws Failure run-missing. */
 export async function newestRun(runs: string): Promise<string> {
   const names = existsSync(runs) ? await readdir(runs) : [];
   const candidates = names.filter((name) => existsSync(join(runs, name, 'options.json'))).sort();

@@ -1,4 +1,4 @@
-// Where a run stands, as the one object that is journalled: a run that continues from it ends with the same bits.
+// The state of a run, which is journalled as a single object. A run that resumes from it produces bit-identical results.
 
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
@@ -12,7 +12,7 @@ import { initialSelection, type SelectionState } from '../../training/checkpoint
 import { initialWatch, type WatchState } from '../../training/collapse-detection.ts';
 import type { TrainerSnapshot } from '../../training/trainer.ts';
 
-/** A training that is under way: `party` says whose, e.g. `federated 2 hospital-3`. */
+/** A training in progress. `party` identifies it, for example `federated 2 hospital-3`. */
 export type Progress = { readonly party: string; readonly snapshot: TrainerSnapshot };
 
 const resultsSchema = z.object({
@@ -24,30 +24,30 @@ type RunResults = z.infer<typeof resultsSchema>;
 
 export type RunState = {
   eventsBytes: number;
-  /** Fingerprint of what is trained on, as in PreparedRun: a changed split would otherwise be taken for the same run. */
+  /** The fingerprint of the training inputs, as in PreparedRun. It prevents a run from resuming with a different split. */
   readonly inputsSha256: string;
   seconds: number;
   peakMemoryBytes: number;
-  /** How many of its seconds had passed when the open round began; null before the first. */
+  /** The run's elapsed seconds when the current round began. Null before the first round. */
   roundSince: number | null;
   results: RunResults;
-  /** What the run's model was tested with, and is saved with. */
+  /** The decision rule (calibration and threshold) with which the run's model is tested and saved. */
   decision: Decision | null;
-  /** What hospitals share after so many rounds; null before it was measured for the first time. */
+  /** The shared adapter after `round` rounds. Null until the shared adapter has been evaluated for the first time. */
   shared: { readonly round: number; readonly adapter: NamedTensors } | null;
-  /** Null before its first round has led to anything, and where it is in another process. */
+  /** The coordinator's snapshot. Null until its first round has produced any state, or if the coordinator runs in another process. */
   coordinator: CoordinatorSnapshot | null;
-  /** The round that was combined and whose shared adapter has not been evaluated yet. */
+  /** The round that has been aggregated but whose shared adapter has not been evaluated yet. Null if there is none. */
   unfollowedRound: number | null;
   progress: Progress | null;
-  /** How validation went over the epochs of `train`, and the parameters that did best: null before the first. */
+  /** The validation results across the epochs of `train`. `best` holds the best parameters so far, or null before the first validation. */
   earlyStopping: SelectionState;
   best: Float32Array | null;
-  /** Of `train`: how often it began again, and the sum of losses where it was last looked at whether it learns. */
+  /** The state of the collapse check in `train`: the number of restarts, and the sum of losses at the last check. */
   watch: WatchState;
-  /** Of cross-validation: for each fold that is done, the logits [rows, classes] of the model and of counting words. */
+  /** For each completed cross-validation fold, the logits [rows, classes] of the model and of the word-count baseline. */
   folds: { readonly model: Float32Array; readonly words: Float32Array }[];
-  /** The result has been written: there is nothing left to do. */
+  /** True once the result has been written and nothing is left to do. */
   isFinished: boolean;
 };
 
@@ -94,7 +94,7 @@ const headerSchema = z.object({
   }),
   results: resultsSchema,
   decision: decisionSchema.nullable().default(null),
-  /** Runs of earlier versions do not say: it follows from their coordinator. */
+  /** Absent in journals of earlier releases, where it is derived from the coordinator's state. */
   sharedRound: z.int().nonnegative().nullable().optional(),
   coordinator: coordinatorStateSchema.nullable(),
   unfollowedRound: z.int().nullable().default(null),
@@ -103,14 +103,14 @@ const headerSchema = z.object({
 
 const flat = (values: Float32Array): NamedTensor => ({ shape: [values.length], values });
 
-/** The bytes of a state. They share no memory with it. */
+/** Serialises a state. The returned bytes share no memory with it. */
 export function encodeRunState(state: RunState): Uint8Array {
   const { shared, coordinator, progress } = state;
   const tensors = new Map<string, NamedTensor>();
   const put = (prefix: string, named: NamedTensors): void => {
     for (const [name, tensor] of named) tensors.set(`${prefix}/${name}`, tensor);
   };
-  // The coordinator's is the same.
+  // The coordinator's adapter is the same as the shared one, so it is stored only once.
   if (shared) put('adapter', shared.adapter);
   if (coordinator) {
     for (const [participant, contribution] of coordinator.contributions)
@@ -152,7 +152,7 @@ export function encodeRunState(state: RunState): Uint8Array {
   return encodeTensorFrame(header, tensors);
 }
 
-/** @throws Failure run-invalid when the bytes are not a state of this version. */
+/** @throws Failure run-invalid if the bytes are not a state that this version can read. */
 export function decodeRunState(bytes: Uint8Array): RunState {
   try {
     const { message, tensors } = decodeTensorFrame(bytes);

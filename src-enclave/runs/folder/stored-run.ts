@@ -1,5 +1,5 @@
-// The model of a run that nobody is at, as its journal has it: with the adapter of the last combined round, or
-// the one that training in one place ended with. It reads no training data and changes nothing in the run's folder.
+// Opens the model of a run that is not currently running, from its journal. It has the adapter of the last completed round, or the final
+// adapter of a centralised run. No training data is read, and the run's folder is not modified.
 
 import { computingFor } from '../compute/model-computing.ts';
 import { readFile } from 'node:fs/promises';
@@ -28,12 +28,12 @@ import { sparseOf } from '../../recipe/recipe.ts';
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
   readonly options: SimulateOptions | TrainOptions;
-  /** Before any training: what round 1 began with. */
+  /** The parameters before any training, from which round 1 started. */
   readonly initial: Float32Array;
   readonly parameters: Float32Array;
-  /** As it is saved with the run's adapter; null until the run has ended. */
+  /** The decision rule that was saved with the run's adapter or published with the shared model. Null if there is none yet. */
   readonly decision: Decision | null;
-  /** Rounds that were combined; 0 without hospitals. */
+  /** The number of completed rounds. It is 0 for a centralised run. */
   readonly round: number;
   dispose(): Promise<void>;
 };
@@ -58,8 +58,8 @@ function nothing(given: SimulateOptions | TrainOptions): Failure {
 }
 
 /**
- * @param given Options that continue the run in a folder.
- * @throws Failure run-nothing-to-export before the first combined round; run-invalid, model-missing, adapter-mismatch.
+ * @param given Options that would resume the run in `folder`.
+ * @throws Failure run-nothing-to-export if the run has no adapter yet; run-invalid, model-missing, adapter-mismatch.
  */
 export async function openStoredRun(folder: string, given: SimulateOptions | TrainOptions): Promise<StoredRun> {
   if (given.resume.kind !== 'folder') throw nothing(given);

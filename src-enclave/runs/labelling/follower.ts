@@ -1,5 +1,6 @@
-// Follows somebody who labels, in the background: reads the texts through the frozen model, fits anew after each label, and knows which
-// rows it is unsure of. Nobody waits for it. What it made of the texts is in memory only.
+// Supports a person who is labelling, by active learning in the background. It runs the texts through the frozen model, refits a linear
+// model after each label and scores the uncertainty of each row. Labelling never waits for it, and everything that it derives from the
+// texts stays in memory.
 
 import { isAbort } from '../../base/failure.ts';
 import type { DatasetRow } from '../../protocol/datasets/dataset.ts';
@@ -10,18 +11,18 @@ import type { ReadText, TextReader } from './text-reader.ts';
 type Row = Pick<DatasetRow, 'part' | 'first' | 'second'> & { readonly row: number };
 
 type FollowerOptions = Omit<LabelShape, 'width'> & {
-  /** In random order. */
+  /** All rows that can be labelled, in random order. */
   readonly pool: readonly Row[];
-  /** False: it only measures. */
+  /** If false, the follower only measures progress and proposes no rows. */
   readonly proposes: boolean;
   readonly openReader: () => Promise<TextReader>;
   readonly onChanged: () => void;
 };
 
-/** Training rows without a label that proposals choose from: more take longer to read. */
+/** The maximum number of unlabelled training rows to choose proposals from. More would take longer to encode. */
 const mostCandidates = 600;
 const textsAtOnce = 8;
-/** Labels between two measurements: a verdict that changed with each would be no advice. */
+/** The number of labels between two measurements of the gain. A verdict that changed with every label would be useless as advice. */
 const measuredEvery = 10;
 
 export class Follower {
@@ -42,14 +43,14 @@ export class Follower {
     this.#options = options;
   }
 
-  /** @param given The labels of rows, in the order in which they were given. */
+  /** Starts catching up with new labels in the background. @param given The labels by row, in the order in which they were given. */
   follow(given: ReadonlyMap<number, readonly number[]>): void {
     this.#given = given;
     this.#isStale = true;
     if (!this.hasFailed && !this.#abort.signal.aborted) this.#work ??= this.#catchUp();
   }
 
-  /** Resolves when it has caught up. */
+  /** Resolves when all labels given so far have been processed. */
   async settled(): Promise<void> {
     await this.#work;
   }
@@ -71,7 +72,7 @@ export class Follower {
         const labelled = pool.filter((one) => this.#given.has(one.row) && isUnread(one));
         const open = pool.filter(({ row, part }) => part === 'train' && !this.#given.has(row));
         const candidates = open.slice(0, proposes ? mostCandidates : 0).filter(isUnread);
-        // Some candidates with every label, so that a quick person does not keep it from reading any.
+        // Every pass also encodes some candidates, so that they still get encoded when the user labels quickly.
         const some = [...labelled.slice(0, textsAtOnce), ...candidates.slice(0, textsAtOnce)];
         if (some.length === 0 && !this.#isStale) break;
         for (const [at, text] of (await this.#reader.read(some, signal)).entries())
@@ -80,7 +81,7 @@ export class Follower {
       }
     } catch (error) {
       if (isAbort(error, signal)) return;
-      // Labelling goes on without it, and the screen says so.
+      // Labelling continues without the follower, and the screen reports the failure.
       [this.hasFailed, this.doubts, this.gain] = [true, new Map(), null];
       onChanged();
     } finally {

@@ -1,5 +1,5 @@
-// The model that follows somebody who labels: the frozen model's head and word counts, their logits added. It says how unsure it is of
-// a text (uncertainty sampling: Lewis and Gale 1994) and whether the later labels have helped. It gives no label.
+// The model that is fitted while a person labels: the sum of the logits of a head on the frozen model and of a word-count model. It scores
+// how uncertain a text is (uncertainty sampling, Lewis and Gale 1994) and whether recent labels have helped. It never assigns a label.
 
 import { expectDefined } from '../../base/expect.ts';
 import { meanOf } from '../../base/sums.ts';
@@ -18,13 +18,13 @@ import type { ReadText } from './text-reader.ts';
 export type LabelShape = { readonly width: number; readonly classes: number; readonly isMultiLabel: boolean };
 export type LabelledText = ReadText & { readonly labels: readonly number[] };
 
-/** The log-odds of each label, as if all were equally common. */
+/** Returns the log-odds of each label for a text, as if all labels were equally common. */
 export type LabelModel = (text: ReadText) => readonly number[];
 
-/** Before so many labels, texts come at random. */
+/** The minimum number of labels for fitting a model. Until then, texts are offered at random. */
 const fewestToFit = 10;
 
-/** Null while there is too little to tell anything apart. @throws Failure cancelled. */
+/** Fits the model. Returns null if there are too few labelled texts, or if they all have the same labels. @throws Failure cancelled. */
 export async function fitLabelModel(
   labelled: readonly LabelledText[],
   { width, classes, isMultiLabel }: LabelShape,
@@ -36,7 +36,7 @@ export async function fitLabelModel(
     return { ids: [], typeIds: [], target, source };
   });
   const encoder = { width, vectors: () => Promise.resolve(labelled.map(({ vectors }) => vectors)) };
-  // This model stays in memory and has few rows, so it takes every word that two texts have.
+  // This model stays in memory and has few rows, so it uses every word that occurs in at least two texts.
   const site = new LinearSite({ classes, isMultiLabel, train, encoder, keepsIdentifiers: true });
   const fit = fitParts({ classes, isMultiLabel, width, parts: ['head', 'baseline'], minPeople: 2, hasFolds: false });
   const { outputs, parts } = await site.run(fit, progress);
@@ -53,12 +53,12 @@ export async function fitLabelModel(
   };
 }
 
-/** Larger where the model is less sure: the variance of each label's answer, summed. */
+/** Returns the model's uncertainty about a text: the sum over the labels of the Bernoulli variance p(1 − p). */
 export function doubtOf(odds: readonly number[]): number {
   return odds.reduce((sum, one) => sum + 1 / (2 + 2 * Math.cosh(one)), 0);
 }
 
-/** The mean over the labels that so many of these texts have, and so many have not; null where there is none. */
+/** Returns the mean AUROC over the labels that have at least `fewestCases` positives and as many negatives, or null if no label does. */
 export function meanAuroc(model: LabelModel, texts: readonly LabelledText[], fewestCases = 1): number | null {
   const odds = texts.map(model);
   const areas = (odds[0] ?? []).flatMap((_, label) => {
@@ -71,14 +71,15 @@ export function meanAuroc(model: LabelModel, texts: readonly LabelledText[], few
   return areas.length === 0 ? null : meanOf(areas);
 }
 
-/** Among the texts put aside: with fewer, an AUROC is mostly chance. */
+/** The minimum numbers of held-out texts, and of positives and negatives among them. With fewer, an AUROC is mostly chance. */
 const [fewestAside, fewestCases] = [25, 5];
-/** Of AUROC: what twice the labels must bring, and below which nothing was learned to speak of. */
+/** The AUROC gain that doubling the labels must bring to count as helping, and the AUROC below which the model counts as not learning. */
 const [leastGain, leastAuroc] = [0.01, 0.7];
 
 /**
- * What the later half of the labels has brought, on the texts that were put aside. Null while those are too few.
- * @param labelled That `model` was fitted on, in the order in which they were given.
+ * Measures on the held-out texts how much the later half of the labels has improved the model. Returns null if there are too few held-out
+ * texts.
+ * @param labelled The texts that `model` was fitted on, in the order in which they were labelled.
  */
 export async function gainOf(
   model: LabelModel,

@@ -1,5 +1,5 @@
-// Which row is read next. Each part of the split gets its share of the reading; only training rows are ever proposed, so that those of
-// the other parts are a random sample of their people's rows, whenever the reading ends.
+// Chooses the next row to label. Each part of the split is labelled in proportion to its size. Only training rows are chosen by
+// uncertainty, so the labelled validation and test rows remain a random sample of their part whenever labelling stops.
 
 import { groupBy } from '../../base/group-by.ts';
 import type { DatasetRow } from '../../protocol/datasets/dataset.ts';
@@ -7,8 +7,9 @@ import type { DatasetRow } from '../../protocol/datasets/dataset.ts';
 type Pooled = Pick<DatasetRow, 'part'> & { readonly row: number };
 
 /**
- * @param pool In random order. @param doubts Of the rows that a model has judged; empty: nothing is proposed.
- * @returns Null when all are answered.
+ * @param pool All rows, in random order.
+ * @param doubts The uncertainty of the rows that the model has scored. If it is empty, no row is proposed.
+ * @returns Null when every row has been answered.
  */
 export function nextRow<Row extends Pooled>(
   pool: readonly Row[],

@@ -1,4 +1,4 @@
-// Reads texts without labels through the frozen built-in model, as `train` would where nobody chooses otherwise.
+// Runs unlabelled texts through the frozen built-in model, with the default options of `train`.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Example } from '../../data/task-data.ts';
@@ -10,7 +10,7 @@ import { openPlainEngine } from '../compute/run-engine.ts';
 import { chooseReading } from '../plan/choose-reading.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 
-/** `vectors`: [windows, width]. `source`: the text, or both texts of a pair. Both are patient data. */
+/** `vectors` has the shape [windows, width], and `source` holds the text or both texts of a pair. Both fields are patient data. */
 export type ReadText = { readonly vectors: Float32Array; readonly source: readonly string[] };
 
 export type TextReader = {
@@ -30,7 +30,7 @@ export async function openTextReader(place: {
   try {
     const { config } = checkpoint;
     const definition = defineModel(checkpoint, { ...options, adapter: 'head' }, { task, classes: 2 });
-    // A text of any length can be labelled: for a proposal its beginning will do.
+    // Long texts are truncated rather than refused. Any text can be labelled, and its beginning is enough for a proposal.
     const { whole: _, ...reading } = chooseReading(options, definition);
     const tokenizer = checkpoint.tokenizer();
     const initial = initialParameters(definition, options.seed, checkpoint);

@@ -1,4 +1,4 @@
-// How a new run or study reads its texts, from what a person chose and what the model has room for.
+// Decides how a run or study reads its texts (token limit, windows, system prompt), from the user's options and the model's context length.
 
 import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
@@ -11,18 +11,18 @@ type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
 
 type Chosen = {
   readonly task: Task;
-  /** Null: nobody chose a limit. */
+  /** The token limit that the user chose, or null if they chose none. */
   readonly maxTokens: number | null;
-  /** False for runs of versions that cut every text to one sequence. */
+  /** False for runs of earlier releases, which truncated every text to a single sequence. */
   readonly readsWhole: boolean;
-  /** Memory for a step, where it is not this computer that trains. */
+  /** The memory available for one step, if training happens on another computer. */
   readonly stepBytes?: number;
   readonly system?: string | null | undefined;
 };
 
 /**
- * Of a question with its answer: what the model's positions and the memory hold. It is only a limit, each batch is as long as its rows;
- * so it tells nothing of anybody's text, and terms can fix it beforehand.
+ * Returns the maximum tokens of a prompt with its response that the model's positions and the memory allow. This is only a limit, since
+ * each batch is as long as its rows need. It reveals nothing about any text, so a study's terms can fix it in advance.
  */
 function longestWritten({ config, virtualTokens }: Model, window: number | null, stepBytes = stepRoom(config)): number {
   return Math.min(
@@ -32,7 +32,10 @@ function longestWritten({ config, virtualTokens }: Model, window: number | null,
   );
 }
 
-/** @throws Failure data-invalid where most rows would be cut at a length that nobody chose: the model would learn to make answers up. */
+/**
+ * @throws Failure data-invalid if the default limit would truncate most rows of a generative task, which teaches the model to invent
+ * responses.
+ */
 export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, cut: number, rows: number): void {
   if (!writes(task) || maxTokens !== null || 2 * cut <= rows) return;
   throw new Failure(
@@ -41,7 +44,7 @@ export function expectMostlyRead({ task, maxTokens }: Chosen, reading: Reading, 
   );
 }
 
-/** @throws Failure option-invalid for a limit that the model has no room for. */
+/** @throws Failure option-invalid if the token limit exceeds the model's context length. */
 export function chooseReading({ task, maxTokens, readsWhole, stepBytes, system }: Chosen, model: Model): Reading {
   const { window } = specOf(task);
   const reading: Reading = !readsWhole
@@ -53,21 +56,27 @@ export function chooseReading({ task, maxTokens, readsWhole, stepBytes, system }
   return withSystem(reading, task, system);
 }
 
-/** With another system prompt, where one is named. @throws Failure option-invalid for a task that has none. */
+/** Returns the reading with this system prompt, if one is given. @throws Failure option-invalid if the task has no system prompt. */
 export function withSystem(reading: Reading, task: Task, system: string | null | undefined): Reading {
   if (system === null || system === undefined) return reading;
   expectSupport(task, 'system-prompt');
   return { ...reading, system };
 }
 
-/** A limit that the model has room for makes one sequence of a text. */
+/**
+ * Returns the reading for a classifier. If the user's limit fits the model's context, each text is one sequence; otherwise windows are
+ * used.
+ */
 function forLabels(window: number, maxTokens: number | null, { config, virtualTokens }: Model): Reading {
   const room = config.maxPositions - virtualTokens;
   if (maxTokens === null) return { maxTokens: mostTextTokens, whole: true, window: Math.min(window, room) };
   return maxTokens <= room ? { maxTokens } : { maxTokens, window: Math.min(window, room) };
 }
 
-/** How a saved model is asked: as it was trained. A classifier that came with its model reads texts whole, in all the room it has. */
+/**
+ * Returns the reading for inference with a saved model, which is the one that it was trained with. A published classifier reads whole
+ * texts, in windows of up to 512 tokens.
+ */
 export function readingToAsk(
   {
     sidecar,

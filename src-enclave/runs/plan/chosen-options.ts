@@ -1,4 +1,4 @@
-// The options that a run really has: with its folder and name, and on --resume those that it began with.
+// Determines the effective options of a run. A new run gets a folder and a name, and a resumed run gets the options that it began with.
 
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -13,20 +13,20 @@ import type { RunPlan } from '../../protocol/results/run-events.ts';
 
 export const runsFolder = 'runs';
 
-/** Options that say where and how to run, not what; they may differ when a run is continued. */
+/** Options that control where and how a run executes, not what it computes. They may differ when a run is resumed. */
 const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
 
 /**
- * Kept where nothing else is given. Files may have moved: what they hold is compared when the folder is opened, not where they
- * are. And any accelerator gives the same bits.
+ * Options that keep their saved value on resuming unless the user gives a new one. Files may have moved, so their content is compared when
+ * the folder is opened, not their path. Every accelerator gives bit-identical results.
  */
 const movable: ReadonlySet<string> = new Set(['data', 'labelTable', 'dataset', 'split', 'accelerator']);
 
 type Options = SimulateOptions | TrainOptions;
 
 /**
- * With the run's folder and name. On --resume the options of the run that is continued, where the person gave no other ones.
- * @throws Failure option-invalid when an option that decides the numbers was given another value.
+ * Returns the options with the run's folder and name added. With --resume, the saved options apply wherever the user gave none.
+ * @throws Failure option-invalid if the user changed an option that affects the results.
  */
 export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
   const command = 'hospitals' in options ? 'simulate' : 'train';
@@ -39,7 +39,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   const current: Readonly<Record<string, unknown>> = options;
   for (const name of options.given) {
     if (name === 'arithmetic' && current[name] === 'auto') continue;
-    // `npm run simulate` always names one: the run's own rows come first.
+    // `npm run simulate` always passes --sample, so the resumed run's own data takes precedence.
     if (name === 'sample') continue;
     if (
       !free.has(name) &&
@@ -81,7 +81,10 @@ function withPlace<T extends Options>(options: T, command: string): T {
   return { ...options, out, run: options.run ?? newRunId(out) };
 }
 
-/** What records and the audit log call a run: the name of its folder; one that a person chose may be chosen again. */
+/**
+ * Returns the run's name for records and the audit log. It is the folder's name, with a random suffix unless that name is a timestamp,
+ * because a name that the user chose may be reused.
+ */
 function newRunId(path: string): string {
   const name = basename(resolve(path));
   const plain = name.replaceAll(/[^A-Za-z0-9._-]+/g, '-').slice(0, 100);

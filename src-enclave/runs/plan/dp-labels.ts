@@ -1,4 +1,5 @@
-// The list of labels is written into an adapter as it is. Where it is read from the rows, no noise hides that somebody has a label.
+// Checks the list of labels in a run with differential privacy. The list is stored in the adapter without noise, so if it is derived from
+// the rows, it reveals that somebody in the data has each label.
 
 import { Failure } from '../../base/failure.ts';
 import { readSplit } from '../../data/split.ts';
@@ -6,19 +7,22 @@ import type { TaskDataset } from '../../data/task-data.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 
-/** A label of fewer people points at them. */
+/** The minimum number of people per label. A rarer label could identify them. */
 const fewestPeople = 5;
 
 type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
 
 async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boolean> {
-  // Samples are made up.
+  // The built-in samples are synthetic, so their labels need no protection.
   if (labels !== null || (data ?? dataset) === null) return true;
   const file = split?.kind === 'file' ? await readSplit(split.path) : null;
   return file?.kind === 'fixed' && file.labels !== null;
 }
 
-/** What to say of it under DP-SGD; null: nothing. @throws Failure option-invalid for a label that few people have. */
+/**
+ * Returns a note if a DP-SGD run derives its labels from the rows, and null otherwise.
+ * @throws Failure option-invalid if too few people have one of those labels.
+ */
 export async function labelsOutsideNoise(options: Chosen, { labels, examples }: TaskDataset): Promise<DataNote | null> {
   if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;
   const people = labels.map(() => new Set<string | number>());

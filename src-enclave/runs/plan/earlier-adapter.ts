@@ -1,4 +1,4 @@
-// Training that begins from an earlier adapter (`--from`): its values, in the place of fresh ones.
+// Implements `--from`, which starts training from the values of an earlier adapter instead of freshly initialised ones.
 
 import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -11,8 +11,8 @@ import { adapterFolder } from '../../model/adapters/adapter-folder.ts';
 import { namedBaseModel, openAdapter } from '../open-adapter.ts';
 
 /**
- * The options that the adapter was made with, as flags.
- * @throws Failure adapter-invalid, adapter-mismatch, and those of opening its model.
+ * Returns the options that the adapter was trained with, as command-line flags.
+ * @throws Failure adapter-invalid, adapter-mismatch, and the failures of opening its model.
  */
 export async function flagsOfAdapter(
   from: string,
@@ -39,13 +39,13 @@ export async function flagsOfAdapter(
   };
 }
 
-/** What gives the same tensors another meaning. */
+/** Returns the settings that must match, because they change the effect of the same tensors. */
 const scaleOf = (adapter: AdapterConfig): unknown =>
   adapter.kind === 'lora' ? [adapter.alpha, adapter.isRankStabilized, adapter.alphaPattern] : adapter.kind;
 
 /**
- * Writes the earlier values into `initial`. A head is taken where it has the same labels; layers that the earlier adapter lacks begin
- * anew. Returns what plans and terms call it: its name and the beginning of its hash.
+ * Copies the earlier adapter's values into `initial`. Its head is copied only if the labels are the same, and layers that it lacks keep
+ * their fresh values. Returns its name and the start of its hash, by which plans and terms refer to it.
  * @throws Failure adapter-invalid, adapter-mismatch.
  */
 export function beginFrom(

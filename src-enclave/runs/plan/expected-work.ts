@@ -1,40 +1,40 @@
-// What a run has to compute, stage by stage, counted in rows that go forward through the whole model once. With the pace of this computer
-// it gives the time before a start, and with the pace of the run itself the time that is left.
+// Estimates the work of each stage of a run, in forward passes of one row through the whole model. Combined with this computer's speed it
+// predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
 import { usualBatch } from '../../protocol/options/usual-numbers.ts';
 import type { RunPlan, Task } from '../../protocol/results/run-events.ts';
 import { trainingRecipe } from '../../training/recipe.ts';
 
-/** In the order in which a run comes to them. */
+/** The stages in the order in which a run reaches them. */
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
 export type Stage = (typeof stages)[number];
 
-/** They differ where a fitted head may leave the adapter nothing to learn. */
+/** The minimum and maximum work of each stage. They differ if the linear stage may make fine-tuning unnecessary. */
 export type Work = Readonly<Record<Stage, { readonly least: number; readonly most: number }>>;
 
 export type RunShape = {
   readonly task: Task;
   readonly train: number;
-  /** Validation and test rows. */
+  /** The number of validation and test rows. */
   readonly heldOut: number;
-  /** Letters rather than sentences. */
+  /** True if the texts are long documents, such as letters, rather than sentences. */
   readonly isLong: boolean;
-  /** Whoever trains in one place reads all texts once and fits the head first. */
+  /** True if centralised and local-only training first run all texts through the frozen model and fit the head. */
   readonly isHeadFirst: boolean;
-  /** Of the layers. */
+  /** The fraction of the model's layers that are trained. */
   readonly trainedShare: number;
-  /** Over the training rows, in all rounds together; null: as the recipe has it. */
+  /** The total number of epochs over all rounds. Null to use the recipe's default. */
   readonly passes: number | null;
   readonly folds: number;
   readonly federation: { readonly hospitals: number; readonly local: boolean; readonly compare: boolean } | null;
 };
 
-/** Where the app cross-validates. */
+/** The number of folds that the app uses for cross-validation. */
 export const usualFolds = 5;
 
-/** Forward and backward through layers whose own weights are frozen. */
+/** The cost of a forward and backward pass through layers with frozen base weights, in forward passes. */
 export const stepCost = 2.5;
-/** The linear stage, on rows that have been read. */
+/** The cost per row of the linear stage, once the rows have gone through the frozen model. */
 const fitCost = 0.3;
 
 const surely = (rows: number): Work[Stage] => ({ least: rows, most: rows });
@@ -47,7 +47,7 @@ function recipePasses({ task, isLong, isHeadFirst }: RunShape, rows: number): nu
 export function expectedWork(shape: RunShape): Work {
   const { train, heldOut, isLong, isHeadFirst, trainedShare, folds, federation } = shape;
   const all = train + heldOut;
-  // The windows of a text go forward once more, to be pooled.
+  // The windows of a long text need an extra forward pass for pooling.
   const cost = trainedShare * (stepCost + (isLong ? 1 : 0));
   const passes = shape.passes ?? recipePasses(shape, train);
   const training = (rows: number, times: number): number => cost * rows * times + trainedShare * heldOut;
@@ -66,7 +66,7 @@ export function expectedWork(shape: RunShape): Work {
   };
 }
 
-/** @param isLocal Each hospital is to train alone, too. */
+/** Derives the shape of a run from its plan. @param isLocal True if each hospital also trains a local-only model. */
 export function shapeOfPlan({ data, training, federation }: RunPlan, isLocal: boolean): RunShape {
   const cut = training.cut ?? federation?.split?.cut;
   const passes = training.epochs * (federation?.rounds ?? 1);

@@ -51,8 +51,8 @@ export function defineAskedModel(
 }
 
 /**
- * The rate is rounded to a power of two, and the built-in model lies close to a boundary. It is therefore always measured in float32 on
- * the stored weights, so that the arithmetic of a run cannot change the recipe.
+ * Measures the settings for head-only steps. The learning rate is rounded to a power of two, and the built-in model lies close to a
+ * rounding boundary. It is therefore always measured in float32 on the stored weights, so that a run's arithmetic cannot change the recipe.
  */
 async function measureHeadSteps(
   { storeRoot, model, seed }: RecipeOptions,

@@ -1,5 +1,5 @@
-// A training that hides single people: from the wanted ε to batches, steps and noise. What cannot be hidden is refused before
-// anything begins.
+// Plans DP-SGD for a run: it derives the sampling rate, the steps and the noise from the target ε. A setup for which differential privacy
+// would not hold is refused before training begins.
 
 import { Failure } from '../../base/failure.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
@@ -14,10 +14,10 @@ import { scheduleOf } from '../../training/dp/dp-recipe.ts';
 import type { SiteNoise } from '../../local/site-noise.ts';
 import type { Recipe } from '../../recipe/recipe.ts';
 
-/** Who adds the noise behind the cut of a split model. */
+/** The name of the party that adds the noise in split training, where the server trains the layers after the cut. */
 export const serverParty = 'server';
 
-/** @throws Failure option-invalid for an adapter whose gradients cannot be told apart by text. */
+/** @throws Failure option-invalid if per-person gradients cannot be computed for this adapter. */
 export function expectDpCompatible(definition: ModelDefinition): void {
   const labelled = definition.head.kind === 'classification' ? 4 : 32;
   try {
@@ -36,7 +36,7 @@ function planDpSgd(people: number, schedule: DpSchedule, { epsilon, delta }: Wan
   return { people, ...planNoise(schedule, epsilon, delta) };
 }
 
-/** What hides at least as well as each of them; null where none asks for anything. */
+/** Returns the smallest ε and the smallest δ of the given targets, or null if none of them asks for differential privacy. */
 export function strictest(...wanted: readonly (WantedPrivacy | null | undefined)[]): WantedPrivacy | null {
   const asked = wanted.filter((one) => one !== null && one !== undefined);
   if (asked.length === 0) return null;
@@ -86,7 +86,10 @@ export function planPrivacy(
   };
 }
 
-/** Each would hide such a person by itself, and the ε of the run would not be theirs. @throws Failure option-invalid. */
+/**
+ * Checks that no person has rows at several hospitals. Each hospital would spend the full budget on that person, so the run's ε would not
+ * hold for them. @throws Failure option-invalid.
+ */
 function expectEachInOne(hospitals: readonly (readonly EncodedText[])[]): void {
   const people = hospitals.flatMap((texts) => [...new Set(texts.flatMap(({ person }) => person ?? []))]);
   if (new Set(people).size === people.length) return;
@@ -96,9 +99,9 @@ function expectEachInOne(hospitals: readonly (readonly EncodedText[])[]): void {
   );
 }
 
-/** Whose training it is, as a dataset's account has it. */
+/** Identifies the training party for the dataset's privacy accountant, and says whether its people may also occur at other parties. */
 export function whose({ privacy, data }: RunPlan, name: string): Pick<Learning, 'party' | 'sharesPeople'> {
-  // Earlier versions dealt rows, not people, to virtual hospitals.
+  // Earlier releases assigned rows, not people, to virtual hospitals.
   return { party: name, sharesPeople: privacy?.isByPerson === true && data.splitsByHash === undefined };
 }
 

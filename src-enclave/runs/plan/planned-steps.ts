@@ -1,15 +1,15 @@
-// How many steps a run takes.
+// Computes the number of optimiser steps in a run.
 
 import type { RunPlan } from '../../protocol/results/run-events.ts';
 import { meanSteps } from '../../training/batching/fitting-batch.ts';
 
-/** Those that train by themselves; null where all rows are trained on together. */
+/** Returns the hospitals if each trains locally in rounds. Returns null if one optimiser trains on all rows. */
 export function trainingHospitals({ federation }: RunPlan): NonNullable<RunPlan['federation']>['hospitals'] | null {
   const isTogether = federation === null || federation.split !== undefined || federation.together === 'steps';
   return isTogether ? null : federation.hospitals;
 }
 
-/** Steps of the whole run that an average row has a part in, at its own hospital or where all rows are trained on together. */
+/** Returns the number of steps that the optimiser of an average row takes over the whole run: its hospital's, or the single shared one. */
 export function stepsOf(plan: RunPlan): number {
   const { data, federation, training } = plan;
   const rounds = federation?.rounds ?? 1;

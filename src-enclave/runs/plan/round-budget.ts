@@ -1,5 +1,5 @@
-// How many rounds a computer manages in a given time. Some real steps and evaluations are timed on the run's own texts and
-// the whole run is reckoned from them. It changes nothing that the run begins with: its numbers do not depend on it.
+// Fits the number of rounds to a time budget. It times a few real steps and evaluations on the run's own texts and extrapolates from them.
+// The timing does not change the run's initial state, so it has no effect on the results of a round.
 
 import { expectDefined } from '../../base/expect.ts';
 import { createRandom } from '../../base/random.ts';
@@ -13,29 +13,29 @@ import type { RunWarning } from './run-warnings.ts';
 import { timeStep } from '../../local/time-step.ts';
 import { sumOf } from '../../base/sums.ts';
 
-/** Below this a curve is no curve. */
+/** The minimum number of rounds. Fewer would not give a learning curve. */
 const fewestRounds = 2;
-/** Batches that are timed of each kind, from short texts to long ones. */
+/** The number of training batches, and of evaluation batches, to time. They range from short texts to long ones. */
 const samples = 3;
-/** For what is not timed: programs that are built for new lengths, the journal, the report. */
+/** A safety factor for what is not timed: compiling programs for new lengths, the journal and the report. */
 const margin = 1.1;
 
 export type RunCost = {
-  /** Seconds for one optimiser step and for one evaluated batch, on average. */
+  /** The mean seconds for one optimiser step (`step`) and for one evaluation batch (`batch`). */
   readonly step: number;
   readonly batch: number;
-  /** Seconds spent so far, on finding this out. */
+  /** The seconds already spent on this measurement. */
   readonly spent: number;
 };
 
-/** Counts of steps and evaluated batches: of each round, and of everything else. */
+/** The steps and evaluation batches in each round, and the evaluation batches outside the rounds (`steadyBatches`). */
 export type RunWork = {
   readonly roundSteps: number;
   readonly roundBatches: number;
   readonly steadyBatches: number;
 };
 
-/** Rows of an evaluated batch, of the glance at a hospital's own model after a round, and of the test of its training alone. */
+/** The numbers of rows in an evaluation batch, in the check of a hospital's model after a round, and in the test of a local-only model. */
 type BatchRows = { readonly evaluation: number; readonly glance: number; readonly alone: number };
 
 export function estimateSeconds(work: RunWork, cost: RunCost, rounds: number): number {
@@ -44,7 +44,7 @@ export function estimateSeconds(work: RunWork, cost: RunCost, rounds: number): n
   return cost.spent + margin * (steps * cost.step + batches * cost.batch);
 }
 
-/** The most rounds, at most `asked`, that fit; never fewer than two of those asked for. */
+/** Returns the largest number of rounds, up to `asked`, that fits the budget. It never reduces the number below two. */
 export function fittingRounds(work: RunWork, cost: RunCost, asked: number, budgetSeconds: number): number {
   let rounds = asked;
   while (rounds > fewestRounds && estimateSeconds(work, cost, rounds) > budgetSeconds) rounds--;
@@ -75,7 +75,7 @@ function workOf(
   };
 }
 
-/** Some of many, evenly spread. */
+/** Returns up to `count` evenly spaced items. */
 function spread<T>(items: readonly T[], count: number): readonly T[] {
   return Array.from({ length: Math.min(count, items.length) }, (_, index) =>
     expectDefined(items[Math.floor(((index + 0.5) * items.length) / Math.min(count, items.length))], 'item'),
@@ -88,7 +88,7 @@ function chosen(texts: readonly EncodedText[], batches: readonly (readonly numbe
 
 const longest = (texts: readonly EncodedText[]): number => Math.max(...texts.map(({ ids }) => ids.length));
 
-/** Mean seconds of doing it, once the programs are there. */
+/** Returns the mean seconds that `work` takes per batch, after a warm-up that compiles the programs. */
 async function timed(
   batches: readonly EncodedText[][],
   work: (texts: EncodedText[]) => Promise<unknown>,
@@ -98,7 +98,7 @@ async function timed(
   return seconds / Math.max(1, batches.length);
 }
 
-/** Mean seconds of an optimiser step, over a few from short texts to long ones. @throws Failure cancelled. */
+/** Returns the mean seconds of a training step, over a few batches that range from short texts to long ones. @throws Failure cancelled. */
 export async function timeSteps(
   { session, texts, initial }: Pick<PreparedRun, 'session' | 'initial'> & { readonly texts: readonly EncodedText[] },
   { batch, steps, seed }: { readonly batch: number; readonly steps: number; readonly seed: number },
@@ -136,7 +136,7 @@ type Budgeted = {
   readonly warnings: readonly RunWarning[];
 };
 
-/** With a budget of time, the run with as many of its rounds as fit. Owns `prepared` when it throws. */
+/** Reduces the run's rounds to fit its time budget, if it has one. Disposes of `prepared` if it throws. */
 export async function withinBudget(
   { prepared, options }: Pick<Budgeted, 'prepared' | 'options'>,
   batchRows: BatchRows,

@@ -1,4 +1,4 @@
-// What a person should know before a run has begun, or early in it: it goes on all the same.
+// Builds the warnings that are shown before a run starts or early in it. None of them stops the run.
 
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
 import { plannedNoise, sizeSentence } from '../../protocol/dp/noise-costs.ts';
@@ -21,19 +21,19 @@ import type { PreparedRun } from '../prepare-run.ts';
 
 export type RunWarning = { readonly code: string; readonly message: string; readonly note?: ToldNote };
 
-/** Below this a hospital's adapter has hardly left its start: measured in docs/accuracy.md. */
+/** With fewer steps, a hospital's adapter has barely moved from its initial values (measured in docs/accuracy.md). */
 const fewSteps = 30;
 
 export const earlierUnderNoise =
   'Epsilon covers this training only. What the earlier adapter learned of anybody, the new one may tell too.';
 
-/** @param all How many texts there are. */
+/** Returns the warning that some texts were truncated. @param all The total number of texts. */
 export function cutTexts(truncated: number, all: number, maxTokens: number): string {
   const [are, were] = truncated === 1 ? ['is', 'was'] : ['are', 'were'];
   return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} cut.`;
 }
 
-/** Of one text that is asked about. */
+/** Returns the warning that a single input text was truncated at inference. */
 export function cutQuestion(maxTokens: number): string {
   return `Only the first ${formatCount(maxTokens)} tokens of the text were read, as in this model's training. The answer knows nothing of the rest.`;
 }
@@ -49,7 +49,10 @@ function stepsOfEach(plan: RunPlan): string {
     : `Hospitals take ${formatCount(least)} to ${plural(most, 'step', 'steps')} each`;
 }
 
-/** Where the test rows have too few cases of a rare finding for any verdict: how many, and how many all rows have. */
+/**
+ * Checks whether the test set has too few positives of a rare binary label to draw conclusions. If so, it returns their number in the test
+ * set and in all rows, and otherwise null.
+ */
 export function fewCasesIn(
   { train, validation, test }: PreparedRun['texts'],
   labels: readonly string[],
@@ -70,7 +73,7 @@ export function fewCasesWarnings({
 }: Pick<PreparedRun, 'texts' | 'labels' | 'plan'> & Partial<Pick<PreparedRun, 'registered'>>): readonly RunWarning[] {
   const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
   if (args === null) return [];
-  // Cross-validation would test on rows that proposals chose.
+  // Cross-validation is not suggested if active learning chose the training rows, because they are not a random sample.
   const hasFolds = registered === null || !isSelected(registered.card);
   const note = { code: hasFolds ? 'cases-few' : 'cases-few-labelled', args };
   const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
@@ -105,7 +108,7 @@ export function warningsOf({
       code: 'text-truncated',
       message: `${cutTexts(truncated, train + validation + test, maxTokens)} Raise --max-tokens to keep more of their words.`,
     });
-  // With noise, more or smaller steps cost privacy.
+  // This advice is omitted under differential privacy, where more or smaller steps cost privacy.
   if (plan.privacy === undefined && trainingHospitals(plan) !== null && Math.round(stepsOf(plan)) < fewSteps)
     warnings.push({
       code: 'steps-few',
@@ -130,7 +133,7 @@ export function warningsOf({
   return warnings;
 }
 
-/** What the first measurement after training began says, where that is no more than guessing; null where it is more. */
+/** Returns a warning if the first evaluation after training began is no better than guessing, and null otherwise. */
 export function earlyWarning(heldOut: Metrics): RunWarning | null {
   const found = findingOf({ test: heldOut });
   const measured = whatItShows(found);
@@ -141,7 +144,7 @@ export function earlyWarning(heldOut: Metrics): RunWarning | null {
   };
 }
 
-/** Null where that is more than nothing, or too little to tell so early. */
+/** Describes the poor result. Returns null if the model has learned something, or if it is too early to tell. */
 function whatItShows(found: Finding): string | null {
   if (found.kind === 'unlearned')
     return `its perplexity on held-out rows is ${formatPerplexity(found.perplexity)}, and was ${formatPerplexity(found.untrained)} before training`;

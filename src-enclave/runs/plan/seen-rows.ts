@@ -1,5 +1,5 @@
-// Test rows that training has seen already: in the same words, or by other rows of the same people. On them a model looks better than
-// it is.
+// Detects leakage between the training and test sets: test rows that duplicate a training text, or belong to a person who also has training
+// rows. Such rows make a model look better than it is.
 
 import { groupBy } from '../../base/group-by.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
@@ -7,10 +7,10 @@ import type { RunWarning } from './run-warnings.ts';
 
 type Texts = { readonly train: readonly EncodedText[]; readonly test: readonly EncodedText[] };
 
-/** Fewer of the test rows change no result that anybody would notice. */
+/** The share of test rows above which a warning is given. A smaller share does not noticeably change the result. */
 const noticedShare = 0.02;
 
-/** The same for the same words; seldom for others. */
+/** Returns a 32-bit hash of a text's tokens. Collisions are rare but possible. */
 function mixOf({ ids }: EncodedText): number {
   let mix = ids.length;
   for (const id of ids) mix = (Math.imul(mix, 31) + id) | 0;
@@ -21,7 +21,7 @@ function saysTheSame({ ids: one }: EncodedText, { ids: other }: EncodedText): bo
   return one.length === other.length && Array.from(one).every((id, place) => id === other[place]);
 }
 
-/** How many test rows say, as the model reads them, what a row to train on says. */
+/** Counts the test rows whose tokens are identical to those of a training row. */
 export function countRepeated({ train, test }: Texts): number {
   const waiting = new Map(groupBy(test, mixOf));
   let repeated = 0;
@@ -36,7 +36,7 @@ export function countRepeated({ train, test }: Texts): number {
   return repeated;
 }
 
-/** How many test rows are of people who have rows to train on too. */
+/** Counts the test rows that belong to a person who also has training rows. */
 export function countOfKnownPeople({ train, test }: Texts): number {
   const people = new Set(train.flatMap(({ person }) => person ?? []));
   return test.filter(({ person }) => person !== undefined && people.has(person)).length;

@@ -1,5 +1,4 @@
-// Which classifier a training begins with: the one that the model was published with where its labels are those of the rows, else a
-// new one.
+// Chooses the classification head that training starts from: the model's published head if its labels match the data, or else a new one.
 
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';
@@ -10,11 +9,11 @@ import { supports } from '../../protocol/tasks/index.ts';
 import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 
 type StartingClassifier = {
-  /** Its labels in the classifier's order. */
+  /** The dataset, with its labels in the classifier's order. */
   readonly dataset: TaskDataset;
-  /** Null for a new one. */
+  /** The published head, or null if training starts with a new one. */
   readonly published: ClassificationHead | null;
-  /** Why the model's own is left out; null where it has none, or goes on. */
+  /** Explains why the published head is not used. Null if it is used, if the model has none, or if it was not considered. */
   readonly note: DataNote | null;
 };
 

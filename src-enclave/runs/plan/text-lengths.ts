@@ -1,4 +1,4 @@
-// How many tokens texts take for a model, measured on some of them before a run is chosen.
+// Measures the length in tokens of a sample of texts for a given model, before the user chooses a run's settings.
 
 import type { Example } from '../../data/task-data.ts';
 import { isEncoder } from '../../model/config.ts';
@@ -8,7 +8,7 @@ import type { Task } from '../../protocol/results/run-events.ts';
 import { openNamedModel } from '../run-model.ts';
 import { supports, hasLabelSets } from '../../protocol/tasks/index.ts';
 
-/** Of a longer text the rest is reckoned from these: a person waits for the answer. */
+/** Only this many characters of a text are tokenised and the rest is extrapolated, because the user is waiting for the result. */
 const mostCharacters = 10_000;
 
 export type MeasureLengths = (
@@ -28,7 +28,7 @@ function rarerShareOf(examples: readonly Example[]): number | null {
   return counts.length === 2 ? Math.min(...counts) / examples.length : null;
 }
 
-/** @throws Failure model-missing, model-invalid. */
+/** Returns the measuring function, which throws Failure model-missing or model-invalid if the model cannot be opened. */
 export function lengthMeter(storeRoot: string): MeasureLengths {
   return async ({ task, examples }, model) => {
     const checkpoint = await openNamedModel(storeRoot, model);

@@ -1,5 +1,5 @@
-// Whether a training fits this computer, before it starts: refused where the memory cannot hold it, with what would; and how many
-// hours a long one takes.
+// Checks before training starts whether it fits this computer. If memory is insufficient, the run is refused with suggestions that would
+// fit. For a long run it estimates the duration.
 
 import { Failure } from '../../base/failure.ts';
 import { memoryBytes } from '../../base/memory.ts';
@@ -13,12 +13,12 @@ import type { EncodedText } from '../../training/batching/encode.ts';
 import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../training/batching/step-memory.ts';
 import { measurePace, tokenProducts, type Computer } from '../compute/measure-pace.ts';
 
-/** Of a step in int16. One that needs more is taken in float32. */
+/** The memory limit for one step in int16. A step that needs more falls back to float32. */
 const mostInt16StepBytes = 2 ** 32;
-/** Values, gradients, their sum, and AdamW's two moments. */
+/** Each trained parameter needs five floats: its value, its gradient, the accumulated gradient and AdamW's two moments. */
 const bytesPerTrained = 5 * Float32Array.BYTES_PER_ELEMENT;
 
-/** @throws Failure option-invalid where weights, adapter and the largest text by itself need more than there is. */
+/** @throws Failure option-invalid if the weights, the adapter and a step on the longest text alone need more memory than is available. */
 export function expectMemory(
   { weights, parameters, name }: Pick<Checkpoint, 'weights' | 'parameters' | 'name'>,
   definition: ModelDefinition,
@@ -49,12 +49,12 @@ export function expectMemory(
 }
 
 const longSeconds = 1800;
-/** Products that a slow core does in that time. With fewer, nothing is measured. */
+/** The number of multiplications that a slow core does in `longSeconds`. For less work than this, the speed is not measured. */
 const fewProducts = 5e9 * longSeconds;
 
 /**
- * What is said of a training of half an hour or more; null for a shorter one.
- * @param passes How often the tokens of these texts go forward through the model, a backward pass counted by what it costs.
+ * Returns a message with the estimated duration if training takes half an hour or more, and null otherwise.
+ * @param passes The number of forward passes over these texts, with backward passes counted by their relative cost.
  */
 export async function sayHours(
   { config, head }: Pick<ModelDefinition, 'config' | 'head'>,

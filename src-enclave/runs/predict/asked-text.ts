@@ -1,4 +1,4 @@
-// One typed question as a model that writes is asked with it: whole, and in the format that it was trained with.
+// Encodes one typed question as a prompt for a generative model, without truncation and in the format that the model was trained with.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Checkpoint } from '../../model/checkpoint.ts';

@@ -1,9 +1,9 @@
-// The spans that a model found in a masked text, as places in the text that was given.
+// Maps the spans that a model found in a redacted text back to positions in the original text.
 
 import { movedSpans, undone, type FoundSpan } from '../../protocol/tasks/spans/offsets.ts';
 import type { Prediction } from './predict-texts.ts';
 
-/** In UTF-16 units; `text` is what the model read there. None for another kind of prediction. */
+/** Returns the spans with offsets in UTF-16 code units, or none for another kind of prediction. `text` is the span as the model saw it. */
 export function givenSpans(prediction: Prediction): readonly (FoundSpan & { readonly text: string })[] {
   if (prediction.kind !== 'spans') return [];
   const { spans, read } = prediction;

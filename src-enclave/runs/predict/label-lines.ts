@@ -1,10 +1,10 @@
-// Several labels of a text in the table of predictions, and in its tally.
+// Formats and counts multi-label predictions for the table of predictions.
 
 import type { Tally } from '../../protocol/results/predictions.ts';
 import { multiLabel } from '../../protocol/tasks/multi-label/index.ts';
 import { labelIn, type NewRow } from './new-rows.ts';
 
-/** As they are read again. */
+/** Joins labels with semicolons, which is the form in which Cloister reads them back. */
 export const labelsCell = (labels: readonly (string | undefined)[]): string => labels.join('; ');
 
 export const trueLabels = ({ truth }: NewRow): readonly string[] => multiLabel.target.labelsIn(truth ?? '');

@@ -1,5 +1,5 @@
-// The rows of a file of new texts, in bounded memory: read once to know that all of it can be read, how much it is and what it holds,
-// before any is answered.
+// Streams the rows of a file of new texts in bounded memory. Before any prediction is made, a first pass checks that the whole file is
+// readable and measures its size and content.
 
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
@@ -22,16 +22,16 @@ export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
 };
 
 export type NewRow = Case & {
-  /** From 1 below the heading; rows that cannot be read count. */
+  /** The row number, counted from 1 below the header. Unreadable rows are counted too. */
   readonly row: number;
   readonly id: string | null;
-  /** The true label as the file has it. */
+  /** The true label as it is written in the file. Null if no label column was named. */
   readonly truth: string | null;
 };
 
 export const charactersOf = ({ text, pair }: Case): number => text.length + (pair?.length ?? 0);
 
-/** @throws Failure option-invalid for a column that is not there, and those of `readRecords`. */
+/** Yields the rows of the file. @throws Failure option-invalid if a column is missing, and as `readRecords` does. */
 export async function* newRows(
   { path, reading, columns }: NewSource,
   task: Task,
@@ -63,14 +63,16 @@ export async function* newRows(
   await finder.end();
 }
 
-/** The number of the label that a cell names, in whatever case: -1 for one that the model does not know, null for none. */
+/**
+ * Returns the index of the label in a cell, ignoring case. Returns -1 if the model does not know the label, and null if the cell is empty.
+ */
 export function labelIn(cell: string, labels: readonly string[]): number | null {
   const label = labelOf(cell);
   if (label === '') return null;
   return labels.indexOf(labels.includes(label) ? label : new LabelSpelling(labels).of(label));
 }
 
-/** Whether a column holds true labels: most of its filled cells name one that the model knows. */
+/** Decides whether a column holds true labels, which is the case if most of its non-empty cells name a label that the model knows. */
 export class LabelVotes {
   readonly #model: ModelFacts;
   #lead = 0;
@@ -83,7 +85,7 @@ export class LabelVotes {
     const { target } = specOf(this.#model.task);
     for (const name of target.labelsIn(target.read(cell))) {
       const label = labelIn(name, this.#model.labels);
-      // A model of several labels may know only some of a hospital's codes.
+      // A multi-label model may know only some of a hospital's codes, so unknown labels do not count against the column.
       if (label !== null) this.#lead += label !== -1 ? 1 : hasLabelSets(this.#model.task) ? 0 : -1;
     }
   }
@@ -96,12 +98,12 @@ export class LabelVotes {
 export type Survey = {
   readonly rows: number;
   readonly characters: number;
-  /** Of the cells that are read. */
+  /** The hash of the cells in the columns that are used. */
   readonly sha256: string;
   readonly notes: readonly DataNote[];
 };
 
-/** @throws Failure data-empty, label-unknown, and those of `newRows`. */
+/** Reads the whole file once to count and hash its rows. @throws Failure data-empty, label-unknown, and as `newRows` does. */
 export async function surveyRows(source: NewSource, model: ModelFacts, controls: ReadControls): Promise<Survey> {
   const hash = createHash('sha256');
   const votes = new LabelVotes(model);

@@ -1,5 +1,6 @@
-// A file of new texts to a table of predictions, for `cloister predict` and the app: streamed in pieces, each of which is on disk
-// before the next begins. Pieces follow from the rows alone, so that a table that was stopped ends as the same file.
+// Turns a file of new texts into a table of predictions, for `cloister predict` and the app. Rows are streamed in chunks, each of which is
+// written to disk before the next is predicted. Chunk boundaries depend only on the rows, so a resumed table is identical to an
+// uninterrupted one.
 
 import { basename } from 'node:path';
 import { productVersion } from '../../base/assets.ts';
@@ -29,7 +30,7 @@ import { addText, noTexts, shiftFrom } from './text-profile.ts';
 import { openTable, type Counted, type TablePlace } from './unfinished-table.ts';
 import { countLabels } from './label-lines.ts';
 
-/** Of a piece, which is what a stop may cost: a few seconds with the built-in model. */
+/** The size limits of a chunk, which bound the work lost in an interruption: a few seconds with the built-in model. */
 const mostRows = 128;
 const mostCharacters = 64_000;
 
@@ -41,7 +42,9 @@ function expectRoom(lines: number, { format, language }: PredictionRequest): voi
     throw new Failure('option-invalid', `A workbook holds ${formatCount(mostLines - 1)} rows. Save more as CSV.`);
 }
 
-/** Reads the whole file and writes nothing. @throws Failure for a file or columns that cannot be answered; cancelled. */
+/**
+ * Validates the whole file without writing anything. @throws Failure cancelled, or another code if the file or its columns are unusable.
+ */
 export async function planPrediction(
   model: Predictor,
   request: PredictionRequest & NewSource,
@@ -76,7 +79,7 @@ async function* piecesOf(rows: AsyncIterable<NewRow>, most: number): AsyncGenera
   if (piece.length > 0) yield piece;
 }
 
-/** Each piece with its texts as the model reads them; without, where it is among the rows that are `done`. */
+/** Yields each chunk with its encoded texts. `read` is null for chunks within the first `done` rows, which were predicted earlier. */
 async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal) {
   const { model } = job;
   const most = writes(model.task) ? usualBatch(model.task) : mostRows;
@@ -100,7 +103,7 @@ const nothingCounted = (labels: readonly string[]): Counted => ({
   sums: noTexts(),
 });
 
-/** @param truth As `labelIn` gives it. */
+/** Adds a prediction to the totals. @param truth The index of the true label, as `labelIn` returns it. */
 function count({ tally, sums }: Counted, prediction: Prediction, truth: number | null): void {
   tally.rows += 1;
   if (prediction.kind === 'empty') tally.withoutText += 1;
@@ -117,7 +120,10 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
   else if (truth !== null) expectDefined(tally.labels[truth], 'label').truly += 1;
 }
 
-/** Time left by the work of this start, after its first piece, which also compiles programs. */
+/**
+ * Returns a function that estimates the remaining seconds from the speed since this start. It skips the first chunk, which also compiles
+ * programs.
+ */
 function createPace({ rows, characters }: Survey): (work: number) => number | null {
   let first: { readonly work: number; readonly atMs: number } | null = null;
   return (work) => {
@@ -152,7 +158,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
         if (prediction.kind === 'labels') countLabels(counted.tally, row, prediction.labels);
         return linesOf(row, prediction).map(writer.line);
       });
-      // At most so many lines: a row may have several spans.
+      // A row may have several spans, so check an upper bound on the number of lines: one per row plus one per span.
       if (hasOffsets(model.task))
         expectRoom(
           counted.tally.labels.reduce((sum, { predicted }) => sum + predicted, rows),
@@ -171,7 +177,10 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
   }
 }
 
-/** @throws Failure run-exists, data-folder-in-use, disk-full, no-permission, cancelled; the lines so far stay. */
+/**
+ * Writes the table of predictions. If it fails, the lines written so far are kept.
+ * @throws Failure run-exists, data-folder-in-use, disk-full, no-permission, cancelled.
+ */
 export async function predictFile(
   job: PredictionJob,
   place: TablePlace,

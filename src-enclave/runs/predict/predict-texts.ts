@@ -1,5 +1,5 @@
-// New texts to what a trained model makes of them: the one way for a file and for a typed case. Texts and passages are record data:
-// they go to the caller and nowhere else.
+// Runs a trained model on new texts. Files and typed input both use this code. Texts and passages are patient data, so they are returned to
+// the caller and sent nowhere else.
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../base/expect.ts';
@@ -26,7 +26,7 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
   const example = { row: 0, first: text, second: pair, label: null, answer: null };
   try {
     const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
-    // From half a question, a model that writes makes an answer up.
+    // A generative model would invent a response if it saw only part of the question.
     const isInParts = writes(model.task) && texts[0]?.windows !== undefined;
     if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
     return { kind: 'read', text, pair, edits, encoded: expectDefined(texts[0], 'text'), isTruncated: truncated > 0 };
@@ -36,10 +36,12 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
   }
 }
 
-/** Masks and encodes. Between two cases others have their turn: the engine, which works at the cases before, gets its next batch. */
+/**
+ * Redacts and encodes the cases. It yields to the event loop after each, so that the engine can be given the next batch of earlier cases.
+ */
 export async function readCases(model: Predictor, cases: readonly Case[]): Promise<readonly (Read | Unanswered)[]> {
   const { masking } = model;
-  // Its lists of names and terms take long to load.
+  // The redaction module is imported lazily, because its lists of names and terms are slow to load.
   const masks = masking === null ? null : await import('../../data/identifiers/default-masked.ts');
   const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
   const all: (Read | Unanswered)[] = [];
@@ -50,7 +52,9 @@ export async function readCases(model: Predictor, cases: readonly Case[]): Promi
   return all;
 }
 
-/** Their windows are made into batches of their own, of which only the last few are not full. */
+/**
+ * The number of long texts that are predicted together. Their windows are batched separately, so only the last few batches are not full.
+ */
 const longTogether = 128;
 
 function batchesOf(read: readonly Read[], size: number): readonly (readonly Read[])[] {
@@ -58,7 +62,7 @@ function batchesOf(read: readonly Read[], size: number): readonly (readonly Read
   return planEvaluation(lengths, size).map((indices) => indices.map((index) => expectDefined(read[index], 'case')));
 }
 
-/** One for each case, in their order. The same cases together give the same bits. @throws Failure cancelled. */
+/** Returns one prediction per case, in order. The same list of cases gives bit-identical results. @throws Failure cancelled. */
 export async function answerCases(
   model: Predictor,
   all: readonly (Read | Unanswered)[],
@@ -77,7 +81,7 @@ export async function answerCases(
   return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
 }
 
-/** As answerCases. */
+/** Redacts, encodes and predicts the cases, with the same guarantees and failures as `answerCases`. */
 export async function predictTexts(
   model: Predictor,
   cases: readonly Case[],

@@ -1,4 +1,4 @@
-// A trained model as it is put to use: with all that says how it was trained to read a text.
+// Opens a trained model for inference, together with the settings that determine how it reads a text.
 
 import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
@@ -21,7 +21,7 @@ import type { TrainedModel } from '../../tasks/task-kind.ts';
 import { readProfile } from './text-profile.ts';
 
 export type Predictor = TrainedModel & {
-  /** Null where it was trained on texts as they were. */
+  /** How input texts are redacted. Null if they are not, because the model was trained on unredacted texts. */
   readonly masking: Masking | null;
   readonly profile: TextProfile | null;
   readonly dispose: () => Promise<void>;
@@ -31,15 +31,15 @@ type PredictorChoice = Pick<
   EvaluateOptions,
   'adapter' | 'model' | 'weights' | 'storeRoot' | 'engine' | 'arithmetic' | 'threads'
 > & {
-  /** Decides the task of a classifier that does not say what it was trained for. */
+  /** Determines the task of a classifier that does not record what it was trained for. */
   readonly hasPair?: boolean;
-  /** Also for an adapter that does not say so. */
+  /** True to redact identifiers even if the adapter does not record that it was trained on redacted texts. */
   readonly maskIdentifiers?: boolean;
-  /** In the place of the one that it was trained with. */
+  /** A system prompt that replaces the one used in training. */
   readonly system?: string | null;
 };
 
-/** As it was trained; but a model that writes is asked with as much as it can hold, as `generate` asks it. */
+/** Returns the reading used in training, except that a generative model accepts prompts as long as it can hold, as with `generate`. */
 export function askedReading(task: Task, model: Parameters<typeof readingToAsk>[0]): Reading {
   const { sidecar: trained, definition } = model;
   if (!writes(task) || (trained !== null && trained.whole !== true)) return readingToAsk(model);
@@ -53,7 +53,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
   try {
     const { head, layout } = definition;
     const classes = classesOf(head);
-    // Versions that did not write their masking down had another style.
+    // Earlier releases, which did not record their redaction settings, used the `padded` style.
     const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
@@ -61,7 +61,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
     const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
     return {
       task,
-      // As transformers calls labels that have no names.
+      // Unnamed labels get the same default names as in transformers.
       labels: sidecar?.labels ?? published?.labels ?? Array.from({ length: classes }, (_, row) => `LABEL_${row}`),
       ...withSystem(askedReading(task, { sidecar, published, definition }), task, choice.system),
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? { style } : null),
@@ -81,7 +81,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
   }
 }
 
-/** @throws Failure option-invalid where a second text is missing, or one too many. */
+/** @throws Failure option-invalid if a second text is missing for a pair task, or is given for any other task. */
 export function expectTexts(model: ModelFacts, isGiven: boolean, second: string): void {
   if (isGiven === hasPair(model.task)) return;
   throw new Failure(

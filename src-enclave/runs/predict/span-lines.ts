@@ -1,4 +1,5 @@
-// A line for each span in the table of predictions, and one for a row without any. Offsets count code points of the file's text.
+// Formats and counts predicted spans for the table of predictions, which has one line per span and one for a row without spans. Offsets
+// count code points in the file's text.
 
 import { expectDefined } from '../../base/expect.ts';
 import type { Tally } from '../../protocol/results/predictions.ts';
@@ -21,7 +22,7 @@ function trueSpans({ row, text, truth }: NewRow): readonly Span[] {
 
 const isAt = (one: Span, other: Span): boolean => one.start === other.start && one.end === other.end;
 
-/** Start, end, label, text, probability, and the label of the true span at that very place. */
+/** Returns the cells of each span: start, end, label, text, probability, and the label of the true span with exactly the same offsets. */
 export function spanCells(row: NewRow, prediction: Prediction): readonly (readonly Cell[])[] {
   const [edits, wanted] = [toCodePoints(row.text), trueSpans(row)];
   return givenSpans(prediction).map((span) => {

@@ -1,4 +1,4 @@
-// A table as CSV or as a workbook, written line by line. What is text stays text: no cell is a formula.
+// Writes a table line by line as CSV or as an Excel workbook. Text is written so that a spreadsheet never interprets it as a formula.
 
 import { createReadStream, createWriteStream } from 'node:fs';
 import { Readable } from 'node:stream';
@@ -9,30 +9,30 @@ import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 export type Cell = string | number;
 
 export type TableWriter = {
-  /** Of the file that the lines are written to. */
+  /** The name of the file that the lines are written to. */
   readonly linesFile: string;
-  /** With its heading. */
+  /** The maximum number of lines, including the header. */
   readonly mostLines: number;
   readonly start: string;
   readonly line: (cells: readonly Cell[]) => string;
-  /** Makes the table of its lines; null where they are the table. */
+  /** Builds the final table from the file of lines. Null if that file is already the table. */
   readonly pack: ((lines: string, table: string) => Promise<void>) | null;
 };
 
-/** RFC 4180. A German spreadsheet expects semicolons and decimal commas. */
+/** Writes CSV according to RFC 4180. German spreadsheets expect semicolons and decimal commas. */
 function csv(language: ResultLanguage): TableWriter {
   const [separator, point] = language === 'de' ? [';', ','] : [',', '.'];
   const written = (cell: Cell): string => {
     if (typeof cell === 'number') return String(cell).replace('.', point);
-    // What a spreadsheet would take for a formula (OWASP, "CSV Injection"); a negative number is none.
+    // Escape text that a spreadsheet would treat as a formula (OWASP, "CSV Injection"). A negative integer is safe.
     const text = /^(?:\s*[=+\-@＝＋－＠]|[\t\r])/.test(cell) && !/^-\d+$/.test(cell) ? `'${cell}` : cell;
-    // Either separator is quoted, whichever the spreadsheet expects.
+    // Cells with commas or semicolons are always quoted, because the spreadsheet may expect either separator.
     return /["\r\n\t,;]|^[\d\s]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
   return {
     linesFile: 'table.csv',
     mostLines: Infinity,
-    // With its mark, spreadsheets read it as UTF-8.
+    // The byte order mark makes spreadsheets read the file as UTF-8.
     start: '\uFEFF',
     line: (cells) => `${cells.map(written).join(separator)}\r\n`,
     pack: null,
@@ -44,7 +44,7 @@ const sheetType = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
 const relation = (type: string, target: string): string =>
   `<Relationships xmlns="${schemas}/package/2006/relationships"><Relationship Id="r1" Type="${schemas}/officeDocument/2006/relationships/${type}" Target="${target}"/></Relationships>`;
 
-/** The least that a workbook has beside its sheet (ECMA-376, part 1, 12.2). */
+/** The minimal parts that a workbook needs besides its sheet (ECMA-376, part 1, 12.2). */
 const workbookParts = {
   '[Content_Types].xml': `<Types xmlns="${schemas}/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Override PartName="/xl/workbook.xml" ContentType="${sheetType}.sheet.main+xml"/><Override PartName="/xl/worksheets/sheet1.xml" ContentType="${sheetType}.worksheet+xml"/></Types>`,
   '_rels/.rels': relation('officeDocument', 'xl/workbook.xml'),
@@ -52,7 +52,10 @@ const workbookParts = {
   'xl/_rels/workbook.xml.rels': relation('worksheet', 'worksheets/sheet1.xml'),
 };
 
-/** Signs that XML cannot hold are written as `_x000B_`, and so is an underscore that would begin such a one (ST_Xstring). */
+/**
+ * Escapes text for a cell. Characters that XML cannot hold are written like `_x000B_`, as is an underscore that would otherwise start such
+ * an escape (ST_Xstring).
+ */
 const xmlText = (text: string): string =>
   text
     .replaceAll(
@@ -79,7 +82,7 @@ const workbook: TableWriter = {
   },
   pack: async (lines, table) => {
     const zip = new (await import('yazl')).ZipFile();
-    // No time of its making: the same rows give the same file.
+    // A fixed timestamp makes the same rows produce the same file.
     const entry = { mtime: new Date(2000, 0, 1), forceDosTimestamp: true };
     for (const [name, xml] of Object.entries(workbookParts)) zip.addBuffer(Buffer.from(xml), name, entry);
     const sheet = Readable.from(sheetOf(lines));

@@ -1,5 +1,5 @@
-// What stands in the table of predictions: its heads, and a line for each row of the file, also for one that has no answer, or
-// for each of its spans.
+// Defines the columns and lines of the table of predictions. Every input row gets a line, even if it has no prediction. In entity
+// recognition, each span gets a line.
 
 import type { PredictedColumns } from '../../protocol/results/predictions.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';

@@ -1,6 +1,6 @@
-// What the training texts were like, in a few aggregate numbers, and whether new texts differ from them (covariate shift). Each text
-// is the set of its tokens, projected at random to a unit vector (Achlioptas 2003); kept are the mean of those vectors and the usual
-// length. No token and no text can be read from it. It is not differentially private: a training with DP-SGD keeps none.
+// Summarises the training texts in a few aggregate numbers, and detects whether new texts differ from them (covariate shift). Each text's
+// set of tokens is randomly projected to a unit vector (Achlioptas 2003), and only the mean vector and the typical length are stored.
+// The profile contains no tokens or texts. It is not differentially private, so a DP-SGD run does not store one.
 
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -18,17 +18,17 @@ import type { EncodedText } from '../../training/batching/encode.ts';
 import { evenlySpread } from '../../training/evaluation/evaluation.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 
-/** A mean of fewer would say too much of each. */
+/** The minimum number of texts for a profile. The mean of fewer would reveal too much about each text. */
 const leastProfiled = 50;
 const mostProfiled = 2000;
-/** Of fewer new texts the mean is too uncertain to warn by. */
+/** The minimum number of new texts for a comparison. The mean of fewer is too uncertain to base a warning on. */
 const leastCompared = 20;
-/** Cosine of the two means. docs/predict.md has what sets of one kind and of different kinds give. */
+/** The cosine similarity of the two means below which the wording counts as different. docs/predict.md lists typical values. */
 const leastSimilarity = 0.9;
-/** The usual new text is so many times as long, or as short. */
+/** The lengths count as different if the typical new text is longer or shorter by more than this factor. */
 const mostLengthRatio = 2;
 
-/** Running sums over texts; plain data, so that it can be journalled. */
+/** Running sums over texts. They are plain data so that they can be journalled. */
 type TextSums = { texts: number; logTokens: number; readonly words: number[] };
 
 export const noTexts = (): TextSums => ({
@@ -37,14 +37,14 @@ export const noTexts = (): TextSums => ({
   words: Array.from({ length: profileDimensions }, () => 0),
 });
 
-/** MurmurHash3's finaliser. Stored profiles depend on it. */
+/** The finaliser of MurmurHash3. Stored profiles depend on it, so it must not change. */
 function mixed(value: number): number {
   const first = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
   return second ^ (second >>> 16);
 }
 
-/** Of a question with its answer, only the question counts. */
+/** Adds a text to the sums. For a prompt with a response, only the prompt is counted. */
 export function addText(sums: TextSums, text: EncodedText): void {
   const read = Array.from(text.ids).slice(0, completionStart(text) || undefined);
   const vector = new Float64Array(profileDimensions);
@@ -61,7 +61,7 @@ export function addText(sums: TextSums, text: EncodedText): void {
 
 const usualTokens = ({ texts, logTokens }: TextSums): number => Math.round(Math.exp(logTokens / texts));
 
-/** Null for too few texts, and for a training with DP-SGD. */
+/** Returns the profile of the training texts. Returns null if there are too few texts or if training used DP-SGD. */
 export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): TextProfile | null {
   if (isPrivate || texts.length < leastProfiled) return null;
   const sums = noTexts();
@@ -73,11 +73,11 @@ export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): Te
   };
 }
 
-/** Of the mean of all texts of a kind, from that of `count` of them, which is longer by chance. */
+/** Estimates the squared norm of the population mean from the mean of `count` unit vectors, whose norm is biased upwards. */
 const squaredLength = (mean: readonly number[], count: number): number =>
   Math.max(1e-3, (count * dot(mean, mean) - 1) / (count - 1));
 
-/** Null where nothing can be said. */
+/** Compares new texts with the profile. Returns null if there is no profile or there are too few new texts. */
 export function shiftFrom(profile: TextProfile | null, sums: TextSums): Shift | null {
   if (profile === null || sums.texts < leastCompared) return null;
   const trained = profile.words.map((thousandths) => thousandths / 1000);
@@ -95,16 +95,19 @@ export function shiftFrom(profile: TextProfile | null, sums: TextSums): Shift | 
   };
 }
 
-/** Beside the adapter's weights. */
+/** The name of the profile's file, which is stored next to the adapter's weights. */
 export const profileFileName = 'text-profile.json';
 
-/** Null removes what an earlier adapter in this folder has left. @throws Failure disk-full, no-permission. */
+/**
+ * Writes the profile. If it is null, any profile left by an earlier adapter in this folder is removed.
+ * @throws Failure disk-full, no-permission.
+ */
 export async function writeProfile(folder: string, profile: TextProfile | null): Promise<void> {
   const path = join(folder, profileFileName);
   await (profile === null ? rm(path, { force: true }) : writeFileAtomically(path, `${JSON.stringify(profile)}\n`));
 }
 
-/** Null where the adapter has none. @throws Failure adapter-invalid. */
+/** Returns the adapter's profile, or null if it has none. @throws Failure adapter-invalid. */
 export async function readProfile(folder: string): Promise<TextProfile | null> {
   const text = await readTextIfThere(join(folder, profileFileName));
   if (text === null) return null;

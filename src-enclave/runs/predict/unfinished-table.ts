@@ -1,5 +1,5 @@
-// A table that is being written: in a folder beside its place, where it stays through a stop, a kill or a full disk. Lines count once
-// the state that names their end is on disk; the table has its own name only when it is whole.
+// Keeps a table that is being written in a folder next to its destination, where it survives a stop, a kill or a full disk. Lines are
+// committed once the state file that records their end is on disk. The table gets its final name only when it is complete.
 
 import { existsSync, statSync } from 'node:fs';
 import { appendFile, mkdir, rm, stat, truncate, writeFile } from 'node:fs/promises';
@@ -15,9 +15,9 @@ import type { TableWriter } from './table-formats.ts';
 
 export type TablePlace = {
   readonly path: string;
-  /** Goes on with an unfinished table, where there is one. */
+  /** True to resume an unfinished table, if there is one. */
   readonly resumes: boolean;
-  /** Replaces a table that is there, once the new one is whole; without `resumes`, an unfinished one too. */
+  /** True to replace an existing table once the new one is complete. Unless `resumes` is set, an unfinished table is replaced too. */
   readonly overwrites: boolean;
 };
 
@@ -25,16 +25,16 @@ const countedSchema = z.object({
   tally: tallySchema,
   sums: z.object({ texts: z.int(), logTokens: z.number(), words: z.array(z.number()) }),
 });
-/** What the lines so far add up to. */
+/** The totals of the lines written so far. */
 export type Counted = z.infer<typeof countedSchema>;
 const stateSchema = z.object({ job: z.string(), sizeBytes: z.int().nonnegative(), counted: countedSchema });
 
 type UnfinishedTable = {
-  /** Of the lines that an earlier start left; null: there are none. */
+  /** The totals of the lines that an earlier attempt wrote. Null if there are none. */
   readonly counted: Counted | null;
   add(lines: string, counted: Counted): Promise<void>;
   finish(): Promise<void>;
-  /** What holds no line is removed. */
+  /** Releases the lock, and removes the working folder unless it holds committed lines. */
   close(): Promise<void>;
 };
 
@@ -68,8 +68,9 @@ async function earlierState(path: string, job: string, lines: string): Promise<z
 }
 
 /**
- * @param job Fingerprint of all that decides the lines.
- * @throws Failure run-exists, data-folder-in-use; errors of the file system pass through.
+ * Opens a new or unfinished table.
+ * @param job A fingerprint of everything that determines the table's content.
+ * @throws Failure run-exists, data-folder-in-use. File system errors are passed on unchanged.
  */
 export async function openTable(
   place: TablePlace,
@@ -102,7 +103,7 @@ export async function openTable(
       finish: async () => {
         const table = pack === null ? lines : join(folder, 'table');
         await pack?.(lines, table);
-        // Hours may have passed.
+        // Check the destination again, because hours may have passed since the first check.
         expectFreePlace({ ...place, resumes: true });
         await rename(table, path);
         await syncFolder(dirname(path));

@@ -1,4 +1,5 @@
-// `cloister generate`: what a saved adapter answers to one text: written piece by piece, or its classes, the one it gives first.
+// Implements `cloister generate`, which runs a model on one text. A generative model streams its response, and a classifier lists its
+// labels with the predicted one first.
 
 import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
@@ -21,7 +22,11 @@ import { hasOffsets, hasPair, hasLabelSets } from '../../protocol/tasks/index.ts
 import { encodeExamples } from '../../tasks/index.ts';
 import { decide as decideEach } from '../../tasks/multi-label/decision.ts';
 
-/** @throws Failure option-invalid for a classifier of two texts; data-invalid for a question that is too long; cancelled; those of opening model and adapter. */
+/**
+ * Yields the output in pieces.
+ * @throws Failure option-invalid for a classifier of text pairs; data-invalid if the question is too long; cancelled; and the failures of
+ * opening the model and the adapter.
+ */
 export async function* writeAnswer(
   question: string,
   options: GenerateOptions,
@@ -31,7 +36,7 @@ export async function* writeAnswer(
   const answerer = await openAnswerer(options);
   const { checkpoint, definition, parameters } = answerer;
   try {
-    // One text is classified before a matrix is rounded.
+    // A classifier uses float32, because classifying one text takes less time than quantising the weights would.
     const arithmetic = await suitingArithmetic(
       checkpoint,
       options,

@@ -19,7 +19,7 @@ import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
 import { trainingOfRun } from './trainings.ts';
 
-/** A file that cannot be read is an error, since it may hold the mark of a test run. */
+/** Returns null if the file is missing. An unreadable file is an error, because it may be the one that marks a test run. */
 function textIn(folder: string, name: string): string | null {
   const path = join(folder, name);
   try {
@@ -33,7 +33,7 @@ const jsonIn = (folder: string, name: string): unknown => jsonOrNull(textIn(fold
 
 const testRunMarkSchema = z.object({ choice: z.object({ trial: z.object({}) }) });
 
-/** The app marks a test run in the run's folder before the run starts. */
+/** Returns true if the app has marked this run as a test run, which it does in the run's folder before the run starts. */
 export const isMarkedAsTestRun = (run: string): boolean =>
   testRunMarkSchema.safeParse(jsonIn(run, appFiles.run)).success;
 
@@ -58,7 +58,10 @@ export function folderAround(adapter: string): string {
 export const storedAdapterHash = (adapter: string): string =>
   adapterHash(floatTensors(readSafetensorsFile(join(adapter, weightsFileName))));
 
-/** Earlier releases stored only the path of a parent. The adapter at that path counts only if it still has the parent's hash. */
+/**
+ * Returns the lineage of a parent for which an earlier release stored only a path. Returns null unless the adapter at that path still has
+ * the parent's hash.
+ */
 function parentAt(path: string, from: string | undefined, visited: readonly string[]): Lineage | null {
   const [adapter, hash] = [resolve(adapterFolder(path)), parentHashOf(from)];
   try {

@@ -20,7 +20,7 @@ const hasAdapter = (path: string): boolean => existsSync(join(adapterFolder(path
 function replacementsOf(parent: Training | undefined, from: string | undefined, registry: Registry): readonly string[] {
   const certificates = listCertificates(registry.vault).map(({ certificate }) => certificate);
   const hash = parentHashOf(from);
-  // A parent without a record is recognised by its hash.
+  // A parent without a provenance record is recognised by its hash.
   const byHash = certificates
     .flatMap(({ notUndone }) => notUndone)
     .find(({ models }) => hash !== null && models.some((model) => model.startsWith(hash)));

@@ -27,14 +27,15 @@ export function trainingOfRun({ command, data, adapter, privacy }: RunPlan, fact
 
 /** What one hospital knows about its own part in a study. */
 type HospitalPart = {
-  /** Null if it trained on a file. */
+  /** The registered dataset and the run's name. Null if the hospital trained on a file. */
   readonly registered: { readonly dataset: string; readonly run: string } | null;
   readonly unit: PrivacyUnit;
 };
 
 /**
- * The guarantee is that of the terms. A hospital's stricter ε of its own protects only its own patients, and so is not recorded.
- * @param own Null at the study office, and at a hospital that only validates.
+ * Describes a study's training with the privacy guarantee of its terms. A hospital's own stricter ε protects only its own patients, so it
+ * is not recorded.
+ * @param own This hospital's part. Null at the study office, and at a hospital that only validates.
  */
 export function trainingOfStudy(terms: StudyTerms, own: HospitalPart | null): Training {
   const { privacy = null, from } = terms.recipe;

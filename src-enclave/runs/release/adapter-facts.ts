@@ -1,4 +1,5 @@
-// What the files of a stored adapter show about it, for its card and for the checks before it leaves. The base model is not needed.
+// Collects facts about a stored adapter from its files, for its model card and for the checks before it is released. The base model is not
+// needed.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,13 +21,16 @@ import { profileFileName } from '../predict/text-profile.ts';
 export type AdapterFacts = AdapterContents & {
   readonly provenance: Provenance;
   readonly sidecar: AdapterSidecar | null;
-  /** The word head was made by an earlier release, and lists pairs of words. */
+  /** True if the word-count head comes from an earlier release and lists pairs of words. */
   readonly hasWordPairs: boolean;
-  /** The files that were computed from rows without noise, whatever the training of the weights was. */
+  /** The files that were computed from rows without differential privacy, regardless of how the weights were trained. */
   readonly filesWithoutNoise: readonly string[];
 };
 
-/** @param isWeightsOnly Describes the trained tensors without the files beside them. @throws Failure adapter-invalid, model-corrupt. */
+/**
+ * @param isWeightsOnly True to describe only the trained tensors and ignore the accompanying files.
+ * @throws Failure adapter-invalid, model-corrupt.
+ */
 export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = false): AdapterFacts {
   const sidecar = readSidecar(folder);
   const beside = isWeightsOnly ? [] : [wordFileName, decisionFileName, profileFileName];
@@ -47,7 +51,7 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
   };
 }
 
-/** Reads the files of an adapter to pass them on. An adapter of an earlier release gets the record that was rebuilt for it. */
+/** Reads an adapter's files for distribution. For an adapter of an earlier release, the rebuilt provenance record is added. */
 export function filesToPassOn(folder: string, { provenance, sidecar }: AdapterFacts): ReadonlyMap<string, Uint8Array> {
   const names = [...modelFileNames, profileFileName].filter((name) => existsSync(join(folder, name)));
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(folder, name))]));

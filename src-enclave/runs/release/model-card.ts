@@ -1,5 +1,5 @@
-// Writes every model card: a README.md as model hubs read it. What a card says about privacy comes from the provenance record. The card
-// of a training with differential privacy omits everything that was computed from rows without noise.
+// Writes every model card, as a README.md in the format that model hubs use. Its privacy statements come from the provenance record. If
+// training used differential privacy, the card omits everything that was computed from rows without that protection.
 
 import { decisionFileName } from '../../model/adapters/decision-file.ts';
 import type { Lineage, Training } from '../../protocol/results/provenance.ts';
@@ -14,9 +14,12 @@ import {
 
 export type CardSection = {
   readonly title: string;
-  /** Lines of Markdown that follow from settings and terms alone. */
+  /** Lines of Markdown that depend only on the settings and the terms. */
   readonly lines?: readonly string[];
-  /** Lines that were computed from rows without noise: results, losses, and counts and hashes of rows. They follow `lines`. */
+  /**
+   * Lines that were computed from rows without differential privacy: results, losses, and counts and hashes of rows. They come after
+   * `lines`.
+   */
   readonly fromRows?: readonly string[];
 };
 
@@ -30,14 +33,14 @@ export type CardContent = {
 };
 
 type CardSubject = {
-  /** Null for a base model as it was published. */
+  /** Null if a base model is released as it was published, without an adapter. */
   readonly adapter: AdapterFacts | null;
   readonly withdrawals?: Withdrawals;
 };
 
 export const bullets = (lines: readonly string[]): readonly string[] => lines.map((line) => `- ${line}`);
 
-/** For the card of an adapter in PEFT's layout. */
+/** Returns the section that explains the files of an adapter in PEFT's layout. */
 export function filesSection({ filesWithoutNoise }: AdapterFacts): CardSection {
   const decision = '`decision.json` holds the calibration and the threshold. PEFT does not apply them.';
   return {

@@ -1,4 +1,5 @@
-// What a model card and the warnings of an export say about privacy, in Markdown. All of it follows from the provenance record.
+// Builds the privacy statements, in Markdown, for model cards and export warnings. They are derived from the provenance record, the
+// adapter's files and any withdrawals.
 
 import { wordFileName, wordPairsStatement } from '../../model/adapters/word-file.ts';
 import { guaranteeOf, type Guarantee, type Lineage, type PrivacyUnit } from '../../protocol/results/provenance.ts';
@@ -70,7 +71,7 @@ function wordsStatement({ hasWordPairs, provenance }: AdapterFacts): string {
     : `\`${wordFileName}\` lists the words and character n-grams that occur in ${countedUnit[provenance.lineage[0].unit]} The identifiers that were found are left out. Its weights show which labels the words go with.`;
 }
 
-/** Says what single files reveal about the training texts. */
+/** Returns statements about what individual files reveal about the training texts. */
 export const textStatements = (facts: AdapterFacts): readonly string[] => [
   ...(facts.hasWords ? [wordsStatement(facts)] : []),
   ...(facts.hasEmbeddings
@@ -78,9 +79,9 @@ export const textStatements = (facts: AdapterFacts): readonly string[] => [
     : []),
 ];
 
-/** The withdrawals of this computer that concern a model. */
+/** The data withdrawals recorded on this computer that affect a model. */
 export type Withdrawals = {
-  /** The numbers of their certificates. */
+  /** The ids of the withdrawal certificates. */
   readonly certificates: readonly string[];
   /** False if the stored data was locked. `certificates` then lists all withdrawals in the audit log. */
   readonly isChecked: boolean;

@@ -15,17 +15,17 @@ import { withdrawalsOf, type LocalRecords } from './withdrawals.ts';
 export type ReleaseRequest = {
   /** The folder of a run, of a hospital's study or of an adapter. Null stands for a base model as it was published. */
   readonly adapter: string | null;
-  /** The format of an export; or `study-from` and `study-validate`, which send the adapter to the study `study`. */
+  /** The format of an export. Alternatively `study-from` or `study-validate`, which send the adapter to the study named in `study`. */
   readonly format: string;
   readonly study?: string;
-  /** What the audit entry names. By default it is the folder of the adapter's run. */
+  /** The object that the audit entry refers to. The default is the name of the folder of the adapter's run. */
   readonly object?: { readonly kind: string; readonly id: string } | undefined;
-  /** What the caller knows about an adapter that may have no record. */
+  /** The lineage to assume if the adapter has no provenance record. */
   readonly fallback?: Lineage | undefined;
 };
 
 export type Release = {
-  /** Null for a base model as it was published. */
+  /** Null if a base model is released as it was published, without an adapter. */
   readonly adapter: AdapterFacts | null;
   /** What the user has to know before passing the model on, in plain text. */
   readonly warnings: readonly string[];
@@ -34,7 +34,10 @@ export type Release = {
   readonly log: (weights: { readonly sha256: string; readonly sizeBytes: number }) => Promise<void>;
 };
 
-/** @throws Failure not-permitted. A test run learns from data that no data steward has signed off. */
+/**
+ * Refuses an adapter whose lineage includes a test run, because a test run uses data that no data steward has approved.
+ * @throws Failure not-permitted.
+ */
 export function expectNoTestRun(lineage: Lineage): void {
   const place = lineage.findIndex(({ isTestRun }) => isTestRun);
   if (place === -1) return;

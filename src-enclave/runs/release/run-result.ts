@@ -1,4 +1,4 @@
-// The result of a run in one paragraph, for a model card.
+// Summarises the result of a run in one paragraph for a model card.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

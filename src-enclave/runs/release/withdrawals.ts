@@ -36,7 +36,10 @@ export function certificatesConcerning(
     .filter(({ notUndone }) => notUndone.some(({ run, models }) => runs.has(run) || models.some(isInLineage)));
 }
 
-/** Returns null if the log shows that no withdrawal can be stored here. Retention never removes the newest withdrawal from it. */
+/**
+ * Returns the certificate ids of the withdrawals in the audit log, or null if the log shows that no withdrawal can be stored on this
+ * computer. Retention never removes the newest withdrawal from the log.
+ */
 async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | null> {
   return await log.use(async (chain) => {
     const certificates: string[] = [];
@@ -55,11 +58,11 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
   });
 }
 
-/** Nobody can be withdrawn from a file or from the sample. */
+/** Returns true if a withdrawal could affect this training. Withdrawals do not apply to plain files or to the samples. */
 const mayHaveRegisteredData = ({ kind, datasets }: Training): boolean =>
   kind === 'unknown' || datasets.some((one) => one.kind === 'registered' || one.kind === 'hospitals');
 
-/** The stored data is opened only if the answer depends on it, since that can need a passphrase. */
+/** Returns the withdrawals that affect an adapter. The stored data is opened only if necessary, because that may require a passphrase. */
 export async function withdrawalsOf(adapter: string, lineage: Lineage, records: LocalRecords): Promise<Withdrawals> {
   const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
   if (logged === null) return { certificates: [], isChecked: true };
