@@ -1,5 +1,5 @@
-// A run as its commands see it: prepared, with its folder and state, started or continued. Events go to the folder before
-// anyone else sees them.
+// The context of a new or resumed run: its prepared inputs, its folder and its state. Events are written to the folder before anything else
+// sees them.
 
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -44,40 +44,40 @@ import { isMarkedAsTestRun, readLineage } from './provenance/read-lineage.ts';
 import { trainingOfRun } from './provenance/trainings.ts';
 import { privacySpent } from '../local/site-noise.ts';
 
-/** Most steps between two journal entries: what a crash may cost is this much work, never a different result. */
+/** The maximum number of steps between journal entries. A crash can cost this much work, but never changes the result. */
 export const journalEvery = 10;
 
 type Options = SimulateOptions | TrainOptions;
 
-/** Work that belongs to a step, and what comes next: on, on once this is journalled, or no further. */
+/** Work that follows a step and is journalled with it. It returns whether to continue, to journal first, or to stop. */
 export type AfterStep = (trainer: Trainer, step: TrainingStep) => AsyncGenerator<RunEvent, Next, void>;
 
-/** Awaited wherever a run may stand still: everything so far is journalled. Resolves when it is to go on. */
+/** Awaited wherever a run may pause, with everything so far journalled. It resolves when the run should continue. */
 export type PausePoint = () => Promise<void>;
 
 /**
- * One training of a run: `name` is its place in the journal. A round is not left half done by a pause. `session` is the run's
- * own where it is left out.
+ * One training within a run. `name` identifies it in the journal. If `isRound` is true, it is not paused midway. `session` defaults to the
+ * run's own session.
  */
 type RunTraining = {
   readonly name: string;
   readonly isRound: boolean;
   readonly session?: ModelSession;
-  /** What people have told of themselves after so many steps; left out where no noise hides them. */
+  /** Returns the privacy budget used after `steps` DP-SGD steps. Absent if the training does not use differential privacy. */
   readonly learningOf?: ((steps: number) => Learning) | undefined;
 };
 
-/** Times that a training says how much it takes of people: so closely does a budget stop it. */
+/** The number of instalments in which a training is charged to the privacy budget, which sets how precisely a budget can stop it. */
 const spendings = 10;
 
 export type RunHandles = {
   readonly signal: AbortSignal;
   readonly pausePoint: PausePoint;
-  /** Called while a measurement goes on, which tells nothing until its end. */
+  /** A heartbeat that is called during long evaluations, which emit no events until they end. */
   readonly onSign?: (() => void) | undefined;
 };
 
-/** @throws Failure not-permitted where the privacy budget of the dataset forbids the run. */
+/** @throws Failure not-permitted if the dataset's privacy budget does not allow the run. */
 async function expectPrivacy({ plan, registered }: PreparedRun): Promise<void> {
   const trainings = plan.privacy && Object.entries(plan.privacy.parties);
   await registered?.expectBudget(
@@ -85,7 +85,7 @@ async function expectPrivacy({ plan, registered }: PreparedRun): Promise<void> {
   );
 }
 
-/** The parent's record is read when the run starts, since the parent may be gone by the time the run ends. */
+/** Builds the run's lineage. The parent's record is read at the start, because the parent may be gone by the time the run ends. */
 function lineageOf({ plan, texts }: PreparedRun, options: Options, folder: string, run: string | undefined): Lineage {
   const training = trainingOfRun(plan, {
     run,
@@ -104,7 +104,7 @@ export class RunContext {
   readonly state: RunState;
   readonly signal: AbortSignal;
   readonly onSign: (() => void) | undefined;
-  /** One that was stopped before its first journal entry begins anew. */
+  /** False for a run that was stopped before its first journal entry, which starts again from the beginning. */
   readonly #isResumed: boolean;
   readonly #startedMs = performance.now();
   readonly #memory: MemoryWatch;
@@ -136,7 +136,7 @@ export class RunContext {
     this.#memory = new MemoryWatch(state.peakMemoryBytes);
   }
 
-  /** A new folder, or the one that is continued. Owns `prepared`, also when it throws. */
+  /** Creates a new run folder, or opens the one in `resumed`. Takes ownership of `prepared`, even if it throws. */
   static async open(
     prepared: PreparedRun,
     options: Options,
@@ -173,12 +173,12 @@ export class RunContext {
       context.#isRemasked = isRemasked;
       return context;
     }
-    // The run goes on with the same version when there is a newer one, and computes as it began.
+    // Save the resolved options, so that a resumed run keeps its dataset version and computes as it began.
     const { registered, computing } = prepared;
     const dataset = registered === null ? {} : { dataset: registered.name, ...(run !== undefined && { run }) };
     const isFound = options.engine === 'auto' && computing.engine !== 'onnx' && computing.engine !== 'tfjs';
-    // A GPU may be gone by then.
-    // How long a written text may be followed from this computer's memory.
+    // The arithmetic of an automatically chosen GPU is not saved, because the GPU may be gone when the run resumes. A generative task's
+    // token limit is saved, because it was derived from this computer's memory.
     const { task, maxTokens } = prepared.plan.data;
     const length = writes(task) ? { maxTokens } : {};
     const pooling = sentencePoolingOf(prepared.definition.head);
@@ -197,7 +197,7 @@ export class RunContext {
     return this.#secondsBefore + (performance.now() - this.#startedMs - this.#pausedMs) / 1000;
   }
 
-  /** First event of every start; only the first start's, and the warnings after it, go to the file. */
+  /** Emits `started` on every start. Only the first start writes it, and the initial warnings, to the run's folder. */
   async *start(warnings: readonly RunWarning[] = []): AsyncGenerator<RunEvent, void, void> {
     const event: RunEvent = {
       kind: 'started',
@@ -224,8 +224,8 @@ export class RunContext {
   }
 
   /**
-   * The one place where a run asks for permission and charges the privacy account. `emit`, `progress` and `train` call it, so work that
-   * reports what it does need not ask. @param learning See `OpenDataset.expectPermitted`. @throws Failure not-permitted.
+   * The one place where a run checks its permission and charges the privacy account. `emit`, `progress` and `train` call it, so their
+   * callers need not. @param learning See `OpenDataset.expectPermitted`. @throws Failure not-permitted.
    */
   async permit(learning?: Learning | null): Promise<void> {
     await this.prepared.registered?.expectPermitted(learning);
@@ -249,7 +249,7 @@ export class RunContext {
     yield event;
   }
 
-  /** After the first pass or round: says so where the model is no better than guessing yet, or than before. */
+  /** Warns after the first epoch or round if the model is no better than guessing, or than it was before training. */
   async *judgeEarly(heldOut: Metrics, parameters: Float32Array): AsyncGenerator<RunEvent, void, void> {
     const split = this.prepared.texts.validation.length > 0 ? 'validation' : 'test';
     const warning = earlyWarning(await this.besideUntrained(heldOut, parameters, split));
@@ -262,7 +262,7 @@ export class RunContext {
     await this.folder.journal(this.state);
   }
 
-  /** Lets the run stand still, when that is wanted. Call it where everything so far is journalled. */
+  /** Pauses the run if a pause was requested. Call it only where everything so far is journalled. */
   async pausePoint(): Promise<void> {
     const since = performance.now();
     await this.#pausePoint();
@@ -270,9 +270,8 @@ export class RunContext {
   }
 
   /**
-   * Does one training, from the journalled progress when this is the training that was under way, else from `start`.
-   * A step whose event is null is not shown; what `afterStep` does belongs to the step: either both are journalled or
-   * none. Returns the trainer at its end.
+   * Runs one training and returns its trainer. It resumes from the journal if this training was in progress, and otherwise begins at
+   * `start`. A step whose event is null is not reported. A step and its `afterStep` work are journalled together or not at all.
    */
   async *train(
     training: RunTraining,
@@ -289,7 +288,7 @@ export class RunContext {
     const each = training.isRound ? trainer.steps : Math.ceil(trainer.steps / spendings);
     const learningAfter = (done: number): Learning | null =>
       training.learningOf?.(Math.min(trainer.steps, (Math.floor(done / each) + 1) * each)) ?? null;
-    // What was begun before a crash is paid.
+    // Charge the privacy budget in advance, so that steps begun before a crash are accounted for.
     await this.permit(learningAfter(0));
     const write = async (snapshot: TrainerSnapshot, next: Next): Promise<void> => {
       this.state.progress = { party: training.name, snapshot };
@@ -308,31 +307,31 @@ export class RunContext {
     return trainer;
   }
 
-  /** What was measured on a split, beside the model that training began with. */
+  /** Adds to a generative model's metrics the comparison with the untrained model on the same split. */
   besideUntrained(metrics: Metrics, parameters: Float32Array, split: 'validation' | 'test'): Promise<Metrics> {
     const evaluate = (values: Float32Array, limit: number) => this.evaluate(values, split, limit);
     return besideUntrained(metrics, { parameters, initial: this.prepared.initial, evaluate });
   }
 
-  /** Evaluates on a split, or on at most `limit` of its rows, evenly spread. */
+  /** Evaluates on a split, or on at most `limit` evenly spaced rows of it. */
   async evaluate(parameters: Float32Array, split: 'validation' | 'test', limit = Infinity): Promise<Evaluation> {
     return (await this.judge({ parameters }, split, limit)).evaluation;
   }
 
-  /** The same, with the label that each row was given. */
+  /** Like `evaluate`, but also returns the prediction for each row. */
   judge(trained: Trained, split: Split, limit = Infinity, decision: Decision | null = null): Promise<Judged> {
     return this.#judge.judge(trained, split, limit, decision);
   }
 
-  /** A model that stands beside the run's own, on test rows, with a decision of its own that is not kept. */
+  /** Tests a comparison model (local-only or centralised) with a decision rule of its own, which is not saved. */
   async testOther(trained: Trained, limit = Infinity): Promise<Judged> {
     const judged = await this.#judge.judge(trained, 'test', limit, await this.#judge.decisionOf(trained, limit));
     return await this.#judge.withAnswers(judged, trained, false);
   }
 
   /**
-   * The run's own model on the test rows, with the decision that `finish` saves. Under DP-SGD it has none: held-out rows are people's
-   * too, and what is fitted on them has no noise.
+   * Tests the run's main model with the decision rule that `finish` saves. Under DP-SGD there is no such rule, because fitting it would use
+   * the held-out patients' rows without differential privacy.
    */
   async test(trained: Trained): Promise<Judged> {
     if (this.prepared.plan.privacy === undefined) this.state.decision = await this.#judge.decisionOf(trained);
@@ -341,7 +340,7 @@ export class RunContext {
     return await this.#judge.withAnswers({ evaluation: { ...evaluation, metrics }, said }, trained, true);
   }
 
-  /** Deletes the noise keys, saves the adapter, writes the report around the result and ends the run. */
+  /** Deletes the noise keys, saves the adapter, records the result, writes the report and marks the run as finished. */
   async *finish(
     { parameters, words = null }: Trained,
     results: Pick<RunResult, 'federated' | 'localOnly' | 'centralised' | 'test' | 'checkpoint'>,

@@ -1,4 +1,4 @@
-// Where the rows of a run come from: the person's file, or a sample that comes with the program.
+// Loads the rows of a run from the user's file, from a registered dataset or from a built-in sample.
 
 import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../base/expect.ts';
@@ -15,7 +15,7 @@ import type { AccessRequest, OpenDataset, OpenDatasets } from '../registry/datas
 import { writes, hasLabelSets } from '../protocol/tasks/index.ts';
 import { noteOf } from '../protocol/words/note-words.ts';
 
-/** Where a sample has its split. */
+/** Returns the path of the split file that belongs to a sample file. */
 export function splitBeside(path: string): string {
   return path.replace(/(\.\w+)?$/, '.split.json');
 }
@@ -24,7 +24,7 @@ export function samplePath(sample: SampleName): string {
   return assetPath('samples', samples[sample].file);
 }
 
-/** Its split is fixed. */
+/** Loads a built-in sample with its fixed split. */
 export async function loadSample(
   sample: SampleName,
   reading: Pick<DatasetOptions, 'labels' | 'isForEvaluation'> = {},
@@ -67,11 +67,11 @@ function splitText(split: DataSplit | null): string {
     : [split.train, split.validation, split.test].map((share) => (100 * share).toFixed(6)).join('/');
 }
 
-/** Reading may take minutes: how far it is, and a way to end it. */
+/** Controls for reading data, which can take minutes: cancellation, progress and a memory limit. */
 export type DataControls = {
   readonly signal?: AbortSignal | undefined;
   readonly onReading?: ((what: 'reading' | 'encoding', doneBytes: number, totalBytes: number) => void) | undefined;
-  /** Of all texts together: where there are more they are read again instead of held. */
+  /** If the texts have more characters than this in total, they are read again when needed instead of being kept in memory. */
   readonly mostCharacters?: number;
 };
 
@@ -79,13 +79,13 @@ type DataChoices = FileChoices & Pick<TrainOptions, 'dataset' | 'study'>;
 
 type ChosenData = {
   readonly dataset: TaskDataset;
-  /** Null for a file and for the sample. */
+  /** The registered dataset. Null if the data is a file or a sample. */
   readonly registered: OpenDataset | null;
 };
 
 /**
- * The rows of a run, wherever they come from.
- * @param open Opens registered datasets; null where there are none.
+ * Loads the data that the options name: a registered dataset, a file or a sample.
+ * @param open Opens registered datasets. Null if none are available.
  */
 export async function openChosenData(
   choices: DataChoices,
@@ -105,9 +105,10 @@ export async function openChosenData(
 }
 
 /**
- * The same rows with other labels, or with the same ones in another order; those that are spelt alike are one.
- * @param labels Left out: the dataset's own. @throws Failure label-unknown when it lacks one that a row has.
- * @param labelOf What the dataset's own are called among them, where they have another name.
+ * Returns the same rows with a different list of labels, or with the labels reordered. Labels that are spelt alike are treated as one.
+ * @param labels The new list. If it is undefined, the dataset is returned unchanged.
+ * @param labelOf Maps the dataset's labels to their names in `labels`, where they differ.
+ * @throws Failure label-unknown if a row has a label that is not in `labels`.
  */
 export function withLabels(
   dataset: TaskDataset,
@@ -126,7 +127,7 @@ export function withLabels(
       `${dataset.name} has answers that are not among those asked for: ${labels.join(', ')}. Say which is which with --map, or import it with these answers.`,
     );
   };
-  // Of several labels for each row, some may be asked for and others not.
+  // In a multi-label task, the caller may request only some of the labels. The others are dropped.
   const others = dataset.labels.filter((_, label) => numbers[label] === -1);
   const leavesOut = hasLabelSets(dataset.task) && others.length > 0 && others.length < numbers.length;
   const renumber = (examples: readonly Example[]): readonly Example[] =>
@@ -144,7 +145,7 @@ export function withLabels(
   };
 }
 
-/** The person's file; without one, the sample of the task. */
+/** Loads the user's file, or the task's built-in sample if no file was given. */
 export async function loadChosenData(
   choices: FileChoices,
   { labels, isForEvaluation = false, study }: Pick<DatasetOptions, 'labels' | 'isForEvaluation' | 'study'> = {},
@@ -157,7 +158,7 @@ export async function loadChosenData(
         'sample-gone',
         `This run began on ${formerSampleFile}, the sample of an earlier version, which no longer comes with Cloister. To go on, add --data with that file (in assets/data of that version, its split file beside it), or start a new run.`,
       );
-    // Pairs are taken by the order of their labels, whatever an adapter calls its two.
+    // The labels of the sample pairs are matched by position, whatever names an adapter gives to its two labels.
     const named = choices.task === samples.pairs.task ? undefined : labels;
     return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation });
   }

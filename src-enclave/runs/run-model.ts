@@ -1,4 +1,4 @@
-// The model of a run: its base, the adapter and head that a person chose, and the values they begin with. It reads no data.
+// Defines the model of a run: the base model, the chosen adapter and head, and their initial values. It reads no training data.
 
 import { expectDefined } from '../base/expect.ts';
 import { assetPath } from '../base/assets.ts';
@@ -21,17 +21,17 @@ import { choosePooling } from './choose-pooling.ts';
 import { kindOf } from '../tasks/index.ts';
 import type { SharedOptions } from '../recipe/recipe.ts';
 
-/** The models that come with the program, by name, with their folders. */
+/** Returns the folders of the built-in models, by name. */
 export function embeddedModels(): Readonly<Record<string, string>> {
   return { 'minilm-med': assetPath('models', 'minilm-med') };
 }
 
-/** Where a model lies that a person names or gives the path of. @throws Failure model-missing. */
+/** Resolves a model name or path that the user gave to the model's location. @throws Failure model-missing. */
 export async function namedModelPath(storeRoot: string, nameOrPath: string): Promise<string> {
   return await createModelStore(storeRoot, { embedded: embeddedModels() }).resolve(nameOrPath);
 }
 
-/** Opens a model by the name or path a person gave. @throws Failure model-missing, model-corrupt, model-unsupported. */
+/** Opens a model by the name or path that the user gave. @throws Failure model-missing, model-corrupt, model-unsupported. */
 export async function openNamedModel(
   storeRoot: string,
   nameOrPath: string,
@@ -48,7 +48,7 @@ export async function openNamedModel(
   }
 }
 
-/** `q`, `k`, `v`, `o` and `embeddings` by the model's own names; a model may have one linear for several of them. */
+/** Translates `q`, `k`, `v`, `o` and `embeddings` into the model's own module names. Several may map to one fused linear layer. */
 function moduleNames(targets: readonly string[], config: ModelConfig): readonly string[] {
   const modules: Readonly<Record<string, string>> = {
     ...config.attentionModules,
@@ -70,16 +70,16 @@ type AdapterChoices = Pick<
   readonly from?: string | null | undefined;
 };
 
-/** What is trained besides the adapter, and behind which cut. */
+/** What is trained besides the adapter, and how many lower layers stay frozen. */
 type BaseChoices = {
-  /** The classifier to go on from; else a new one begins. */
+  /** The published classifier to continue from. If it is absent, a new head is created. */
   readonly published?: HeadConfig | undefined;
   readonly sparse?: SparseConfig | undefined;
   readonly split?: { readonly cut: number } | undefined;
   readonly keptLayers?: number | undefined;
 };
 
-/** @throws Failure option-invalid where no layer would be left behind the cut. */
+/** @throws Failure option-invalid if no layer would remain after the cut. */
 export function expectCut(cut: number, layers: number): void {
   if (cut < layers) return;
   throw new Failure(
@@ -142,7 +142,7 @@ function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number
   }
 }
 
-/** The model to be trained: a base with the chosen adapter, and a head for so many classes. */
+/** Defines the model to train: the base model with the chosen adapter, and a head with `classes` outputs. */
 export function defineModel(
   checkpoint: Checkpoint,
   choices: AdapterChoices,
@@ -180,12 +180,12 @@ export function initialParameters(definition: ModelDefinition, seed: number, { w
   return flat;
 }
 
-/** What a decoder's prefix says before it is trained; longer prefixes repeat it. */
+/** The text from which a decoder's prefix is initialised. It is repeated to fill longer prefixes. */
 const prefixText = 'Answer the medical question truthfully and completely, as a careful clinician would.';
 
 /**
- * A decoder's prefix starts as a real text: from PEFT's random values its first steps would only undo the damage. An
- * encoder's, which has a fresh head to learn with, and one behind a projection start as in PEFT.
+ * Initialises a decoder's prefix from real text, because with PEFT's random values the first steps would only undo the damage that they do.
+ * An encoder's prefix, which is trained with a new head, and a prefix with a projection are initialised as in PEFT.
  */
 export async function startPrefix(
   session: ModelSession,

@@ -1,4 +1,4 @@
-// Adapters that were trained to find spans, here or with other hospitals, as second detectors of the identifiers check.
+// Uses entity recognition adapters, trained locally or in a study, as second detectors for the identifier check.
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ function findsIdentifiers(path: string): boolean {
   }
 }
 
-/** Of the runs and studies of a data folder, as `runs/NAME` and `studies/NAME`. */
+/** Lists the runs and studies in a data folder whose adapters find identifiers, as `runs/NAME` and `studies/NAME`. */
 export async function listSpanDetectors(dataRoot: string): Promise<readonly string[]> {
   const names: string[] = [];
   for (const kind of ['runs', 'studies'])
@@ -30,7 +30,7 @@ export async function listSpanDetectors(dataRoot: string): Promise<readonly stri
   return names;
 }
 
-/** @param adapter The folder of a run, a study or an adapter. @throws Failure model-unsupported, and as `openPredictor`. */
+/** @param adapter The folder of a run, a study or an adapter. @throws Failure model-unsupported, and as `openPredictor` does. */
 export async function openSpanDetector(adapter: string, storeRoot: string, threads: number): Promise<SecondDetector> {
   if (!findsIdentifiers(adapter))
     throw new Failure(
@@ -39,7 +39,7 @@ export async function openSpanDetector(adapter: string, storeRoot: string, threa
     );
   const computing = { weights: 'stored', engine: 'auto', arithmetic: 'auto' } as const;
   const trained = await openPredictor({ adapter, model: null, storeRoot, threads, ...computing });
-  // All of a text, as it is written.
+  // The detector must see the whole text, without redaction or truncation.
   const window = trained.window ?? trained.maxTokens;
   const model = { ...trained, masking: null, window, maxTokens: Number.MAX_SAFE_INTEGER };
   return {

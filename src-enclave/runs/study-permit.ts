@@ -1,5 +1,5 @@
-// Answers for the registered dataset of a hospital's part in a study, for the command and the app alike: whether it may begin and go on,
-// and what a round takes of its people. host/permitted-hospital.ts asks, and does what follows from the answers.
+// Controls a hospital's use of a registered dataset in a study, for both the CLI and the app. It decides whether training may begin or
+// continue, and charges the privacy budget. host/permitted-hospital.ts asks these questions and acts on the answers.
 
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -18,14 +18,17 @@ type Part = { readonly folder: string; readonly terms: Pick<StudyTerms, 'id'>; r
 
 export type StudyUse = Part & {
   readonly dataset: string;
-  /** Among the records. */
+  /** The name of the study in the hospital's permission records. */
   readonly study: string;
   readonly termsHash: string;
-  /** Only to measure what joining brought: no model that learns from the rows is kept. */
+  /** True if the rows are used only to measure the benefit of joining. No model that is trained on them is kept. */
   readonly isCompared: boolean;
 };
 
-/** What the records call a part in a study: the folder says, since two studies may have one title. Earlier releases went by the title. */
+/**
+ * Returns the run name under which the records know this participation. It is read from the folder, because two studies may have the same
+ * title. Earlier releases derived it from the title.
+ */
 export async function runOfStudy({ folder, terms, hospital }: Part): Promise<{ run: string; isResumed: boolean }> {
   const kept = await readTextIfThere(join(folder, runNameFile));
   if (kept !== null) return { run: kept.trim(), isResumed: true };
@@ -65,13 +68,16 @@ export class StudyPermit implements Permit {
     );
   }
 
-  /** After a withdrawal that had stopped it. @throws Failure vault-locked, not-permitted, dataset-missing. */
+  /**
+   * Lets the study resume without the withdrawn rows after a withdrawal stopped it.
+   * @throws Failure vault-locked, not-permitted, dataset-missing.
+   */
   async goOnWithout(): Promise<void> {
     await (await this.#opened()).goOnWithout((await runOfStudy(this.#use)).run);
   }
 
   async grantTo(publicKey: string): Promise<string> {
-    // The process that answers was started anew.
+    // The process that holds this permit was restarted, so the dataset must be opened again.
     if (this.#dataset === null) await this.begin();
     return await (this.#dataset ?? (await this.#opened())).grantTo(publicKey);
   }
@@ -80,7 +86,7 @@ export class StudyPermit implements Permit {
     const dataset = this.#dataset;
     if (dataset === null) return 'read-again';
     if (hasNews) await dataset.catchUp();
-    // Nothing is spent on rows that have to be read again.
+    // No privacy budget is spent if the rows must first be read again because of a withdrawal.
     const isStale = dataset.hasLostPeople();
     await dataset.expectPermitted(isStale ? undefined : this.#use.isCompared ? null : learning);
     return isStale ? 'read-again' : 'go-on';

@@ -1,5 +1,5 @@
-// Which software a hospital has approved for the server of a study, and whether the policy in force accepts other software. A
-// study that began here without such an approval keeps its rule: its office's signature is enough.
+// Records which server software a hospital has approved for a study, and checks whether the current policy accepts anything beyond it. For
+// a study that began without such an approval, the study office's signature on the policy is sufficient.
 
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,13 +13,13 @@ import type { CheckedInvitation } from '../channel/invitation.ts';
 import { readRenewal } from '../channel/policy-renewal.ts';
 import type { StudySoftware } from '../protocol/study/study-record.ts';
 
-/** The newest policy that the office has sent through the server. */
+/** The file that holds the newest policy that the study office has sent through the server. */
 export const renewalFile = 'policy-renewal.json';
 const approvalFile = 'approved-software.json';
 
 type Invited = Pick<CheckedInvitation, 'invitation' | 'officeKey'>;
 
-/** The invitation's, or a newer one that the same office has signed since. */
+/** Returns the invitation's policy, or a newer one if the same study office has signed it. */
 export function newestPolicy({ invitation: { terms, policy }, officeKey }: Invited, renewal: string | null): string {
   const text = renewal === null ? null : readRenewal(Buffer.from(renewal), terms.id, officeKey);
   return text !== null && isNewerPolicy(text, policy) ? text : policy;
@@ -38,7 +38,10 @@ async function isApproved(folder: string, policy: Uint8Array): Promise<boolean> 
 
 let own: Release | undefined;
 
-/** Null on Flower, whose server proves nothing, and for a policy that cannot be read: the check of the server says why. */
+/**
+ * Describes the software that the current policy accepts. Returns null for a Flower study, whose server is not attested, and for an
+ * unreadable policy, which the server's attestation check then reports.
+ */
 export async function softwareOfStudy(folder: string, invited: Invited): Promise<StudySoftware | null> {
   if (invited.invitation.terms.flower !== undefined) return null;
   try {
@@ -57,7 +60,11 @@ export async function softwareOfStudy(folder: string, invited: Invited): Promise
   }
 }
 
-/** @param digest Of what a person was shown. @throws Failure not-approved where the policy has changed since. */
+/**
+ * Stores the hospital's approval.
+ * @param digest The digest of the software list that the user was shown.
+ * @throws Failure not-approved if the policy has changed since then.
+ */
 export async function approveSoftware(folder: string, invited: Invited, digest: string): Promise<void> {
   const software = softwareOfPolicy(await policyIn(folder, invited));
   if (softwareDigest(software) !== digest)
@@ -66,9 +73,9 @@ export async function approveSoftware(folder: string, invited: Invited, digest: 
   await writeFileAtomically(join(folder, approvalFile), `${JSON.stringify(software, null, 2)}\n`, 0o600);
 }
 
-/** Before each connection. @throws Failure software-not-approved. */
+/** Checks before each connection that the policy accepts only approved software. @throws Failure software-not-approved. */
 export async function expectSoftwareApproved(folder: string, policy: string): Promise<void> {
-  // One that cannot be read accepts no server.
+  // An unreadable policy may pass here, because no server can pass attestation under it.
   const isAllowed = await isApproved(folder, Buffer.from(policy)).catch((error: unknown) => {
     if (error instanceof PolicyFileError) return true;
     throw error;

@@ -1,4 +1,4 @@
-// `cloister train`: one hospital trains an adapter on its own data.
+// Implements `cloister train`, in which one hospital trains an adapter on its own data.
 
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -36,7 +36,7 @@ const name = 'train';
 
 type Rows = { readonly texts: readonly EncodedText[]; readonly session: ModelSession };
 
-/** The whole training; from its beginning, more gently, as often as it learns nothing and may begin again. */
+/** Runs the whole training. If it collapses or diverges, it restarts with lower learning rates, up to the recipe's limit on restarts. */
 async function* trainToEnd(
   context: RunContext,
   recipe: Recipe,
@@ -84,7 +84,10 @@ async function* trainToEnd(
   }
 }
 
-/** With `--frozen-layers` or `--cut`, what the layers in front make of the rows lies sealed on the disk meanwhile, where memory does not hold it. */
+/**
+ * Returns the fine-tuning function of `train`. With `--frozen-layers` or `--cut`, the hidden states of the frozen layers are cached on
+ * disk, encrypted, unless they are already held in memory.
+ */
 function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
   return async function* (texts, start, labelOffsets, isExtended) {
     const { definition, executor, session, plan, recipe: planned } = context.prepared;
@@ -134,7 +137,7 @@ async function* learn(
   return learned;
 }
 
-/** Trains, evaluates on validation after each epoch and on test at the end, and leaves a run folder. */
+/** Trains, evaluates on the validation set after each epoch and on the test set at the end, and writes a run folder. */
 export async function* train(
   given: FoldedOptions,
   signal: AbortSignal,

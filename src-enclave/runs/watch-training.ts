@@ -17,7 +17,7 @@ import {
 } from '../training/collapse-detection.ts';
 import type { AfterStep, RunContext } from './run-context.ts';
 
-/** It learns nothing: whoever trains begins again from the first step, with lower rates. */
+/** Resets the run's state after a collapse and emits a warning. The caller then restarts from the first step with lower learning rates. */
 export async function* beginAgain(context: RunContext, what: string): AsyncGenerator<RunEvent, void, void> {
   const { state } = context;
   state.watch = { ...initialWatch, restarts: state.watch.restarts + 1 };
@@ -29,7 +29,7 @@ export async function* beginAgain(context: RunContext, what: string): AsyncGener
 export function watchTraining(context: RunContext, options: Pick<TrainOptions, 'batch' | 'patience'>): AfterStep {
   const { state, prepared } = context;
   const { texts, plan } = prepared;
-  // Null: a run of an older version, which goes on as it began.
+  // Null for a run of an earlier release, which resumes without restarts.
   const restarts = plan.training.restarts ?? null;
   const mix = restarts === null ? null : mixOnly(countLabels(texts.train, prepared.labels.length), options.batch);
   const stepsPerEpoch = Trainer.stepsPerEpoch(texts.train.length, options.batch);

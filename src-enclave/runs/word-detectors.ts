@@ -1,4 +1,4 @@
-// The models of this computer that label words, and its adapters that find spans, as second detectors of the identifiers check.
+// Offers the token classification models and entity recognition adapters on this computer as second detectors for the identifier check.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { embeddedModels, openNamedModel } from './run-model.ts';
 
 export type Detectors = {
   readonly list: () => Promise<readonly string[]>;
-  /** By a name of the list, or by a path. @throws Failure model-missing, model-unsupported for a model that does not label words. */
+  /** Opens a detector by a name from `list` or by a path. @throws Failure model-missing; model-unsupported if it does not label words. */
   readonly open: (model: string) => Promise<SecondDetector>;
 };
 

@@ -1,5 +1,6 @@
-// Who may connect: a hospital of the study, with the device key that took its place. Its place is taken with the secret of
-// an invitation, which only the handshake's finished messages prove; so a key is kept after them, never before.
+// Decides who may connect: the study office, or a hospital of the study with the device key that is enrolled for its place. Enrolling
+// requires the secret from an invitation. Only the handshake's finished messages prove that secret, so a key is stored after them and never
+// before.
 
 import { z } from 'zod';
 import type { Clock } from '../base/clock.ts';
@@ -15,12 +16,12 @@ import { parseJsonBytes } from '../base/json.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
 
 export type Admitted = {
-  /** Null: the study office. */
+  /** The hospital's name, or null for the study office. */
   readonly hospital: string | null;
-  /** Of the device, 64 hexadecimal digits. */
+  /** The public key of the peer's device, as 64 hexadecimal digits. */
   readonly deviceKey: string;
   readonly enrolmentSecret: Uint8Array;
-  /** Drawn by its process; null for a hospital of an earlier version. */
+  /** A random id that the hospital's process generated. Null for the study office and for hospitals on an earlier release. */
   readonly process: string | null;
   readonly validates?: true | undefined;
 };
@@ -28,7 +29,7 @@ export type Admitted = {
 type AdmissionOptions = {
   readonly terms: StudyTerms;
   readonly studySecret: Uint8Array;
-  /** Public key of the study office, 64 hexadecimal digits; null where the server was not told it. */
+  /** The study office's public key, as 64 hexadecimal digits. Null if the server was not given it. */
   readonly officeKey: string | null;
   readonly clock: Clock;
   readonly database: StudyDatabase;
@@ -37,7 +38,7 @@ type AdmissionOptions = {
 export class Admission {
   readonly #options: AdmissionOptions;
   readonly #devices: Map<string, string>;
-  /** Since when earlier invitations of a place are void. */
+  /** When each hospital's place was last freed. Invitations issued before that time are void. */
   #closed: ReadonlyMap<string, string>;
 
   constructor(options: AdmissionOptions) {
@@ -46,7 +47,10 @@ export class Admission {
     this.#closed = options.database.closedPlaces();
   }
 
-  /** @throws ChannelError message-malformed, evidence-forged; Failure enrolment-refused, invitation-expired, machine-refused. */
+  /**
+   * Checks a peer's claim during the handshake, without enrolling it.
+   * @throws ChannelError message-malformed, evidence-forged; Failure enrolment-refused, invitation-expired, machine-refused.
+   */
   check(evidence: Uint8Array, reportData: Uint8Array, policyBytes: Uint8Array): Admitted {
     const { terms, studySecret, clock, officeKey } = this.#options;
     const claim = readClaim(evidence);
@@ -86,11 +90,11 @@ export class Admission {
     };
   }
 
-  /** After the handshake: the place is this device's from now on. */
+  /** Binds the hospital's place to this device. Call it only after the handshake has finished. */
   enrol(hospital: string, deviceKey: string): void {
     const taken = this.#devices.get(hospital);
     if (taken === deviceKey) return;
-    // Two computers with one invitation, both past the check: the first stays.
+    // If two computers with the same invitation have both passed `check`, the first to enrol keeps the place.
     if (taken !== undefined) throw refused(`The place of ${hospital} was just taken by another computer.`);
     this.#options.database.enrol(hospital, deviceKey, new Date(this.#options.clock.now()));
     this.#devices.set(hospital, deviceKey);
@@ -100,7 +104,7 @@ export class Admission {
     return this.#devices.has(hospital);
   }
 
-  /** Forgets the device of a place, and voids the invitations that were made before. */
+  /** Removes the device that is enrolled for a hospital, and voids the hospital's earlier invitations. */
   free(hospital: string): void {
     this.#options.database.freePlace(hospital, new Date(this.#options.clock.now()));
     this.#devices.delete(hospital);

@@ -1,5 +1,5 @@
-// The contributions of the open round, one file each, so that memory does not grow with the number of hospitals. A file is
-// on disk before it counts. Files of a round that is complete are removed only when the caller says that it is durable.
+// Stores each contribution to the open round in its own file, so that memory use does not grow with the number of hospitals. A contribution
+// counts only once its file is on disk. A completed round's files are removed only when the caller confirms that the round is durable.
 
 import { closeSync, fsyncSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,8 +17,8 @@ export class ContributionFiles implements ContributionStore {
   readonly #names = new Map<string, string>();
 
   /**
-   * Takes up the files of those who have contributed to the open round, and removes all others.
-   * @throws Failure disk-full, no-permission; run-invalid when one is missing.
+   * Adopts the files of the participants in `contributed`, and removes all other files.
+   * @throws Failure disk-full, no-permission; run-invalid if a file is missing.
    */
   constructor(folder: string, round: number, contributed: readonly string[]) {
     this.#folder = folder;
@@ -72,18 +72,18 @@ export class ContributionFiles implements ContributionStore {
     this.#names.set(participant, name);
   }
 
-  /** Its file stays until `sweep`. */
+  /** Forgets a contribution. Its file remains until `sweep` is called. */
   delete(participant: string): boolean {
     return this.#names.delete(participant);
   }
 
-  /** The next round begins; the files of the last stay until `sweep`. */
+  /** Moves on to the next round. The previous round's files remain until `sweep` is called. */
   clear(): void {
     this.#names.clear();
     this.#round++;
   }
 
-  /** Removes what no durable state names any more. */
+  /** Removes the files that are no longer referenced. Call it only after the state is durable. */
   sweep(): void {
     const kept = new Set(this.#names.values());
     for (const name of readdirSync(this.#folder))

@@ -1,5 +1,6 @@
-// The rounds of a study on disk: each transition of the coordinator is durable before anybody is told of it, and what cannot be made
-// durable did not happen. The deadline of the open round is kept here too.
+// Persists the rounds of a study and runs the timer for the open round's deadline. A transition of the coordinator is saved before any
+// message about it is sent, and is rolled back if saving fails. The exception is progress within a round of synchronous training, which is
+// saved periodically.
 
 import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
@@ -16,9 +17,9 @@ import type { Saving } from './saving.ts';
 import type { StudyDatabase } from './study-database.ts';
 import type { NewRound } from './study-history.ts';
 
-/** What a server that is killed may lose of the steps that all hospitals take together: they are taken again. */
+/** How often steps of synchronous training are saved. If the server is killed, the steps since the last save are repeated. */
 const saveStepsEveryMs = 2000;
-/** Timers hold at most 31 bits; a longer wait looks again. */
+/** Timer delays are limited to 31 bits. For a longer wait, the timer is armed again when it fires. */
 const longestTimerMs = 2 ** 31 - 1;
 
 type DurableRoundsOptions = {
@@ -29,11 +30,11 @@ type DurableRoundsOptions = {
   readonly folder: string;
   readonly database: StudyDatabase;
   readonly saving: Saving;
-  /** Who contributed to a round that is complete, where that is not what the coordinator knows: in a split study. */
+  /** Returns the contributors to a completed round of a split study, where the coordinator does not know them. Null in other studies. */
   readonly contributionsOf: () => NewRound['contributions'] | null;
-  /** Of a transition that is on disk. */
+  /** Called with the frames and events of a transition, after any necessary save. */
   readonly onStep: (step: CoordinatorStep) => void;
-  /** The state has gone back to what is on disk: everybody joins again. */
+  /** Called when the state is rolled back to what is on disk. All hospitals must then join again. */
   readonly onForgotten: () => void;
 };
 
@@ -65,7 +66,10 @@ export class DurableRounds {
     return this.state.round > this.state.rounds;
   }
 
-  /** One transition. @throws what it throws, and Failure disk-full, no-permission: then it did not happen. */
+  /**
+   * Applies one transition. If it throws, the transition has no effect.
+   * @throws Failure disk-full, no-permission, and whatever `transition` throws.
+   */
   take(transition: (coordinator: AnyCoordinator) => CoordinatorStep): void {
     const before = this.state;
     let step: CoordinatorStep;
@@ -109,14 +113,17 @@ export class DurableRounds {
     return openStudyCoordinator({ ...options, policyVersion: policyVersion() }, database);
   }
 
-  /** Goes back to what is on disk. */
+  /** Rolls the state back to what is on disk. */
   #forgetUnsaved(error: unknown): void {
     this.#options.saving.failed(error);
     this.#options.onForgotten();
     [this.#coordinator, this.#contributions] = this.#open();
   }
 
-  /** Steps that are lost are asked for again and end with the same bits: they are saved now and then. */
+  /**
+   * Returns true if the state must be saved now. Lost steps can be repeated with bit-identical results, so they are saved only
+   * periodically.
+   */
   #mustSave(before: CoordinatorState): boolean {
     const { state } = this;
     const isStep =
@@ -124,7 +131,7 @@ export class DurableRounds {
       state.round === before.round &&
       state.rounds === before.rounds &&
       state.left === before.left &&
-      // Under noise hospitals answer no earlier step again.
+      // With differential privacy, hospitals never answer an earlier step again, so every step must be saved.
       (this.#options.terms.recipe.privacy === undefined || state.stepping.step === before.stepping?.step) &&
       state.steering === before.steering;
     if (!isStep) return state !== before;
@@ -139,7 +146,7 @@ export class DurableRounds {
     this.#savedAtMs = clock.now();
   }
 
-  /** The last round where it has just ended, or where an earlier version has ended it. */
+  /** Returns the history entry of the last round if it has just completed, or if an earlier release completed it without recording it. */
   #completed(events: readonly CoordinatorEvent[]): NewRound | null {
     const { terms, clock, database, contributionsOf } = this.#options;
     const { previous } = this.state;
@@ -149,7 +156,7 @@ export class DurableRounds {
     const counted = events.flatMap((event) => {
       if (event.kind !== 'contribution-accepted' || event.round !== previous.round) return [];
       const { participant: hospital, examples, loss } = event;
-      // In steps a row takes part once in each pass: it is one example all the same.
+      // In synchronous training a row is used once per epoch, but it still counts as one example.
       return [{ hospital, examples: Math.min(examples, rows.get(hospital) ?? examples), loss }];
     });
     const received = previous.receipts.map(({ participant, examples, loss }) => ({
@@ -173,10 +180,10 @@ export class DurableRounds {
     try {
       this.take((coordinator) => coordinator.tick());
     } catch {
-      // Said in the log; the next connection or start tries again.
+      // The failure has been logged. The next connection or restart tries again.
     }
   }
 }
 
-/** An order that cannot be carried out has changed nothing. */
+/** Returns true for the error of an order that cannot be carried out. Such an order has changed nothing, so no rollback is needed. */
 const isRefusal = (error: unknown): boolean => error instanceof Failure && error.code === 'option-invalid';

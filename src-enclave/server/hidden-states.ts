@@ -1,5 +1,5 @@
-// Hidden states of hospitals on the server's disk, as they came: sealed under keys that are in memory alone. After a restart
-// they are bytes that nobody can read, until each hospital connects again and brings its key.
+// Stores the hospitals' hidden states on the server's disk as they arrived, encrypted under keys that the server holds only in memory.
+// After a restart the files are unreadable until each hospital reconnects and sends its key again.
 
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, rm } from 'node:fs/promises';
@@ -14,14 +14,17 @@ import { decodeStates, type StateFormat } from '../training/activations/state-by
 
 export type Offer = { readonly key: Uint8Array; readonly parts: readonly string[] };
 
-/** Texts without words, and where their states are. */
+/** Training examples without their words, together with access to their hidden states. */
 export type CutExamples = {
   readonly counts: ReadonlyMap<string, number>;
   readonly texts: readonly EncodedText[];
-  /** To measure on. */
+  /** The examples for evaluation. */
   readonly heldOut: readonly EncodedText[];
   readonly states: CutStates;
-  /** Of all their keys, for noise: no hospital knows it, it is on no disk, and it is the same after a restart. */
+  /**
+   * The key for the DP-SGD noise, which is a hash of all contributing hospitals' keys. No hospital can compute it without the others' keys.
+   * It is never written to disk, and it is the same after a restart.
+   */
   readonly secret: Uint8Array;
 };
 
@@ -41,7 +44,10 @@ export class HiddenStates {
     this.#limits = limits;
   }
 
-  /** Places in the offer of what is not there. Removes what the offer does not name, or its key does not open. */
+  /**
+   * Returns the indices of the offered parts that are not stored. Stored files that are not in the offer, or that its key cannot open, are
+   * removed.
+   */
   async missing(hospital: string, { key, parts }: Offer): Promise<readonly number[]> {
     const folder = join(this.#folder, hospital);
     await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -62,8 +68,8 @@ export class HiddenStates {
   }
 
   /**
-   * Keeps a part that was offered; returns its name.
-   * @throws ChannelError for one that was not, or that the model cannot take: it would end the training of all.
+   * Stores a part and returns its name.
+   * @throws ChannelError if the part was not offered, or if the model cannot process it, which would end training for all hospitals.
    */
   async keep(hospital: string, { key, parts }: Offer, bytes: Uint8Array): Promise<string> {
     const name = nameOfSealed(key, bytes);
@@ -94,7 +100,7 @@ export class HiddenStates {
   }
 
   /**
-   * Everything of these hospitals, in their order. States are read when they are needed.
+   * Returns all examples of these hospitals, in the order of `offers`. Their hidden states are read on demand.
    * @throws Failure dataset-damaged.
    */
   async examples(offers: ReadonlyMap<string, Offer>, cut: number): Promise<CutExamples> {

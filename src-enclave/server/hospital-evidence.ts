@@ -1,4 +1,4 @@
-// Where the terms ask for it, a hospital's machine proves what it runs, as the server's does, by the policy's rules for hospitals.
+// Verifies a hospital's attestation evidence against the policy's rules for hospitals, in studies whose terms require that.
 
 import { bindingFor } from '../attestation/connection-binding.ts';
 import { AttestationError, permit } from '../attestation/errors.ts';
@@ -8,8 +8,8 @@ import { Failure } from '../base/failure.ts';
 import { decodeEvidence } from '../channel/evidence-message.ts';
 
 /**
- * @param message As the hospital's claim has it.
- * @throws Failure machine-refused, whose cause says why; ChannelError message-malformed.
+ * @param message The evidence message from the hospital's claim.
+ * @throws Failure machine-refused, with the reason as its cause; ChannelError message-malformed.
  */
 export function expectAttestedHospital(
   message: string | undefined,
@@ -29,7 +29,7 @@ export function expectAttestedHospital(
     const binding = bindingFor(kind, reportData, reportData.subarray(0, 32));
     const proved = verifyEvidenceFile(kind, files, { atMs, binding, policy });
     permit(proved.class !== 'simulated', 'simulated-not-allowed');
-    // Rules for one kind of machine are silent on the others.
+    // Rules for one kind of hardware say nothing about other kinds, so require that the software check actually passed.
     permit(
       proved.checks.some(({ id, verdict }) => id === 'software' && verdict === 'proved'),
       'measurement-not-allowed',

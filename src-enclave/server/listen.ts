@@ -1,5 +1,5 @@
-// The server's sockets: hospitals by WebSocket, health for whoever watches, and metrics on a port of their own. TLS is for
-// networks that ask for it; nothing rests on it, since the channel inside is attested.
+// Opens the server's sockets: a WebSocket endpoint for hospitals, a health endpoint, and metrics on a separate port. TLS is optional, for
+// networks that require it. Security does not depend on it, because the inner channel is attested and encrypted.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
@@ -15,7 +15,7 @@ import type { StudyServer } from './study-server.ts';
 import { largestWireBytes } from '../channel/records.ts';
 
 const pingMs = 20_000;
-/** Application codes of WebSocket begin here (RFC 6455, section 7.4.2); the reason is a code of ours. */
+/** The first application-defined WebSocket close code (RFC 6455, section 7.4.2). The close reason is one of our error codes. */
 const refusedCode = 4000;
 
 export type Address = { readonly host: string; readonly port: number };
@@ -59,7 +59,7 @@ const codeOf = (error: unknown): string =>
       ? 'handshake-late'
       : 'internal';
 
-/** @throws Failure option-invalid when an address cannot be listened on. */
+/** @throws Failure option-invalid if the server cannot listen on an address. */
 export async function listen(options: ListenOptions): Promise<Listening> {
   const { server, tls, version, log } = options;
   const metrics = createMetrics(() => server);
@@ -82,7 +82,7 @@ export async function listen(options: ListenOptions): Promise<Listening> {
   sockets.on('connection', (socket: WebSocket) => void serve(socket));
 
   const serve = async (socket: WebSocket): Promise<void> => {
-    // Also of one that is turned away: an error that nobody listens to would end the process.
+    // Even a rejected socket needs an error listener, because an unhandled error would end the process.
     socket.on('error', () => {});
     if (sockets.clients.size > options.mostConnections) return socket.close(1013, 'too-many-connections');
     let isAlive = true;
@@ -105,7 +105,7 @@ export async function listen(options: ListenOptions): Promise<Listening> {
       const code = codeOf(error);
       metrics.onEnd(code);
       const isOrdinary = code === 'transport-closed' || code === 'session-closed';
-      // That it cannot save is said once, and not for each hospital that waits.
+      // A failure to save is logged once, not for every hospital that is turned away because of it.
       const why = error instanceof Failure && error.cause instanceof AttestationError && { reason: error.cause.code };
       if (!isOrdinary && code !== server.trouble?.code) log('connection-refused', { code, hospital, ...why });
       if (socket.readyState === socket.OPEN) socket.close(refusedCode, code);

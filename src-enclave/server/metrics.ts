@@ -1,5 +1,5 @@
-// Figures of the server in Prometheus' text format: counts and times, and the names that hospitals have in the study. What Node and
-// the process tell of themselves keeps its usual names, so that dashboards made for any Node program show it.
+// Exposes the server's metrics in Prometheus' text format: counts, times and the hospitals' names in the study. The default Node and
+// process metrics keep their usual names, so that generic Node dashboards work.
 
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
 import type { StudyServer } from './study-server.ts';
@@ -13,7 +13,7 @@ export type ServerMetrics = {
 
 type Facts = ReturnType<StudyServer['facts']>;
 
-/** Gauges that are named like counters: promtool refuses them, and others say the same by type. */
+/** Gauges whose names look like counters. promtool rejects them, and other metrics give the same information by type. */
 const misnamed = ['nodejs_active_resources_total', 'nodejs_active_handles_total', 'nodejs_active_requests_total'];
 
 export function createMetrics(server: () => StudyServer): ServerMetrics {

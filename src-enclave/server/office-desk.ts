@@ -1,5 +1,5 @@
-// The study office at its server: it asks how the study stands and for adapters of complete rounds, and gives orders. It proves
-// itself with its key in the handshake, as a hospital does.
+// Serves the study office's requests: the study's status, the adapters of completed rounds, and orders. The office authenticates with its
+// key in the handshake, as a hospital does.
 
 import { asFailure, Failure, type FailureCode } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -14,16 +14,16 @@ import { decodeTensorFrame, encodeTensorFrame, FrameError } from '../protocol/wi
 
 type OfficeDeskWork = {
   readonly view: () => OfficeView;
-  /** Null where there is none. */
+  /** Returns the adapter of a round, or null if the server has none. */
   readonly adapterOf: (round: number) => NamedTensors | null;
   /** @throws Failure for an order that cannot be carried out. */
   readonly carryOut: (order: OfficeOrder) => void;
 };
 
-/** What an office sends is a question, an order or a policy. */
+/** The size limit for a request from the office, which is a query, an order or a policy. */
 const largestQuestionBytes = 4_000_000;
 
-/** Answers until the connection ends. @throws ChannelError, Failure: why it ended. */
+/** Answers requests until the connection ends. @throws ChannelError or Failure with the reason why it ended. */
 export async function serveOffice(
   connection: Messages,
   options: Omit<TransferOptions, 'partials'>,

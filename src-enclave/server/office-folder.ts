@@ -1,5 +1,5 @@
-// The folder of a study at its office: what never leaves it, and in `send` one file for the operator of the server and one for each
-// hospital.
+// Reads and writes the study office's folder of a study. It holds the files that stay at the office, and in `send` one file for the
+// server's operator and one invitation for each hospital.
 
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -32,9 +32,9 @@ export type OfficeFolder = {
   readonly terms: StudyTerms;
   readonly studySecret: Uint8Array;
   readonly office: KeyObject;
-  /** 64 hexadecimal digits. */
+  /** The office's public key, as 64 hexadecimal digits. */
   readonly officeKey: string;
-  /** What invitations were made with last; null before the first. */
+  /** The server address and the policy that the latest invitations were made with. Null before the first invitation. */
   readonly server: string | null;
   readonly policy: string | null;
 };
@@ -49,7 +49,7 @@ function readBeside(folder: string, name: string): Buffer {
   );
 }
 
-/** @param named The folder, or its study.json. @throws Failure study-invalid. */
+/** @param named The study's folder, or its study.json. @throws Failure study-invalid. */
 export function readOfficeFolder(named: string): OfficeFolder {
   const path = existsSync(join(named, studyFiles.terms)) ? named : dirname(named);
   if (!existsSync(join(path, studyFiles.terms)))
@@ -66,7 +66,7 @@ export function readOfficeFolder(named: string): OfficeFolder {
   };
 }
 
-/** A policy for trying out: it takes a server that proves nothing, for a year. */
+/** Returns a policy for testing, valid for a year, that accepts a simulated server, which is not attested. */
 export function trialPolicy(now: Date): string {
   const at = (days: number): string => new Date(now.getTime() + days * dayMs).toISOString();
   const policy = {
@@ -79,7 +79,7 @@ export function trialPolicy(now: Date): string {
   return `${JSON.stringify({ schema: 1, policy, signatures: [] })}\n`;
 }
 
-/** @throws Failure option-invalid for an address, policy-refused for a policy, that every hospital would refuse. */
+/** Rejects settings that every hospital would refuse. @throws Failure option-invalid for the address, policy-refused for the policy. */
 export function expectUsable(
   { isSimulated, attestsHospitals }: Pick<StudyTerms, 'isSimulated' | 'attestsHospitals'>,
   server: string,
@@ -108,7 +108,7 @@ export function expectUsable(
   );
 }
 
-/** @throws Failure option-invalid where the terms that others agreed to have no place for it. */
+/** @throws Failure option-invalid if the terms that the other hospitals agreed to do not allow this hospital to be invited. */
 export function expectInvitable(terms: StudyTerms, hospital: string, validates = false): void {
   const { counts, mayAddHospitals } = terms;
   const hospitals = everyoneIn(terms);
@@ -138,20 +138,23 @@ export function invitationOf(
   return { text: makeInvitation({ ...invitation, terms, expiresAt }, studySecret, office), expiresAt };
 }
 
-/** Validators that were invited since the study was made, and until when: the server knows none before it has come. */
+/**
+ * Returns the validators invited since the study was created, with the expiry of each invitation. The server does not know of a validator
+ * until it connects.
+ */
 export function invitedValidators({ path }: Pick<OfficeFolder, 'path'>): Readonly<Record<string, string>> {
   return orFail('study-invalid', `${validatorsFile} in ${path} is damaged. Delete it.`, () =>
     z.record(z.string(), z.string()).parse(JSON.parse(readText(join(path, validatorsFile)) ?? '{}')),
   );
 }
 
-/** @param expiresAt Null: nobody waits for it. */
+/** Records an invited validator. @param expiresAt When the invitation expires. Null removes the validator from the list. */
 export async function awaitValidator(folder: OfficeFolder, hospital: string, expiresAt: string | null): Promise<void> {
   const all = { ...invitedValidators(folder), [hospital]: expiresAt ?? undefined };
   await writeFileAtomically(join(folder.path, validatorsFile), `${JSON.stringify(all)}\n`);
 }
 
-/** Keeps where the server is and what it is judged by, and makes the file for its operator. @returns Its path. */
+/** Saves the server's address and attestation policy, and writes the file for the server's operator. @returns The path of that file. */
 export async function writeForOperator(folder: OfficeFolder, server: string, policy: string): Promise<string> {
   const { path, terms, officeKey } = folder;
   await writeFileAtomically(join(path, studyFiles.server), `${server}\n`);
@@ -163,7 +166,7 @@ export async function writeForOperator(folder: OfficeFolder, server: string, pol
   return file;
 }
 
-/** The same as a file that is sent to it. @returns Its path. */
+/** Writes a hospital's invitation as a file in `send`. @returns The path of that file. */
 export async function writeInvitation(
   folder: OfficeFolder,
   given: Parameters<typeof invitationOf>[1],
@@ -175,10 +178,10 @@ export async function writeInvitation(
   return file;
 }
 
-/** `forOperator`: null in a Flower study, whose server is given what Flower needs. */
+/** The paths of the files to send. `forOperator` is null in a Flower study, whose server receives Flower's files instead. */
 export type SentFiles = { readonly forOperator: string | null; readonly invitations: readonly string[] };
 
-/** One for each party. */
+/** Writes the file for the server's operator and an invitation for each hospital. */
 export async function writeFilesToSend(
   folder: OfficeFolder,
   place: Omit<Parameters<typeof invitationOf>[1], 'hospital'>,

@@ -1,4 +1,4 @@
-// How a study stands, for its office: hospitals, rounds, refusals, and whom the open round waits for.
+// Builds the study office's view of a study: hospitals, rounds, refusals, and the hospitals that the open round is waiting for.
 
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import { deadlineOf, shortageOf } from '../federation/steering.ts';
@@ -16,7 +16,7 @@ type OfficeViewParts = {
   readonly presence: Presence;
   readonly trouble: SavingTrouble | null;
   readonly policy: OfficeView['policy'];
-  /** All of the study, in order, and whether a computer has taken the place. */
+  /** All hospitals of the study, in order. `isTaken` is true if a device is enrolled for the hospital. */
   readonly places: readonly { readonly hospital: string; readonly isTaken: boolean; readonly hasLeft: boolean }[];
   readonly awaited: readonly string[];
 };

@@ -1,4 +1,4 @@
-// The coordinator that the terms of a study ask for, begun or as its state folder has it.
+// Creates the coordinator that a study's terms specify, or restores it from the state folder.
 
 import { join } from 'node:path';
 import type { Clock } from '../base/clock.ts';

@@ -1,5 +1,5 @@
-// The places of a study while its server stands still: who has taken them, and how the study office frees one, for a hospital
-// with a new computer, an invitation that went astray, or one that left and comes back.
+// Lists and frees the hospitals' places in a study while its server is stopped. A place is freed if a hospital has a new computer, if an
+// invitation went astray, or if a hospital that left wants to return.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,10 +9,10 @@ import { StudyDatabase, studyDatabaseFile } from './study-database.ts';
 
 export type Place = {
   readonly hospital: string;
-  /** A computer has it. */
+  /** True if a device is enrolled for this hospital. */
   readonly isTaken: boolean;
   readonly hasLeft: boolean;
-  /** ISO 8601 UTC; null: it was never freed. */
+  /** When the place was last freed, in ISO 8601 UTC. Null if it never was. */
   readonly freedAt: string | null;
 };
 
@@ -52,7 +52,7 @@ export async function listPlaces(stateFolder: string): Promise<readonly Place[]>
   return await withDatabase(stateFolder, placesIn);
 }
 
-/** @throws Failure as `listPlaces`; option-invalid for a hospital that is not part of the study. */
+/** @throws Failure option-invalid if the hospital is not part of the study, and as `listPlaces` does. */
 export async function freePlace(stateFolder: string, hospital: string, now: Date): Promise<readonly Place[]> {
   return await withDatabase(stateFolder, (database) => {
     const saved = database.load();

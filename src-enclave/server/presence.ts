@@ -1,4 +1,4 @@
-// Which hospitals are connected, when each was heard of last, and whether two computers take part with one key.
+// Tracks which hospitals are connected and when each was last heard from, and detects two computers that use the same key.
 
 import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
@@ -9,14 +9,14 @@ import { ChannelError } from '../channel/errors.ts';
 import type { CoordinatorState } from '../federation/coordinator-snapshot.ts';
 import { deadlineOf, shortageOf } from '../federation/steering.ts';
 
-/** Shorter waits are those of any step. */
+/** The minimum wait that hospitals are told about. Shorter waits occur in every step. */
 const longWaitMs = 3000;
 const namedAtMost = 5;
 
 type Heard = { readonly atMs: number; readonly progress: ProgressNote | null };
 type Connection = {
   readonly transport: TransferTransport;
-  /** Peers that speak suite 1 of the channel know fewer messages. */
+  /** The channel suite of the connection. Peers that use suite 1 support fewer messages. */
   readonly suite: 1 | 2;
 };
 
@@ -31,11 +31,11 @@ export class Presence {
   readonly #clock: Clock;
   readonly #connected = new Map<string, Connection>();
   readonly #heard = new Map<string, Heard>();
-  /** The process that was let in last, and those whose place it took. */
+  /** For each hospital, the id of the process that was admitted last, and the ids of the processes that it replaced. */
   readonly #processes = new Map<string, { readonly current: string; readonly replaced: ReadonlySet<string> }>();
-  /** What each was told last of a wait that goes on. */
+  /** The wait notice that was last sent on each connection. */
   readonly #told = new WeakMap<Connection, string>();
-  /** The hospitals that each connection knows to have left. */
+  /** The departed hospitals that each connection has already been told about. */
   readonly #toldLeft = new WeakMap<Connection, readonly string[]>();
 
   constructor(clock: Clock) {
@@ -55,8 +55,8 @@ export class Presence {
   }
 
   /**
-   * A process that was replaced by another comes back while that one is there: both live, so they are two computers.
-   * @param process Null for a hospital of an earlier version, which does not say.
+   * Detects a copied key. If a replaced process reconnects while its replacement is still connected, they must be two computers.
+   * @param process The random id of the hospital's process. Null for a hospital on an earlier release, which sends none.
    * @throws Failure folder-copied.
    */
   expectAlone(hospital: string, process: string | null): void {
@@ -72,14 +72,14 @@ export class Presence {
     this.#processes.set(hospital, { current: process, replaced: new Set(replaced.slice(-16)) });
   }
 
-  /** The newest connection of a hospital is the one that counts. */
+  /** Registers a hospital's connection and closes its previous one. */
   enter(hospital: string, connection: Connection): void {
     this.close(hospital);
     this.#connected.set(hospital, connection);
     this.hear(hospital);
   }
 
-  /** What it says of its progress. @throws ChannelError transfer-malformed. */
+  /** Records a progress note from a hospital. @throws ChannelError transfer-malformed. */
   note(hospital: string, bytes: Uint8Array): void {
     try {
       this.hear(hospital, progressNoteSchema.parse(JSON.parse(Buffer.from(bytes).toString('utf8'))));
@@ -88,7 +88,9 @@ export class Presence {
     }
   }
 
-  /** Tells each hospital once whom it waits for, when that wait is over, and which hospitals have left. */
+  /**
+   * Tells each hospital which hospitals it is waiting for, when that wait is over, and which hospitals have left. Each notice is sent once.
+   */
   tellWaiting(state: CoordinatorState, awaited: readonly string[]): void {
     const sinceMs = Math.floor(state.waitingSinceMs);
     const isLong = this.#clock.now() - sinceMs >= longWaitMs && !state.steering.isPaused;
@@ -109,14 +111,14 @@ export class Presence {
       if (connection.suite === 1 || (left.length === 0 && text === (this.#told.get(connection) ?? overText))) continue;
       this.#told.set(connection, text);
       this.#toldLeft.set(connection, [...known, ...left]);
-      // Whoever lost the connection joins again and is told again.
+      // A failed send is ignored, because a hospital that lost its connection gets the notice again when it rejoins.
       connection.transport
         .note(Buffer.from(JSON.stringify({ ...note, ...(left.length > 0 && { left }) })))
         .catch(() => {});
     }
   }
 
-  /** Of each, for `cloister status`. */
+  /** Returns the status of each hospital, for `cloister status`. */
   statusOf(hospitals: readonly string[]): readonly HospitalStatus[] {
     return hospitals.map((hospital) => ({
       hospital,
@@ -137,7 +139,7 @@ export class Presence {
     before?.transport.close();
   }
 
-  /** The connection has ended, unless another has taken its place. */
+  /** Marks the hospital as disconnected, unless a newer connection has replaced this one. */
   ended(hospital: string, transport: Transport): void {
     if (this.#connected.get(hospital)?.transport === transport) this.#connected.delete(hospital);
   }

@@ -1,5 +1,5 @@
-// Secure aggregation in rounds needs the `agree` question, which hospitals of an earlier release do not know. Nothing in their `join`
-// tells them apart, so they would train a whole round before they failed. The server therefore asks that question first.
+// Detects hospitals whose release is too old for secure aggregation in rounds, which needs the `agree` question. Nothing in their `join`
+// distinguishes them, so they would train a whole round before failing. The server therefore asks that question first.
 
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { isSecure } from '../protocol/wire/aggregation-rule.ts';

@@ -1,4 +1,5 @@
-// Whether a server can save. Where it cannot, hospitals wait at its door with nothing sent, until there is room again.
+// Tracks whether the server can save its state. While it cannot, hospitals are refused during the handshake, before they send any update,
+// and wait until there is space again.
 
 import { closeSync, fsyncSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,7 @@ export type SavingTrouble = { readonly code: string; readonly sinceMs: number; r
 
 type SavingOptions = {
   readonly folder: string;
-  /** What must fit before anybody is let in again. */
+  /** The free disk space that is required before hospitals are admitted again. */
   readonly neededBytes: number;
   readonly clock: Clock;
   readonly log: ServerLog;
@@ -31,7 +32,7 @@ export class Saving {
     return this.#trouble;
   }
 
-  /** Something could not be saved, and did not happen. Said once. */
+  /** Records that a change could not be saved and was discarded. It is logged once for as long as the cause stays the same. */
   failed(error: unknown): void {
     const { clock, log, neededBytes } = this.#options;
     const code = error instanceof Failure ? error.code : this.#isFull() ? 'disk-full' : 'internal';
@@ -46,7 +47,7 @@ export class Saving {
     log('state-not-saved', { code, sentence });
   }
 
-  /** A full disk has many names. */
+  /** Checks the free space directly, because a full disk shows up as many different errors. */
   #isFull(): boolean {
     try {
       const { bavail, bsize } = statfsSync(this.#options.folder);
@@ -56,7 +57,7 @@ export class Saving {
     }
   }
 
-  /** Before a hospital is let in. @throws Failure of the trouble while it lasts. */
+  /** Called before a hospital is admitted. After a failure, it tests whether saving works again. @throws Failure while it does not. */
   async expectAble(): Promise<void> {
     if (this.#trouble === null) return;
     const { folder, neededBytes, log, clock } = this.#options;

@@ -1,4 +1,4 @@
-// A server of one study from its files to its sockets: what `cloister serve` runs.
+// Implements `cloister serve`: starts the server of one study from its files and opens its sockets.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ import { everyoneIn } from '../protocol/study/count-terms.ts';
 const statusEveryMs = 2000;
 
 type ServeOptions = {
-  /** What the server file or the folder of the study has. */
+  /** The contents of the server file or of the study's folder. */
   readonly files: StudyFiles;
   readonly policyBytes: Uint8Array;
   readonly state: string;
@@ -44,11 +44,14 @@ export type Serving = {
   readonly address: Address;
   readonly metricsAddress: Address | null;
   readonly server: StudyServer;
-  /** In order: no new connections, all told, everything on disk. */
+  /** Shuts down in order: it stops accepting connections, notifies all peers, and then closes the state on disk. */
   readonly close: () => Promise<void>;
 };
 
-/** For the address of the invitations: at its port; on this computer alone where it names that and nothing is proved. */
+/**
+ * Derives the listening address from the URL in the invitations. It uses that port on all interfaces, or only on loopback if the study is
+ * simulated and the URL names loopback.
+ */
 export function listeningAddress(server: string, isSimulated: boolean): Address {
   const { hostname, port, protocol } = new URL(server);
   const isHere = isSimulated && /^(127\.|localhost$|\[::1\]$)/.test(hostname);
@@ -56,7 +59,7 @@ export function listeningAddress(server: string, isSimulated: boolean): Address 
   return { host: isHere ? hostname.replaceAll(/[[\]]/g, '') : '0.0.0.0', port: port === '' ? usual : Number(port) };
 }
 
-/** @throws Failure for whatever the operator can put right. */
+/** @throws Failure for any problem that the operator can fix. */
 export async function serveStudy(options: ServeOptions): Promise<Serving> {
   expectPrimitives();
   const { files, policyBytes, state, log } = options;

@@ -1,6 +1,6 @@
-// What the operator of a study's server gets: one file with the terms, the adapter that round 1 starts from, the policy, and the
-// secret that invitations are derived from. The key of the office is not in it, only its public half. The file is a safetensors
-// file whose metadata has everything but the adapter.
+// Reads and writes the single file that the operator of a study's server receives. It holds the terms, the initial adapter, the policy, the
+// secret from which invitations are derived, and the office's public key but not its private key. It is a safetensors file with everything
+// except the adapter in its metadata.
 
 import { z } from 'zod';
 import { Failure, hasCode } from '../base/failure.ts';
@@ -17,12 +17,12 @@ const contentSchema = z.strictObject({
   server: z.string().max(300),
   policy: z.string().min(2).max(1_000_000),
   secret: hex,
-  /** Public key of the study office: who may ask for results and give orders. */
+  /** The public key of the study office, whose holder may request results and give orders. */
   officeKey: hex,
 });
 type ServerFile = Omit<z.infer<typeof contentSchema>, 'schema'> & { readonly initialAdapter: NamedTensors };
 
-/** For its owner alone. @throws Failure disk-full, no-permission. */
+/** Writes the file so that only its owner can read it. @throws Failure disk-full, no-permission. */
 export async function writeServerFile(path: string, { initialAdapter, ...content }: ServerFile): Promise<void> {
   await writeSafetensorsFile(path, initialAdapter, { cloister: JSON.stringify({ schema: 1, ...content }) }, 0o600);
 }
@@ -44,7 +44,7 @@ export function readServerFile(path: string): ServerFile {
   }
 }
 
-/** Of a file that is there, for another user. */
+/** Builds the failure for a file that exists but that the server's user may not read. */
 export function unreadable(path: string, error: unknown): Failure {
   const user = process.getuid?.();
   const who = user === undefined ? 'the user of this server' : `user ${user}, whom this server runs as`;

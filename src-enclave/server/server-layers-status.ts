@@ -1,16 +1,16 @@
-// What the server of a split study waits for or does, in one truthful sentence.
+// Describes in one sentence what the server of a split study is doing or waiting for.
 
 import { allRoundsAreComplete, describeDeadline, isoTime, listOf } from '../federation/coordinator-status.ts';
 
 export type ServerLayersPlace = {
-  /** Hospitals that have not withdrawn; those of them whose hidden states are all here. */
+  /** `partners` are the hospitals that have not withdrawn. `ready` are those whose hidden states have all arrived. */
   readonly partners: readonly string[];
   readonly ready: readonly string[];
-  /** Whom the round under way is trained with; null when none is. */
+  /** The hospitals whose data the current round trains on. Null if no round is being trained. */
   readonly trained: readonly string[] | null;
   readonly minimum: number;
   readonly sinceMs: number | null;
-  /** When training begins without those who are missing; null without a deadline, and before anybody has come. */
+  /** When training will begin without the missing hospitals. Null if there is no deadline, or if no hospital has connected yet. */
   readonly deadlineMs: number | null;
   readonly nowMs: number;
   readonly round: number;
@@ -44,7 +44,7 @@ export function describeServerLayers(place: ServerLayersPlace): string {
   return `${since}; ${describeDeadline({ deadlineMs, nowMs, counted, lacking: minimum - ready.length }, words)}`;
 }
 
-/** Of a server that has trained the model and keeps it. */
+/** Returns the status of a server that has finished training and keeps the model for inference. */
 export function describeKeptModel(rounds: number, asking: readonly string[]): string {
   const whose = asking.length === 0 ? '' : ` of ${listOf(asking)}`;
   return `${allRoundsAreComplete(rounds)}. The model stays here and answers questions${whose}.`;

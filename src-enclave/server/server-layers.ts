@@ -1,6 +1,6 @@
-// The later layers of a split model, in the server enclave: it takes hidden states from every hospital and, once all are there or
-// the deadline has passed, trains on them as the only participant of the study's rounds. Who sends later is part of the next
-// round. Hospitals are told of steps and results; a model that the server keeps answers their questions afterwards.
+// Runs the server's layers of a split model. It collects hidden states from the hospitals and, once all have arrived or the deadline has
+// passed, trains on them as the only participant of the study's rounds. Late hospitals join the next round. Hospitals receive progress and
+// results, and can afterwards query a model that the server keeps.
 
 import type { Clock } from '../base/clock.ts';
 import { Failure } from '../base/failure.ts';
@@ -25,15 +25,15 @@ import type { BackModel } from '../training/activations/split-answers.ts';
 import { describeServerLayers, describeKeptModel } from './server-layers-status.ts';
 import type { HiddenStates, CutExamples, Offer } from './hidden-states.ts';
 
-/** The only participant of the rounds. */
+/** The participant id of the server, which is the only participant in the rounds of a split study. */
 export const serverLayersId = 'server';
 
 type BackStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
 
-/** With how good the model is on the hospitals' held-out rows; null where they sent none. */
+/** A round's result with its evaluation on the hospitals' held-out rows. That is null if they sent none, or under differential privacy. */
 type BackResult = TrainingResult & { readonly evaluation: Evaluation | null };
 
-/** Trains one round on all examples, from `adapter`; goes on from its own journal after a restart. */
+/** Trains one round on all examples, starting from `adapter`. After a restart it resumes from its own journal. */
 type TrainServerLayers = (
   examples: CutExamples,
   round: number,
@@ -42,7 +42,7 @@ type TrainServerLayers = (
 ) => AsyncGenerator<BackStep, BackResult, void>;
 
 export type ServerLayersWork = {
-  /** Of what it can take from a hospital. */
+  /** The limits on the hidden states that are accepted from a hospital. */
   readonly limits: CutLimits;
   readonly train: TrainServerLayers;
   readonly model: (adapter: NamedTensors) => Pick<BackModel, 'answer' | 'forget'>;
@@ -58,12 +58,12 @@ type ServerLayersOptions = {
   readonly clock: Clock;
   readonly send: (hospital: string, frame: Uint8Array) => void;
   readonly rounds: () => Pick<Coordinator, 'state' | 'adapter'>;
-  /** To the coordinator of the rounds. */
+  /** Delivers a frame to the coordinator of the rounds. */
   readonly deliver: (frame: Uint8Array) => void;
   readonly withdrawn: readonly string[];
-  /** Makes durable that a hospital took back what it sent, or sends it again. */
+  /** Durably records that a hospital has withdrawn its hidden states, or is sending them again. */
   readonly onWithdrawal: (hospital: string, hasWithdrawn: boolean) => void;
-  /** Training ended with an error. The hospitals have been told. */
+  /** Called when training has ended with an error, after the hospitals have been notified. */
   readonly onFault: (error: unknown) => void;
 };
 
@@ -77,15 +77,15 @@ export class ServerLayers {
   readonly #offers = new Map<string, Received>();
   readonly #withdrawn: Set<string>;
   #training: { readonly stop: AbortController; readonly take: (frame: Uint8Array) => void } | null = null;
-  /** Of the training before: two never work at once. */
+  /** Resolves when the previous training has ended, so that two never run at once. */
   #ended: Promise<void> = Promise.resolve();
   #chosen: Chosen | null = null;
-  /** Whose states the training has, or is reading. */
+  /** The offers whose hidden states the training is using or reading. */
   #taken: Chosen['offers'] | null = null;
   #evaluation: Evaluation | null = null;
   #model: ReturnType<ServerLayersWork['model']> | null = null;
   readonly #asking = new Set<string>();
-  /** When the first hospital came, since this process started: who was there before has to bring its key again. */
+  /** When the first offer arrived after this process started. Earlier offers do not count, because hospitals must send their keys again. */
   #sinceMs: number | null = null;
   #timer: NodeJS.Timeout | null = null;
   #isFinished: boolean;
@@ -96,7 +96,7 @@ export class ServerLayers {
     this.#isFinished = isFinished;
   }
 
-  /** In one sentence; null when there is nothing left to do. */
+  /** Returns the status in one sentence, or null if training has finished and the server keeps no model. */
   status(round: number, rounds: number): string | null {
     const { terms, clock, split } = this.#options;
     if (this.#isFinished) return split.keepsModel === true ? describeKeptModel(rounds, [...this.#asking]) : null;
@@ -117,7 +117,7 @@ export class ServerLayers {
     this.#training?.take(frame);
   }
 
-  /** The result of the last complete round, for hospitals; null before the first. */
+  /** Returns the message for hospitals with the last completed round's result, or null before the first round has completed. */
   lastResult(): Uint8Array | null {
     const { split, rounds } = this.#options;
     const { state, adapter } = rounds();
@@ -133,11 +133,11 @@ export class ServerLayers {
     for (const hospital of this.#options.terms.hospitals) await this.#options.cache.remove(hospital);
   }
 
-  /** @throws ChannelError for what a hospital does not send; Failure plan-mismatch, disk-full. */
+  /** Handles a frame from a hospital. @throws ChannelError for an invalid or unexpected one; Failure plan-mismatch, disk-full. */
   async receive(hospital: string, frame: Uint8Array): Promise<void> {
     const { cache, send } = this.#options;
     if (areSealedRecords(frame)) {
-      // The last round ended while it was on its way.
+      // The last round ended while this part was in transit.
       if (this.#isFinished) return;
       const offer = this.#offers.get(hospital);
       if (offer === undefined) throw new ChannelError('message-unexpected');
@@ -182,10 +182,10 @@ export class ServerLayers {
     if (message.planHash !== termsHash)
       throw new Failure('plan-mismatch', 'The hospital approved other terms than this study has.');
     const offer = { key: new Uint8Array(Buffer.from(message.key, 'base64')), parts: message.parts };
-    // Rows were taken out at the hospital: nothing goes on with them.
+    // A changed offer means that the hospital has removed rows, so training on the old ones must stop.
     const trained = this.#taken?.get(hospital);
     if (trained !== undefined && !isSame(trained, offer)) this.#stopTraining();
-    // No round begins with what is being removed.
+    // Drop the old offer first, so that no round starts with parts that are about to be deleted.
     if (!isSame(this.#offers.get(hospital) ?? offer, offer)) this.#offers.delete(hospital);
     const missing = this.#isFinished ? [] : await cache.missing(hospital, offer);
     if (this.#withdrawn.delete(hospital)) this.#options.onWithdrawal(hospital, false);
@@ -196,7 +196,9 @@ export class ServerLayers {
     if (result !== null) send(hospital, result);
   }
 
-  /** Hospitals take turns with every message: written answers grow side by side, a token each. */
+  /**
+   * Answers one inference request. Hospitals take turns per message, so their responses are generated side by side, one token at a time.
+   */
   async #answer(hospital: string, question: SplitQuestion, tensors: NamedTensors | null): Promise<void> {
     const { send } = this.#options;
     const model = this.#keptModel(hospital);
@@ -209,7 +211,7 @@ export class ServerLayers {
     send(hospital, encodeSplitMessage(answer.message, answer.tensors));
   }
 
-  /** Null where there is nothing to ask: the hospital has been told. */
+  /** Returns the model that the server keeps. If the hospital cannot query one, it is sent the reason and null is returned. */
   #keptModel(hospital: string): ReturnType<ServerLayersWork['model']> | null {
     const { split, rounds, send, work } = this.#options;
     if (split.keepsModel === true && this.#isFinished && !this.#withdrawn.has(hospital))
@@ -228,7 +230,7 @@ export class ServerLayers {
     return this.#partners().filter((hospital) => !ready.includes(hospital) && !steering.excused.includes(hospital));
   }
 
-  /** Of the training that is under way, or has just ended: who sent how many examples. */
+  /** Returns the number of examples that each hospital contributed to the current or just finished training. */
   contributions(): { hospital: string; examples: number; loss: number }[] {
     const loss = this.#options.rounds().state.previous?.loss ?? 0;
     return [...(this.#chosen?.examples.counts ?? [])].map(([hospital, examples]) => ({ hospital, examples, loss }));
@@ -242,7 +244,7 @@ export class ServerLayers {
     return this.#options.terms.hospitals.filter((hospital) => !this.#withdrawn.has(hospital));
   }
 
-  /** Those of them whose states are all here, in the order of the study, whoever came first. */
+  /** Returns the hospitals whose hidden states have all arrived, in the study's order rather than in order of arrival. */
   #ready(): readonly string[] {
     return this.#partners().filter((hospital) => this.#offers.get(hospital)?.missing.size === 0);
   }
@@ -312,7 +314,7 @@ export class ServerLayers {
   #failed(error: unknown): void {
     this.#stopTraining();
     this.#tellFailed(error instanceof Failure ? error.message : 'Its log has the reason.');
-    // It begins again once they have come back.
+    // Training starts again once the hospitals have sent new offers.
     this.#offers.clear();
     this.#sinceMs = null;
     this.#options.onFault(error);
@@ -339,7 +341,7 @@ export class ServerLayers {
     }
   }
 
-  /** Of everybody who has sent by now; the same as before where that has not changed. */
+  /** Returns the examples of all hospitals that are ready. If their offers have not changed, it returns the same object as before. */
   async #examples(signal: AbortSignal): Promise<CutExamples> {
     const { cache, split } = this.#options;
     const offers = new Map(

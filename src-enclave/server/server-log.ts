@@ -1,8 +1,9 @@
-// The server's log: one word for each event, with a level that an alert can use. Counts, codes and names of hospitals; never content.
+// Defines the server's log events, each with a short name and a level that alerts can use. The log holds counts, codes and hospital names,
+// never content.
 
 import type { CoordinatorEvent } from '../federation/coordinator-step.ts';
 
-/** By event: what an operator has to look at now (error), at some time (warn), or never. */
+/** The level of each event: the operator must look at it now (error), at some point (warn) or never (info). */
 export const logLevels = {
   'round-started': 'info',
   'round-completed': 'info',
@@ -29,7 +30,7 @@ type LogEvent = keyof typeof logLevels;
 type LogFields = Readonly<Record<string, string | number | boolean | null>>;
 export type ServerLog = (event: LogEvent, fields: LogFields) => void;
 
-/** What a coordinator's event is in the log; null for what happens too often. */
+/** Converts a coordinator event into a log entry. Returns null for events that are too frequent to log. */
 export function logged(event: CoordinatorEvent): readonly [LogEvent, LogFields] | null {
   switch (event.kind) {
     case 'round-started':

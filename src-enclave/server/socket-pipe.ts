@@ -1,5 +1,5 @@
-// A WebSocket as a pipe of whole messages: sending waits until the system has taken the bytes, and what nobody receives yet
-// stops the socket instead of filling memory.
+// Wraps a WebSocket as a message transport with backpressure. Sending waits until the system has accepted the bytes, and unread messages
+// pause the socket instead of filling memory.
 
 import type { WebSocket } from 'ws';
 import { Arrivals } from '../base/arrivals.ts';
@@ -8,7 +8,7 @@ import type { Transport } from '../channel/transport.ts';
 
 const mostWaiting = 8;
 
-/** @param onBytes Counts what travels, in both directions. */
+/** @param onBytes Receives the number of bytes received (`up`) and sent (`down`). */
 export function socketPipe(socket: WebSocket, onBytes: (up: number, down: number) => void = () => {}): Transport {
   const arrivals = new Arrivals<Uint8Array>();
   let isClosed = false;
@@ -42,9 +42,9 @@ export function socketPipe(socket: WebSocket, onBytes: (up: number, down: number
     },
     close: () => {
       end();
-      // In a moment, so that whoever knows why can say so first.
+      // Close after a short delay, so that a caller who knows the reason can first close the socket with it.
       setTimeout(() => socket.close(1000), 50).unref();
-      // A peer that does not say goodbye is not waited for.
+      // Terminate the socket if the peer does not complete the closing handshake.
       setTimeout(() => socket.terminate(), 2000).unref();
     },
   };

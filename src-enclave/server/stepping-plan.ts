@@ -1,4 +1,4 @@
-// The plan of a coordinator of steps, for a server and for a simulation in one process.
+// Builds the coordinator's plan for synchronous training, for both a server and an in-process simulation.
 
 import type { SteppingPlan } from '../federation/coordinator-options.ts';
 import { hasLabelSets } from '../protocol/tasks/index.ts';

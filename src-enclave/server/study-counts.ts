@@ -1,5 +1,6 @@
-// The counts of a study at its server, beside its rounds: the feasibility before them, which holds the training until the office lets it
-// begin, and the figures after them, of those who trained and of those who only validate. Only sums and figures are kept.
+// Coordinates the statistics that a study's server collects outside its rounds. Feasibility counts come first and hold back training until
+// the study office releases it. Evaluation figures come afterwards, from the hospitals that trained and from those that only validate. Only
+// sums and summary figures are stored.
 
 import { z } from 'zod';
 import type { Clock } from '../base/clock.ts';
@@ -24,7 +25,7 @@ import type { StudyDatabase } from './study-database.ts';
 const names = z.array(z.string());
 const keptSchema = z.object({
   training: z.enum(['held', 'begun', 'called-off']),
-  /** Invited since the study was made. */
+  /** The validators that were invited after the study was created. */
   validators: names,
   excused: names,
   sums: z.partialRecord(z.enum(countTopics), keptSumSchema),
@@ -47,7 +48,7 @@ type StudyCountsOptions = {
 export class StudyCounts {
   readonly #options: StudyCountsOptions;
   readonly #sums: ReadonlyMap<CountTopic, CountSum>;
-  /** Who waits to hear of what, and what it was told last. */
+  /** For each hospital that is waiting for updates, the topic and the state that it was last sent. */
   readonly #listeners = new Map<string, { readonly topic: CountTopic | 'model'; told: string }>();
   readonly #timer: NodeJS.Timeout | null;
   #kept: Kept;
@@ -87,7 +88,7 @@ export class StudyCounts {
     if (!this.validates(hospital)) this.#keep({ validators: [...this.#kept.validators, hospital] });
   }
 
-  /** False for a frame of the training. @throws Failure disk-full, no-permission. */
+  /** Handles a frame. Returns false if it belongs to training and must be passed on. @throws Failure disk-full, no-permission. */
   receive(hospital: string, frame: Uint8Array): boolean {
     if (this.#sums.size === 0 || !isCountFrame(frame)) return this.validates(hospital);
     const { message, tensors } = decodeCountFrame(frame) ?? {};
@@ -96,13 +97,13 @@ export class StudyCounts {
     return true;
   }
 
-  /** Its connection has ended, or is a new one. */
+  /** Drops a hospital's per-connection state when its connection ends or is replaced. */
   forget(hospital: string): void {
     this.#listeners.delete(hospital);
     for (const sum of this.#sums.values()) sum.forget(hospital);
   }
 
-  /** Whether nothing of it is left for the rounds. @throws Failure option-invalid. */
+  /** Applies an order to the counts. Returns true if it needs no further handling by the rounds. @throws Failure option-invalid. */
   carryOut(order: OfficeOrder): boolean {
     if (order.kind === 'free' && this.validates(order.hospital)) this.#options.database.withdraw(order.hospital, false);
     if (this.#sums.size === 0 || order.kind === 'policy' || order.kind === 'free') return false;
@@ -129,7 +130,7 @@ export class StudyCounts {
     );
   }
 
-  /** Null where the rounds say how the study stands. */
+  /** Returns a status sentence about the counts, or null if the status of the rounds applies instead. */
   status(): string | null {
     const views = this.views();
     const isOver = isCalledOff(views) || this.#options.terms.counts?.given !== undefined;
@@ -137,7 +138,7 @@ export class StudyCounts {
     return count === undefined ? null : sayStanding(count, 'en');
   }
 
-  /** The view of the rounds, with the counts. */
+  /** Adds the counts to the office's view of the rounds. */
   within(view: OfficeView): OfficeView {
     if (this.#sums.size === 0) return view;
     const counts = [...this.views()];
@@ -189,7 +190,7 @@ export class StudyCounts {
     sum.offer(hospital, message.gives);
   }
 
-  /** Null until the study has its result. */
+  /** The study's final model, or the given one in a study that only validates. Null until it is available. */
   get #model(): { readonly round: number; readonly adapter: NamedTensors } | null {
     const { terms, rounds } = this.#options;
     const isThere = rounds.isFinished || terms.counts?.given !== undefined;
@@ -214,7 +215,7 @@ export class StudyCounts {
     return this.#isDue(topic) ? view : { ...view, state: 'later', awaited: [] };
   }
 
-  /** What cannot be saved now is tried again. */
+  /** Runs the periodic tick. If the state cannot be saved now, the next tick tries again. */
   #lookAgain(): void {
     try {
       this.#tick();
@@ -238,7 +239,7 @@ export class StudyCounts {
           sum.isOpen && (topic !== 'validation' || namedFor(this.#options.terms, topic).includes(hospital));
         const isWaiting = listener.topic === 'model' || isInSum || view.training === 'held';
         const next = listener.topic !== 'model' && isOwing ? 'own' : isWaiting ? 'wait' : 'over';
-        // That others still owe their own figures is nothing that it waits for.
+        // A hospital that has finished does not wait for others that still owe their own figures, so it is shown the count as done.
         const own: CountView =
           model !== null
             ? { ...view, state: 'open', awaited: [hospital] }

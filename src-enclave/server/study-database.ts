@@ -1,5 +1,5 @@
-// What a study's server must not forget, in SQLite: the state of its rounds, who contributed, whose device key has which
-// place. A write is on disk before it returns. Contributions themselves are files beside it (contribution-files.ts).
+// Stores a study server's durable state in SQLite: the state of its rounds, the contributors, and the device key enrolled for each
+// hospital. A write is on disk before it returns. The contributions themselves are stored as separate files (contribution-files.ts).
 
 import { closeSync, openSync } from 'node:fs';
 import Database from 'libsql';
@@ -11,10 +11,10 @@ import { decodeTensorFrame, encodeTensorFrame } from '../protocol/wire/tensor-fr
 import { databaseGuard } from '../storage/database-failure.ts';
 import { historyTables, StudyHistory, type NewRound } from './study-history.ts';
 
-/** In the state folder of a server. */
+/** The name of the database file in the server's state folder. */
 export const studyDatabaseFile = 'study.sqlite';
 
-/** Counts up with every change of the tables. */
+/** The schema version. Increase it with every change to the tables. */
 const version = 5;
 
 const tables = `
@@ -25,14 +25,14 @@ const tables = `
   create table device (hospital text primary key, key text not null, enrolled_at text not null) without rowid;
 `;
 
-/** Since version 2: places that were freed, and when. Invitations that were made before are void. */
+/** Added in version 2. It records when a hospital's place was freed, which voids the invitations issued before that. */
 const placeTable = 'create table place (hospital text primary key, closed_at text not null) without rowid;';
 
-/** Since version 3: all hospitals of the study, and who took back the hidden states it had sent. */
+/** Added in version 3. It lists all hospitals of the study and whether each has withdrawn. */
 const hospitalTable =
   'create table hospital (name text primary key, has_withdrawn integer not null default 0) without rowid;';
 
-/** Since version 4 (`historyTables` since version 5): what combining remembers besides the adapter. */
+/** Added in version 4 (version 5 added `historyTables`). It holds the tensors that aggregation keeps besides the adapter. */
 const memoryTable = 'create table memory (id integer primary key check (id = 1), tensors blob not null);';
 
 const blob = z.union([z.instanceof(Uint8Array), z.instanceof(ArrayBuffer)]);
@@ -49,7 +49,7 @@ const placeRow = z.object({ hospital: z.string(), closed_at: z.string() });
 const hospitalRow = z.object({ name: z.string(), has_withdrawn: z.number() });
 const versionRow = z.object({ user_version: z.number() });
 
-/** The state without what has rows of its own. */
+/** The coordinator's state without the receipts, which have their own table. */
 const storedStateSchema = coordinatorStateSchema.omit({ receipts: true });
 
 const guarded = databaseGuard({
@@ -61,7 +61,7 @@ const guarded = databaseGuard({
 });
 
 type SavedStudy = {
-  /** 64 hexadecimal digits: what it was made for. */
+  /** The hash of the terms that this state belongs to, as 64 hexadecimal digits. */
   readonly termsHash: string;
   readonly policyVersion: number;
   readonly state: CoordinatorState;
@@ -72,7 +72,7 @@ type SavedStudy = {
 export class StudyDatabase {
   readonly history: StudyHistory;
   readonly #database: Database.Database;
-  /** Of what is saved already. */
+  /** The adapter hash and the receipts that are already saved, so that they are not written again. */
   #adapterHash: string | null = null;
   #savedReceipts = new Set<string>();
 
@@ -84,12 +84,12 @@ export class StudyDatabase {
   /** @throws Failure state-newer, run-invalid, disk-full, no-permission. */
   static open(file: string): StudyDatabase {
     return guarded(() => {
-      // For its owner alone, also where the folder is not; SQLite gives its other files the same rights.
+      // Create the file for its owner only, even if the folder is more permissive. SQLite gives its other files the same permissions.
       closeSync(openSync(file, 'a', 0o600));
       const database = new Database(file);
       database.pragma('journal_mode = WAL');
       database.pragma('synchronous = FULL');
-      // An adapter is hundreds of pages: left at 1000, the log would take more of the disk than what is kept.
+      // An adapter takes hundreds of pages. With the default of 1000, the write-ahead log would use more disk space than the stored data.
       database.pragma('wal_autocheckpoint = 64');
       const found = versionRow.parse(database.prepare('pragma user_version').get([])).user_version;
       if (found > version)
@@ -105,7 +105,7 @@ export class StudyDatabase {
     });
   }
 
-  /** Null for a database that is new. @throws Failure run-invalid. */
+  /** Returns the saved state, or null if the database is new. @throws Failure run-invalid. */
   load(): SavedStudy | null {
     return guarded(() => {
       const found: unknown = this.#database.prepare('select * from study').get([]);
@@ -127,12 +127,13 @@ export class StudyDatabase {
     return z.array(receiptRow).parse(rows.all([round]));
   }
 
-  /** All of it or nothing; on disk when it returns. @throws Failure disk-full, no-permission. */
+  /** Saves the state atomically. It is on disk when this returns. @throws Failure disk-full, no-permission. */
   save({ termsHash, policyVersion, state, adapter, memory }: SavedStudy, completed: NewRound | null = null): void {
     const { receipts, ...rest } = state;
     const stored = JSON.stringify(rest);
     const fresh = receipts.filter(({ participant }) => !this.#savedReceipts.has(receiptName(state.round, participant)));
-    // Who leaves takes the contribution to the open round along; so does an early end all of them.
+    // Find the receipts to delete. A hospital that leaves loses its contribution to the open round, and ending the study early discards
+    // them all.
     const counted = new Set(receipts.map(({ participant }) => participant));
     const gone = state.participants.filter(
       (participant) => !counted.has(participant) && this.#savedReceipts.has(receiptName(state.round, participant)),
@@ -169,7 +170,7 @@ export class StudyDatabase {
     return new Map(rows.map(({ hospital, key }) => [hospital, key]));
   }
 
-  /** The first key of a hospital stays. */
+  /** Stores a hospital's device key. An existing key is never overwritten. */
   enrol(hospital: string, key: string, at: Date): void {
     const sql = 'insert into device values (?, ?, ?) on conflict (hospital) do nothing';
     this.#run(sql, [hospital, key, at.toISOString()]);
@@ -180,7 +181,7 @@ export class StudyDatabase {
     guarded(() => this.#database.transaction(() => names.forEach((name) => insert.run([name])))());
   }
 
-  /** Of the study, by name. */
+  /** Returns all hospitals of the study, sorted by name. */
   hospitals(): readonly { readonly hospital: string; readonly hasWithdrawn: boolean }[] {
     const rows = z.array(hospitalRow).parse(this.#database.prepare('select * from hospital order by name').all([]));
     return rows.map(({ name, has_withdrawn }) => ({ hospital: name, hasWithdrawn: has_withdrawn === 1 }));
@@ -190,13 +191,13 @@ export class StudyDatabase {
     this.#run('update hospital set has_withdrawn = ? where name = ?', [hasWithdrawn ? 1 : 0, hospital]);
   }
 
-  /** When a place was freed last, ISO 8601 UTC, by hospital. */
+  /** Returns when each hospital's place was last freed, in ISO 8601 UTC. */
   closedPlaces(): ReadonlyMap<string, string> {
     const rows = z.array(placeRow).parse(this.#database.prepare('select hospital, closed_at from place').all([]));
     return new Map(rows.map(({ hospital, closed_at }) => [hospital, closed_at]));
   }
 
-  /** Forgets the device of a place, and voids the invitations that were made before. */
+  /** Removes the device that is enrolled for a hospital, and voids the hospital's earlier invitations. */
   freePlace(hospital: string, at: Date): void {
     guarded(() => {
       this.#database.transaction(() => {

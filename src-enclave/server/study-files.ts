@@ -1,4 +1,4 @@
-// What a server is started with: the one file that the office made for its operator, or the folder of the study itself.
+// Reads what a server starts from: either the single file that the study office made for the operator, or the study's own folder.
 
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
@@ -15,15 +15,15 @@ export type StudyFiles = {
   readonly terms: StudyTerms;
   readonly initialAdapter: NamedTensors;
   readonly studySecret: Uint8Array;
-  /** 64 hexadecimal digits; null where the folder has been handed over without it. */
+  /** The office's public key, as 64 hexadecimal digits. Null if the folder was handed over without the office's key. */
   readonly officeKey: string | null;
-  /** Null: it has to be named. */
+  /** The attestation policy. Null if the folder has none, in which case the operator must supply one. */
   readonly policyBytes: Buffer | null;
-  /** Where hospitals connect; null where nobody has said it yet. */
+  /** The URL that hospitals connect to. Null if the files were read from a study's folder rather than from a server file. */
   readonly server: string | null;
 };
 
-/** @throws Failure no-permission; option-invalid for what is not there. */
+/** @throws Failure no-permission; option-invalid if the file is missing or cannot be read. */
 export function readNamedFile(path: string, what: string): Buffer {
   try {
     return readFileSync(path);
@@ -33,19 +33,19 @@ export function readNamedFile(path: string, what: string): Buffer {
   }
 }
 
-/** The one server file in a folder that was made for it, as a container mounts one; null where there is none, or several. */
+/** Returns the server file in a folder, such as one mounted into a container. Returns null unless there is exactly one. */
 function serverFileIn(folder: string): string | null {
   const [file, ...others] = readdirSync(folder).filter((name) => name.endsWith(serverFileSuffix));
   return file === undefined || others.length > 0 ? null : join(folder, file);
 }
 
 /**
- * @param named The file for the operator, a folder with it, the folder of a study, or its study.json.
+ * @param named The server file, a folder that contains it, the folder of a study, or its study.json.
  * @throws Failure option-invalid, study-invalid, no-permission.
  */
 export function readStudyFiles(named: string): StudyFiles {
   if (named.endsWith(serverFileSuffix)) {
-    // A missing file is said as one.
+    // Check first, so that a missing file is reported as missing rather than as damaged.
     readable(named);
     const { secret, policy, ...file } = readServerFile(named);
     return { ...file, studySecret: parseStudySecret(Buffer.from(secret)), policyBytes: Buffer.from(policy) };
@@ -94,7 +94,7 @@ function initialAdapterOf(path: string): NamedTensors {
   );
 }
 
-/** The public half, where the office serves its study itself. */
+/** Derives the office's public key from its private key, which is present if the office runs the server itself. Null if it is not. */
 function officeKeyOf(path: string): string | null {
   if (!existsSync(path)) return null;
   try {

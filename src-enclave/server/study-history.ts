@@ -1,5 +1,5 @@
-// What a study has led to, for its office: the adapter of each round, who contributed how many examples, what was refused and why,
-// and the newest policy. Tables in the database of the study (study-database.ts).
+// Stores the history of a study for its office: each round's adapter, the number of examples from each hospital, refused messages with
+// their reasons, and the newest policy. The tables are in the study's database (study-database.ts).
 
 import type Database from 'libsql';
 import { z } from 'zod';
@@ -7,7 +7,7 @@ import type { NamedTensors } from '../base/named-tensors.ts';
 import { officeRoundSchema, type OfficeRefusal, type OfficeRound } from '../protocol/study/office.ts';
 import { decodeTensorFrame, encodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
 
-/** Since version 5 of the database. */
+/** These tables were added in version 5 of the database. */
 export const historyTables = `
   create table round (round integer primary key, adapter_hash text not null, hospitals integer not null, examples integer not null,
     loss real not null, completed_at text not null, adapter blob);
@@ -18,7 +18,7 @@ export const historyTables = `
   create table policy (version integer primary key, renewal text not null);
 `;
 
-/** Older ones are forgotten. */
+/** The maximum number of refusals to keep. Older ones are deleted. */
 const mostRefusals = 1000;
 const shownRefusals = 100;
 
@@ -37,7 +37,7 @@ const adapterRow = z.object({ adapter: z.union([z.instanceof(Uint8Array), z.inst
 const policyRow = z.object({ renewal: z.string() });
 
 export type NewRound = Omit<OfficeRound, 'hasAdapter'> & {
-  /** Null where the server keeps the model to itself. */
+  /** The round's adapter. Null if the model stays on the server and is not released. */
   readonly adapter: NamedTensors | null;
 };
 
@@ -48,7 +48,7 @@ export class StudyHistory {
     this.#database = database;
   }
 
-  /** Part of the transaction that makes the round durable. */
+  /** Records a completed round. Call it inside the transaction that makes the round durable. */
   addRound({ round, adapterHash, hospitals, examples, loss, completedAt, adapter, contributions }: NewRound): void {
     const bytes = adapter === null ? null : Buffer.from(encodeTensorFrame(null, adapter));
     this.#database
@@ -78,14 +78,14 @@ export class StudyHistory {
       .map((row) => ({ ...row, contributions: contributions.filter(({ round }) => round === row.round) }));
   }
 
-  /** Null where there is none. */
+  /** Returns the adapter of a round, or null if none is stored. */
   adapterOf(round: number): NamedTensors | null {
     const found: unknown = this.#database.prepare('select adapter from round where round = ?').get([round]);
     const bytes = found === undefined ? null : adapterRow.parse(found).adapter;
     return bytes === null ? null : decodeTensorFrame(new Uint8Array(bytes)).tensors;
   }
 
-  /** Best effort: it is in the log as well, and a study does not stop for it. */
+  /** Records a refusal on a best-effort basis. It is also in the log, and a failure here must not stop the study. */
   addRefusal({ at, hospital, round, code, reason }: OfficeRefusal): void {
     try {
       const added = this.#database
@@ -93,11 +93,11 @@ export class StudyHistory {
         .run([at, hospital, round, code, reason]);
       this.#database.prepare('delete from refusal where id <= ?').run([Number(added.lastInsertRowid) - mostRefusals]);
     } catch {
-      // The disk is full: that is said elsewhere.
+      // The disk is probably full, which is reported elsewhere.
     }
   }
 
-  /** The newest first. */
+  /** Returns the most recent refusals, newest first. */
   refusals(): readonly OfficeRefusal[] {
     const rows = this.#database.prepare(
       'select at, hospital, round, code, reason from refusal order by id desc limit ?',
@@ -105,7 +105,10 @@ export class StudyHistory {
     return z.array(refusalRow).parse(rows.all([shownRefusals]));
   }
 
-  /** Of study-counts.ts. Only studies that count have the table, so earlier releases go on with the state of all others. */
+  /**
+   * Returns the saved state of study-counts.ts, or null if there is none. The table is created only for studies with counts, so that
+   * earlier releases can still open the state of all other studies.
+   */
   counts(): string | null {
     this.#database.exec(
       'create table if not exists counts (id integer primary key check (id = 1), kept text not null)',
@@ -122,7 +125,7 @@ export class StudyHistory {
     this.#database.prepare('insert into policy values (?, ?) on conflict (version) do nothing').run([version, renewal]);
   }
 
-  /** The newest that the office has sent; null: none. */
+  /** Returns the newest policy that the office has sent, or null if it has sent none. */
   policyRenewal(): string | null {
     const found: unknown = this.#database.prepare('select renewal from policy order by version desc limit 1').get([]);
     return found === undefined ? null : policyRow.parse(found).renewal;

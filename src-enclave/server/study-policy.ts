@@ -1,5 +1,5 @@
-// The attestation policy that hospitals judge this server by: the one that it was started with, or a newer one that the study office
-// has sent since, which hospitals fetch.
+// Holds the attestation policy against which hospitals verify this server. It is the policy that the server was started with, or a newer
+// one that the study office has since sent and that hospitals fetch from the server.
 
 import { describePolicy, PolicyFileError } from '../attestation/policy-file.ts';
 import { Failure } from '../base/failure.ts';
@@ -8,14 +8,14 @@ import type { OfficeView } from '../protocol/study/office.ts';
 import type { StudyHistory } from './study-history.ts';
 
 type StudyPolicyOptions = {
-  /** The file that the server was started with. */
+  /** The content of the policy file that the server was started with. */
   readonly policyBytes: Uint8Array;
   readonly study: string;
   readonly officeKey: string | null;
   readonly history: StudyHistory;
 };
 
-/** @throws Failure policy-refused for a file that is no policy. */
+/** Parses a policy file. @throws Failure policy-refused if it is not a valid policy. */
 export function policyFacts(bytes: Uint8Array): ReturnType<typeof describePolicy> {
   try {
     return describePolicy(bytes);
@@ -28,10 +28,10 @@ export function policyFacts(bytes: Uint8Array): ReturnType<typeof describePolicy
 export class StudyPolicy {
   readonly #options: StudyPolicyOptions;
   #bytes: Uint8Array;
-  /** As the office has signed it; null: it came with the server. */
+  /** The current policy as the office signed it. Null if the server's original policy is still in force. */
   #renewal: string | null = null;
 
-  /** @throws Failure policy-refused for a file that is none. */
+  /** @throws Failure policy-refused if the file is not a valid policy. */
   constructor(options: StudyPolicyOptions) {
     this.#options = options;
     this.#bytes = options.policyBytes;
@@ -57,7 +57,7 @@ export class StudyPolicy {
     return { version, validUntil: new Date(validUntilMs).toISOString() };
   }
 
-  /** @throws Failure policy-refused for one that is not newer, or not of the office. */
+  /** Adopts and stores a renewed policy. @throws Failure policy-refused if it is not newer, or is not signed by the study office. */
   renew(renewal: string): void {
     const { history } = this.#options;
     if (!this.#take(renewal))

@@ -1,4 +1,4 @@
-// What the server of a study is opened with.
+// The options for opening the server of a study.
 
 import type { Clock } from '../base/clock.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -9,20 +9,20 @@ import type { ServerLog } from './server-log.ts';
 export type StudyServerOptions = {
   readonly terms: StudyTerms;
   readonly initialAdapter: NamedTensors;
-  /** The attestation policy's file: both sides hash it. The office may have sent a newer one since. */
+  /** The content of the attestation policy file, which both sides hash. A newer policy sent by the office takes precedence. */
   readonly policyBytes: Uint8Array;
-  /** 32 bytes that invitations are derived from. */
+  /** The 32-byte secret from which invitations are derived. */
   readonly studySecret: Uint8Array;
-  /** Public key of the study office, 64 hexadecimal digits; null: nobody gives orders. */
+  /** The study office's public key, as 64 hexadecimal digits. If it is null, nobody can give orders. */
   readonly officeKey?: string | null;
-  /** An existing folder, of this server alone. */
+  /** The state folder. It must exist and be used only by this server. */
   readonly folder: string;
-  /** Folder with one side of a pad book for each hospital, by its name; where the terms ask for pads. */
+  /** The folder that holds the server's side of each hospital's pad book, by hospital name. Needed only if the terms require pads. */
   readonly padsFolder: string | null;
-  /** The evidence message that answers 64 bytes of report data. */
+  /** Produces an attestation evidence message that is bound to 64 bytes of report data. */
   readonly makeEvidence: (reportData: Uint8Array) => Promise<Uint8Array>;
   readonly clock: Clock;
   readonly log: ServerLog;
-  /** Of a study whose terms split the model; null where hospitals train. */
+  /** The server's layers in a split study. Null if the hospitals do the training. */
   readonly serverLayers: ServerLayersWork | null;
 };

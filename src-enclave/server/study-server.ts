@@ -1,5 +1,5 @@
-// The server enclave of one study: it lets in who has a place, drives the rounds, and serves the study office. It knows no sockets:
-// a connection is a pipe of whole messages.
+// The server enclave of one study. It admits the study's hospitals, drives the rounds and serves the study office. It has no sockets: each
+// connection is a transport of whole messages.
 
 import { join } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -32,7 +32,7 @@ import { StudyPolicy } from './study-policy.ts';
 import { StudyCounts } from './study-counts.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
 
-/** Transfers that are in memory at once, in each direction. */
+/** The maximum number of transfers held in memory at once, in each direction. */
 const transfersAtOnce = 8;
 
 export type { StudyServerOptions };
@@ -86,7 +86,7 @@ export class StudyServer {
   }
 
   /**
-   * Opens the state of a study, or begins it.
+   * Opens a study's saved state, or creates it.
    * @throws Failure state-newer, run-invalid, plan-mismatch, policy-refused, disk-full, no-permission.
    */
   static open(options: StudyServerOptions): StudyServer {
@@ -108,15 +108,15 @@ export class StudyServer {
     return this.#rounds.isFinished;
   }
 
-  /** Null: everything can be saved. */
+  /** The current problem with saving the state, or null if there is none. */
   get trouble(): Saving['trouble'] {
     return this.#saving.trouble;
   }
 
-  /** Where it cannot save: whether there is room again. */
+  /** If saving has failed, checks whether it works again. */
   lookAtDisk = async (): Promise<void> => await this.#saving.expectAble().catch(() => {});
 
-  /** One truthful sentence. */
+  /** Describes the study's current state in one sentence. */
   status(): string {
     if (this.trouble !== null) return this.trouble.sentence;
     const { round, rounds } = this.#rounds.state;
@@ -165,9 +165,9 @@ export class StudyServer {
   }
 
   /**
-   * Serves one connection until it ends. Owns the pipe.
-   * @param onNamed Is told which hospital it is, as soon as it says so; it may not have proved it yet.
-   * @throws ChannelError, Failure: why it ended.
+   * Serves one connection until it ends, and then closes it.
+   * @param onNamed Receives the hospital's name as soon as it is claimed, possibly before the hospital has authenticated.
+   * @throws ChannelError or Failure with the reason why the connection ended.
    */
   async serve(given: Transport, onNamed: (hospital: string) => void = () => {}): Promise<void> {
     const { makeEvidence } = this.#options;
@@ -193,7 +193,7 @@ export class StudyServer {
       const { hospital } = session.peer;
       if (hospital !== null) {
         this.#letIn(hospital, session.peer);
-        // Its pad book can be open once.
+        // Close any earlier connection, because a pad book can be open only once at a time.
         this.#presence.close(hospital);
         pad = await this.#padOf(hospital);
       }
@@ -212,7 +212,7 @@ export class StudyServer {
     }
   }
 
-  /** Ends all connections; what was acknowledged is on disk. */
+  /** Closes all connections. Everything that was acknowledged is already on disk. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
@@ -223,7 +223,7 @@ export class StudyServer {
     this.#database.close();
   }
 
-  /** Only now: the other side has shown that it has the secret. */
+  /** Enrols a hospital. This must follow the handshake, in which the hospital proves that it has the invitation's secret. */
   #letIn(hospital: string, { deviceKey, process, validates }: Admitted): void {
     const isNew = !this.#places().some((place) => place.hospital === hospital);
     this.#admission.enrol(hospital, deviceKey);
@@ -274,7 +274,7 @@ export class StudyServer {
   }
 
   #endServerLayers(): void {
-    // What cannot be removed now is removed at the next start.
+    // Hidden states that cannot be removed now are removed at the next start.
     this.#serverLayers?.finish().catch(() => this.#options.log('states-not-removed', {}));
   }
 
@@ -298,7 +298,7 @@ export class StudyServer {
     };
   }
 
-  /** @throws Failure option-invalid for one that cannot be carried out. */
+  /** @throws Failure option-invalid if the order cannot be carried out. */
   #carryOut(order: OfficeOrder): void {
     if ('hospital' in order && !this.#places().some(({ hospital }) => hospital === order.hospital))
       throw new Failure('option-invalid', `${order.hospital} is no hospital of this study.`);
@@ -347,7 +347,7 @@ export class StudyServer {
     }
   }
 
-  /** By itself: a loop would hold each hospital's last adapter in memory until the next arrives. */
+  /** Handles one frame. Inlined in the loop, it would keep each hospital's last adapter in memory until the next one arrived. */
   async #takeNext(hospital: string, transport: TransferTransport): Promise<void> {
     const frame = await transport.receive();
     this.#presence.hear(hospital);
@@ -358,7 +358,7 @@ export class StudyServer {
     else await this.#serverLayers.receive(hospital, frame);
   }
 
-  /** What a transition asks for, once it is on disk. */
+  /** Sends the frames and logs the events of a coordinator transition, after any necessary save. */
   #tell({ frames, events }: CoordinatorStep): void {
     for (const frame of frames) this.#send(frame);
     for (const event of events) {
@@ -377,14 +377,14 @@ export class StudyServer {
 
   #send({ to, frame, isLater }: OutgoingFrame): void {
     if (this.#serverLayers !== null) return this.#serverLayers.take(frame);
-    // Hospitals of an earlier version would take it for nonsense.
+    // Hospitals on an earlier release (channel suite 1) do not understand this message.
     if (isLater === true && this.#presence.of(to)?.suite === 1) return;
     this.#sendTo(to, frame);
   }
 
   #sendTo(to: string, frame: Uint8Array): void {
     const transport = this.#presence.of(to)?.transport;
-    // Whoever lost the connection joins again and is told again.
+    // A hospital that lost its connection is sent the message again when it rejoins.
     transport?.send(frame).catch(() => transport.close());
   }
 

@@ -1,5 +1,6 @@
-// What a federation is compared with: each hospital by itself, and all rows in one place. Both train as `cloister train` would on their
-// rows. A run whose plan has no `headFirst` trains them with the numbers of its federation.
+// Trains the baselines that a simulated federation is compared with: a local-only model for each hospital, and a centralised model on all
+// rows. Both train as `cloister train` would on their rows. If the plan has no `headFirst`, they use the federation's hyperparameters
+// instead.
 
 import { expectDefined } from '../base/expect.ts';
 import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
@@ -27,9 +28,9 @@ type Party = {
   readonly stream: number;
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
-  /** Test rows that it is tried on. */
+  /** The maximum number of test rows to evaluate it on. */
   readonly limit: number;
-  /** Its first so many steps are in the events of round 1. */
+  /** The number of initial steps that are not reported, because the events of round 1 already contain them. */
   readonly toldSteps: number;
 };
 
@@ -47,7 +48,7 @@ async function* tried(
     const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });
     return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
   }
-  // Whoever names rounds has chosen the passes, unless the recipe under noise has.
+  // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = options.together === 'steps' || options.dpSgd !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
   const usual = usualNumbers(options);
@@ -75,7 +76,7 @@ export async function* mayCompare(
   return false;
 }
 
-/** The hospitals that are left. @param shared What the shared model said of the test rows that they are tried on. */
+/** Trains and tests the remaining local-only models. @param shared The federated model's predictions on the same test rows. */
 export async function* eachAlone(
   context: RunContext,
   options: SimulateOptions,
@@ -83,7 +84,7 @@ export async function* eachAlone(
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state } = context;
   const { plan } = prepared;
-  // With noise, or with a fitted head, its steps are others than those of round 1.
+  // A local-only model repeats the steps of round 1, unless the run uses differential privacy or a linear stage.
   const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.training.headFirst;
   for (const [stream, [hospital, train]] of [...expectDefined(prepared.hospitals, 'hospitals')].entries()) {
     if (stream < state.results.localOnly.length) continue;

@@ -1,4 +1,4 @@
-// The rounds of a simulation in this process, by the same coordinator that a server runs.
+// Runs the rounds of a simulation in this process, with the same coordinator that a server uses.
 
 import { sha256OfJson } from '../base/digest.ts';
 import { assertNever, expectDefined } from '../base/expect.ts';
@@ -20,7 +20,7 @@ type Contribution = Omit<Extract<RunEvent, { kind: 'contribution' }>, 'kind' | '
 type RoundsOptions = {
   readonly participants: readonly Pick<ParticipantOptions<RunEvent>, 'id' | 'train'>[];
   readonly followRound: FollowRound;
-  /** Where the only participant trains on what hospitals sent: what each of them had to do with a round. */
+  /** For split training, where the server is the only participant: returns each hospital's contribution to a round. */
   readonly contributionsTo?: (round: number, loss: number, adapter: NamedTensors) => readonly Contribution[];
 };
 
@@ -79,14 +79,14 @@ async function* tell(
     case 'step-completed':
       if (!isDue(event.step) || event.step === event.steps) return;
       state.coordinator = coordinator.snapshot();
-      // In a single round, the linear stage has replaced the adapter that the round began with.
+      // If there is only one round, the linear stage has replaced the adapter that the round began with.
       state.shared &&= { ...state.shared, adapter: coordinator.adapter };
       await context.journal();
       return await context.pausePoint();
     case 'contribution-accepted': {
       const { round, participant: hospital, examples, loss, bytesUp, bytesDown } = event;
       yield* context.emit({ kind: 'contribution', round, hospital, examples, loss, bytesUp, bytesDown });
-      // Told with the whole round, where hospitals train step by step.
+      // In synchronous training, contributions are reported at the end of the round and journalled with it.
       if (coordinator.state.stepping !== undefined) return;
       state.coordinator = coordinator.snapshot();
       return await context.journal();

@@ -1,5 +1,5 @@
-// After the first round: whether the average of what hospitals trained is worse than what each has by itself. Where they saw different
-// cases it often is, and more rounds seldom help.
+// Warns after the first round if the averaged model is worse than the hospitals' own local models. That is common with non-IID data, and
+// more rounds seldom help.
 
 import type { Metrics, RunEvent } from '../protocol/results/run-events.ts';
 import { findingOf } from '../protocol/results/run-finding.ts';
@@ -7,14 +7,17 @@ import { formatPercent } from '../report/format.ts';
 import type { RunWarning } from '../runs/plan/run-warnings.ts';
 import { meanMetrics } from './mean-metrics.ts';
 
-/** @param shared On held-out rows. @param events Of the run so far; hospitals measure their own models only where they train by themselves. */
+/**
+ * @param shared The shared model's metrics on held-out rows.
+ * @param events The run's events so far. They include evaluations of local models only for training in rounds.
+ */
 export function worseThanAlone(shared: Metrics, events: readonly RunEvent[]): RunWarning | null {
   const own = events.flatMap((event) =>
     event.kind === 'evaluation' && event.setting === 'federated' && event.hospital !== null ? [event.metrics] : [],
   );
   if (own.length === 0) return null;
   const found = findingOf({ federated: shared, localOnly: meanMetrics(own) });
-  // Accuracy, which is all that these rows are compared by, says nothing of a rare finding.
+  // These rows are compared only by accuracy, which says nothing about a rare label.
   if (found.kind !== 'worse' || found.cases !== undefined) return null;
   const [together, alone] = [found.together, found.alone].map(({ share }) => formatPercent(share));
   return {

@@ -1,4 +1,4 @@
-// The end of a round, whoever combined it: from here on the run relies on what it led to.
+// Records the end of a round, whichever process aggregated it. From then on the run relies on the round's result.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -10,7 +10,7 @@ import type { RunContext } from '../runs/run-context.ts';
 type Round = Extract<RunEvent, { kind: 'round' }>;
 type Told = Pick<Round, 'round' | 'hospitals' | 'loss'> & { readonly exchange: readonly Exchanged[] };
 
-/** @param coordinator As it stands after the round; null where it is in another process, which keeps it. */
+/** @param coordinator The coordinator's snapshot after the round. Null if it runs in another process, which stores its own state. */
 export async function* endRound(
   context: RunContext,
   { exchange, ...told }: Told,
@@ -30,7 +30,7 @@ export async function* endRound(
     bytesDown: sumOf('bytesDown'),
     exchange: [...exchange],
   };
-  // A round with people who were withdrawn meanwhile is refused here. One that is reported stands, whatever happens next.
+  // This refuses a round that includes people who have since been withdrawn. Once it is recorded, the round stands whatever happens next.
   await context.record(ended);
   prepared.registered?.roundTrained(round, adapterHash(adapter));
   state.shared = { round, adapter };

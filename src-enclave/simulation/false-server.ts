@@ -1,4 +1,4 @@
-// A server that lies, for simulations: it speaks the protocol and shows evidence that must not be believed.
+// A fake server for fault simulations. It follows the protocol but presents attestation evidence that hospitals must reject.
 
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -35,7 +35,7 @@ function evidenceOf(kind: FalseKind, reportData: Uint8Array): Uint8Array {
   }
 }
 
-/** @param policy Text of the policy that it goes by. @param place A local socket; else a free port of loopback. */
+/** @param policy The text of the policy that the server uses. @param place Where to listen. The default is a free loopback port. */
 export async function falseServer(
   kind: FalseKind,
   policy: string,

@@ -1,5 +1,5 @@
-// What --faults does to a simulated federation, and what came of it. Processes are really killed, connections really cut;
-// bad evidence is shown to a hospital by a false server, and the hospital must refuse it before anything of it leaves.
+// Injects the faults of --faults into a simulated federation and reports the outcome. Processes are really killed and connections are
+// really cut. A fake server presents invalid evidence, which the hospital must reject before it sends any of its data.
 
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -80,14 +80,14 @@ export class FaultSchedule implements FaultHooks {
         try {
           process.kill(processId, 'SIGCONT');
         } catch {
-          // It was killed meanwhile.
+          // The process was killed in the meantime.
         }
       }, sleepMs);
       return `${hospital} sleeps for ${sleepMs / 1000} seconds.`;
     });
   };
 
-  /** Bad evidence, one kind after the other. @throws TypeError when a hospital let one pass. */
+  /** Tests each requested kind of invalid evidence in turn. @throws TypeError if a hospital accepts one. */
   async *conclusions(context: RunContext, federation: ProcessFederation): AsyncGenerator<RunEvent, void, void> {
     for (const fault of this.#faults) {
       const kind = falseKinds[fault];
@@ -118,7 +118,7 @@ async function refusal(
       openRelay: (url, listener) => openRelay(url, listener, '', path),
       onEvent: (event) => {
         if (event.kind === 'verified' || event.kind === 'contributed') sent++;
-        // It would try again for ever; what nobody proved it tries three times.
+        // A hospital tries three times after an unauthenticated refusal, but for ever after a network error, so it is stopped here.
         if (event.kind === 'offline' && ++offline > 3) started.stop();
       },
     });

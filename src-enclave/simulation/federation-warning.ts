@@ -1,4 +1,4 @@
-// What went wrong between coordinator and hospitals, as a warning of the run.
+// Converts a problem between the coordinator and the hospitals into a warning event of the run.
 
 import type { CoordinatorEvent } from '../federation/coordinator-step.ts';
 import type { FederationEvent } from '../federation/local-federation.ts';

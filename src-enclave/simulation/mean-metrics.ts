@@ -1,4 +1,4 @@
-// What hospitals reach by themselves, as one row of a table.
+// Averages the metrics of the hospitals' local-only models into one row of the results table.
 
 import { meanOf } from '../base/sums.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -15,7 +15,7 @@ function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
   };
 }
 
-/** The mean of the bounds is an interval of the mean that errs on the wide side. */
+/** Averages the paired comparisons. The mean of the interval bounds is a conservative (too wide) interval for the mean. */
 function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideShared']>, 'paired'> {
   const each = all.flatMap(({ besideShared }) => besideShared?.paired ?? []);
   const [first] = each;

@@ -1,9 +1,9 @@
-// An evaluation as an event of a simulation.
+// Wraps an evaluation as an event of a simulation.
 
 import type { RunEvent, Setting } from '../protocol/results/run-events.ts';
 import type { Evaluation } from '../training/evaluation/evaluation.ts';
 
-/** `hospital` and `round`: null where it is of all, or of no round. */
+/** `hospital` is null if the model does not belong to a single hospital, and `round` is null if it does not belong to a round. */
 export function measured(
   setting: Setting,
   hospital: string | null,

@@ -1,9 +1,9 @@
-// Turns of hospitals that share a computer.
+// Lets virtual hospitals that share a computer take turns.
 
 import { expectDefined } from '../base/expect.ts';
 import type { Turns } from '../host/hospital-host.ts';
 
-/** The first in the list that waits is next; one at a time. */
+/** Grants one turn at a time, to the waiting party that comes first in `order`. */
 export class OrderedTurns {
   readonly #order: readonly string[];
   readonly #waiting = new Map<string, () => void>();

@@ -1,6 +1,6 @@
-// The federated part of a simulation on real processes: a server and one enclave process for each hospital, over local
-// sockets, with simulated evidence. What they tell comes out in one fixed order, whoever was faster: round by round, hospital
-// by hospital; so that a run that was interrupted tells the same as one that was not.
+// Runs a simulated federation on real processes: a server and one enclave process per hospital, connected by local sockets and using
+// simulated evidence. Their events are emitted in a fixed order, by round and then by hospital, regardless of timing. An interrupted run
+// therefore reports the same events as an uninterrupted one.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ import type { SimulatedStudy } from './simulated-study.ts';
 
 type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
 
-/** What a hospital has of a round's result, and what each exchanged since its contribution was told. */
+/** A round's result as a hospital received it, with the bytes that each hospital exchanged after its contribution was reported. */
 type CompletedRound = {
   readonly kind: 'round-completed';
   readonly event: Of<'published'>;
@@ -32,7 +32,7 @@ type CompletedRound = {
 };
 type Told = RunEvent | CompletedRound;
 
-/** A process that dies so often in a row before it did anything will not get further. */
+/** The maximum number of consecutive restarts of a process that dies without making progress. */
 const mostVainStarts = 5;
 
 type ToldRound = {
@@ -42,7 +42,7 @@ type ToldRound = {
   published: Of<'published'> | null;
 };
 
-/** How many steps and whatever else of a round was told in an earlier process of the simulation. */
+/** The steps, evaluations, contributions and rounds that were already reported before the simulation was resumed. */
 export type ToldBefore = {
   readonly steps: ReadonlyMap<string, number>;
   readonly evaluations: ReadonlySet<string>;
@@ -60,9 +60,9 @@ type ProcessFederationOptions = {
   readonly signal: AbortSignal;
   readonly turns: OrderedTurns;
   readonly hooks: FaultHooks | null;
-  /** Gives the hospitals their rows where these are a registered dataset's. */
+  /** Grants the hospitals access to their rows if the data is a registered dataset. Null otherwise. */
   readonly data: DataKeeper | null;
-  /** Computes for the hospitals whose jobs say so. */
+  /** Runs the model on behalf of hospitals whose job has `isEngineLent` set. */
   readonly engine: EngineLender;
 };
 
@@ -74,9 +74,9 @@ export class ProcessFederation {
   readonly #data: DataKeeper | null;
   readonly #engine: EngineLender;
   readonly #told = new Map<string, ToldRound>();
-  /** The newest round whose result each hospital has. A server that trains by itself does not wait for who was away. */
+  /** The latest round whose result each hospital has. In split training, the server does not wait for a hospital that was away. */
   readonly #newest = new Map<string, number>();
-  /** Since it was last told. */
+  /** The bytes that each hospital has exchanged since they were last reported. */
   readonly #bytes = new Map<string, Exchanged>();
   readonly #running = new Map<string, HospitalProcess>();
   readonly #notes: string[] = [];
@@ -99,7 +99,7 @@ export class ProcessFederation {
     this.#engine = engine;
   }
 
-  /** Runs to the end of the last round. Leaves out what was told already. @throws Failure; the signal's reason. */
+  /** Runs to the end of the last round, skipping events that were already reported. @throws Failure, or the signal's reason. */
   async *run(already: ToldBefore): AsyncGenerator<Told, void, void> {
     const { hospitals, rounds } = this.study.terms;
     const onAbort = (): void => this.#wake?.();
@@ -133,7 +133,7 @@ export class ProcessFederation {
     this.#delays.set(hospital, { milliseconds, messages });
   }
 
-  /** Kills the server and starts it again at the same place. */
+  /** Kills the server and restarts it on the same socket. */
   restartServer(): void {
     this.#restarting = this.#restarting
       .then(async () => {
@@ -145,7 +145,7 @@ export class ProcessFederation {
 
   async *#ofHospital(round: number, hospital: string, already: ToldBefore): AsyncGenerator<Told, void, void> {
     const place = placeOf(round, hospital);
-    // Steps that all took together were told by step.
+    // In synchronous training, the steps have already been reported in step order.
     let steps = this.study.terms.steps === undefined ? (already.steps.get(place) ?? 0) : Infinity;
     for (;;) {
       const told = this.#toldOf(round, hospital);
@@ -168,8 +168,8 @@ export class ProcessFederation {
   }
 
   /**
-   * Of hospitals that train together: all that they tell of one step, then of the next. A step begins when everybody who was asked has
-   * answered the one before, so whoever tells of a later one says that this one is complete: not everybody is asked in each.
+   * Emits the events of synchronous training step by step. Not every hospital is asked in every step, but a step begins only when all that
+   * were asked have answered the previous one. An event of a later step therefore shows that this step is complete.
    */
   async *#ofSteps(round: number, already: ToldBefore): AsyncGenerator<Told, void, void> {
     const { hospitals } = this.study.terms;
@@ -204,7 +204,7 @@ export class ProcessFederation {
       if (published !== null) {
         const bytes = await readFile(join(this.study.folder, hospital, 'rounds', `${round}.adapter`));
         const adapter = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
-        // Everybody has taken the last adapter before anybody is stopped, and before what it cost is told.
+        // Wait until every hospital has the final adapter before any is stopped and before the traffic is reported.
         if (round === rounds) while (this.#finished.size < hospitals.length) await this.#news();
         const exchange = hospitals.map((name) => this.#takeBytes(name));
         yield { kind: 'round-completed', event: published, adapter, exchange };
@@ -216,7 +216,7 @@ export class ProcessFederation {
     }
   }
 
-  /** Counted over all rounds. Behind a cut it is nobody's in particular. */
+  /** Builds a step event that is numbered across all rounds. In split training, a step belongs to no particular hospital. */
   #stepOf(hospital: string, event: Of<'step'>): RunEvent {
     const { rounds, recipe } = this.study.terms;
     const { round, step, steps, before, ahead } = event;
@@ -225,7 +225,7 @@ export class ProcessFederation {
     return { ...event, ...position, setting: 'federated', hospital: recipe.split === undefined ? hospital : null };
   }
 
-  /** Nothing more of this round will come from the hospital: it missed the result. */
+  /** Returns true if the hospital already has a later round's result, so that no more events of this round will come from it. */
   #hasPassed(round: number, hospital: string): boolean {
     return (this.#newest.get(hospital) ?? 0) > round;
   }
@@ -266,7 +266,7 @@ export class ProcessFederation {
     return bytes ?? { hospital, bytesUp: 0, bytesDown: 0 };
   }
 
-  /** Starts a hospital again when it was killed; whatever else ends it ends the run. */
+  /** Runs a hospital and restarts it whenever it is killed. Any other failure ends the run. */
   async #keepRunning(hospital: string): Promise<void> {
     const job = this.study.job(hospital, simulatedServer);
     let vainStarts = 0;
@@ -317,7 +317,7 @@ export class ProcessFederation {
 
   #warned(hospital: string, { code, message }: Extract<HospitalEvent, { kind: 'warning' }>): void {
     if (code !== 'begun-again') return this.note(`${hospital}: ${message}`);
-    // Every hospital hears of it, and again after its restart; it is told once.
+    // Every hospital receives this warning, and receives it again after a restart, so report it only once.
     if (!this.#begunAgain.has(message)) this.note(message);
     this.#begunAgain.add(message);
   }
@@ -326,12 +326,12 @@ export class ProcessFederation {
     switch (event.kind) {
       case 'step': {
         const { steps } = this.#toldOf(event.round, hospital);
-        // A process that was killed tells its last step again.
+        // A process that was killed reports its last step again, so duplicates are dropped.
         if (event.step > (steps.at(-1)?.step ?? 0)) steps.push(event);
         break;
       }
       case 'server-step':
-        // Every hospital hears of it; it is told once.
+        // Every hospital receives the server's steps, so only the first hospital's copy is reported.
         if (hospital === this.study.terms.hospitals[0])
           this.#toldOf(event.round, hospital).steps.push({ ...event, kind: 'step' });
         break;

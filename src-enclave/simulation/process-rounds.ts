@@ -1,4 +1,5 @@
-// The rounds of a simulation on processes, as the run's own events: each is in the run's folder before anyone sees it.
+// Runs the rounds of a simulation on separate processes and turns their events into the run's own. Each event is written to the run's
+// folder before anything else sees it.
 
 import { toHex } from '../attestation/bytes.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -15,7 +16,7 @@ import { whose } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy } from './simulated-study.ts';
 import type { Learning } from '../protocol/dp/dp-plan.ts';
 
-/** The turn of this process, which evaluates what is shared. */
+/** The name under which this process takes its turn, to evaluate the shared adapter. */
 const ownTurn = 'this computer';
 
 export const roundsOnProcesses: RunRounds = async function* (context, options, followRound) {
@@ -31,7 +32,7 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
       grantTo: async (publicKey: string) => await registered.grantTo(publicKey),
       expectPermitted: async (learning: Learning | null) => {
         const spent = learning && { ...learning, ...whose(prepared.plan, learning.party) };
-        // Under differential privacy, a question without steps is about the permission alone.
+        // Under differential privacy, a request without steps checks only the permission.
         await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
       },
     };
@@ -71,14 +72,14 @@ export const roundsOnProcesses: RunRounds = async function* (context, options, f
 type Contribution = Extract<RunEvent, { kind: 'contribution' }>;
 const isContribution = (event: RunEvent): event is Contribution => event.kind === 'contribution';
 
-/** @param rest What the hospital exchanged after its contribution was told. */
+/** Adds up a hospital's traffic in a round. @param rest The bytes that it exchanged after its contribution was reported. */
 function addExchange(rest: Exchanged, contributed: readonly Contribution[]): Exchanged {
   const told = contributed.find(({ hospital }) => hospital === rest.hospital);
   if (told === undefined) return rest;
   return { ...rest, bytesUp: told.bytesUp + rest.bytesUp, bytesDown: told.bytesDown + rest.bytesDown };
 }
 
-/** What was told before the run was stopped, by the events in its folder. */
+/** Works out from the events in the run's folder what was already reported before the run was stopped. */
 function toldBefore(events: readonly RunEvent[]): ToldBefore {
   const steps = new Map<string, number>();
   const evaluations = new Set<string>();

@@ -1,4 +1,4 @@
-// The coordinator of a simulation in one process: the one that a server would run, begun or as the run's journal has it.
+// Creates the coordinator of an in-process simulation, or restores it from the run's journal. It is the same one that a server runs.
 
 import { systemClock as clock } from '../base/clock.ts';
 import { sha256OfJson } from '../base/digest.ts';
@@ -14,8 +14,9 @@ import { coordinatorPlan } from '../server/stepping-plan.ts';
 type Planned = Pick<PreparedRun, 'plan' | 'recipe' | 'definition' | 'initial'>;
 
 /**
- * @param participants Everybody who trains.
- * @throws Failure run-invalid for a damaged snapshot, and where rounds had a server of their own that remembers more than their adapter.
+ * @param participants The ids of all parties that train.
+ * @throws Failure run-invalid if the snapshot is damaged, or if earlier rounds ran on a separate server that holds state besides the
+ * adapter.
  */
 export function runCoordinator(
   prepared: Planned,
@@ -44,7 +45,7 @@ export function runCoordinator(
     clock,
     aggregation: rule,
   };
-  // Where a server trains behind a cut, runs of earlier versions name the hospitals instead of it.
+  // In split training, runs of earlier releases list the hospitals as participants instead of the server.
   const state = saved && { ...saved.state, participants: participants.toSorted(), quorum: participants.length };
   return openCoordinator(options, stepping, saved && state && { ...saved, state });
 }

@@ -1,4 +1,4 @@
-// The server of a simulation: `cloister serve` as a process of its own, which ends with this one.
+// Starts the server of a simulation by running `cloister serve` as a child process, which ends when this process does.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { rm } from 'node:fs/promises';
@@ -20,12 +20,12 @@ export type ServerChild = {
   readonly kill: () => Promise<void>;
 };
 
-/** What invitations call it. It listens at a local socket: a simulation has no network. */
+/** The server URL in a simulation's invitations. The server really listens on a local socket, because a simulation uses no network. */
 export const simulatedServer = 'ws://localhost';
 
 /** @throws Failure server-failed. */
 export async function startServerChild(study: SimulatedStudy, socket: string): Promise<ServerChild> {
-  // One that was killed has left it.
+  // A server that was killed leaves its socket file behind.
   if (process.platform !== 'win32') await rm(socket, { force: true });
   const child = spawn(
     process.execPath,
@@ -46,7 +46,8 @@ export async function startServerChild(study: SimulatedStudy, socket: string): P
       '--evidence',
       'simulated',
     ],
-    // Ctrl-C reaches the whole group: the server ends when it is told to. Its log is not of interest here.
+    // The child is detached because Ctrl-C reaches the whole process group, and the server should stop only when told to. Its log is
+    // ignored.
     { stdio: ['ignore', 'pipe', 'ignore', 'ipc'], detached: true, env: { ...process.env, ...allocatorSettings } },
   );
   const ended = new Promise<void>((resolve) => {

@@ -1,5 +1,6 @@
-// `cloister simulate`: virtual hospitals on this machine, everything SIMULATED. Federated training, then what each reaches
-// alone, then, with --compare, all data in one place. Hospitals are processes, or parts of this one where none can be started.
+// Implements `cloister simulate`, which runs a SIMULATED federation of virtual hospitals on this machine. It trains the federated model,
+// then the local-only models and, with --compare, a centralised model. Hospitals are separate processes, or run in this process if none can
+// be started.
 
 import { expectDefined } from '../base/expect.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
@@ -31,7 +32,7 @@ import { describeTogether } from '../report/describe-together.ts';
 class Simulation {
   readonly #context: RunContext;
   readonly #options: SimulateOptions;
-  /** What the shared model says to the test rows that hospitals are tried on alone. */
+  /** The federated model's predictions on the test rows that the local-only models are evaluated on. */
   #sharedSaid: readonly Said[] = [];
 
   constructor(context: RunContext, options: SimulateOptions) {
@@ -39,7 +40,7 @@ class Simulation {
     this.#options = options;
   }
 
-  /** After a linear stage, what hospitals share is a complete model with its word head and decision. */
+  /** Unpacks the shared tensors. After a linear stage they form a complete model, with a word-count head and a decision rule. */
   #trainedOf(shared: NamedTensors): Trained {
     const { definition, labels, frozen } = this.#context.prepared;
     const model = unpackModel(shared, labels.length);
@@ -48,8 +49,8 @@ class Simulation {
   }
 
   /**
-   * Follows the shared model over the rounds on validation rows, so that the test rows stay unseen until the end; on test
-   * rows where there are no others. Round 0 is before any training.
+   * Evaluates the shared model after a round; round 0 is before any training. It uses the validation set so that the test set stays unseen
+   * until the end, and uses the test set only if there is no validation set.
    */
   async *#followShared(trained: Trained, round: number): AsyncGenerator<RunEvent, void, void> {
     const split = this.#context.prepared.texts.validation.length > 0 ? 'validation' : 'test';
@@ -68,7 +69,7 @@ class Simulation {
     return { parameters, logits: (texts) => frozen.logitsAt(parameters, texts, this.#context) };
   }
 
-  /** Ends a round: its shared adapter is evaluated. */
+  /** Finishes a round by evaluating its shared adapter and journalling that. */
   async *#followRound(shared: NamedTensors, round: number): AsyncGenerator<RunEvent, void, void> {
     yield* this.#followShared(this.#trainedOf(shared), round);
     this.#context.state.unfollowedRound = null;
@@ -76,7 +77,7 @@ class Simulation {
     await this.#context.pausePoint();
   }
 
-  /** The shared model on the test rows, once. */
+  /** Evaluates the final shared model on the test set, unless that has already been done. */
   async *#testShared(trained: Trained): AsyncGenerator<RunEvent, void, void> {
     const { state } = this.#context;
     if (state.results.federated) return;
@@ -89,11 +90,11 @@ class Simulation {
     await this.#context.pausePoint();
   }
 
-  /** All rounds that are left; returns the final shared model. */
+  /** Runs all remaining rounds and returns the final shared model. */
   async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Trained, void> {
     const { prepared, state } = this.#context;
     const { layout } = prepared.definition;
-    // Hospitals that fit a head together read their texts with the engine of the run.
+    // Hospitals that fit a head together use the run's engine to compute the frozen model's outputs for their texts.
     if (prepared.plan.federation?.headSteps !== undefined && (state.shared?.round ?? 0) === 0)
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
@@ -109,10 +110,10 @@ class Simulation {
     return trained;
   }
 
-  /** What the shared model says of the test rows that hospitals are tried on alone. */
+  /** Returns the federated model's predictions on the test rows that the local-only models are evaluated on. */
   async sharedAnswers(together: Trained): Promise<Parameters<typeof eachAlone>[2]> {
     const { prepared, state } = this.#context;
-    // A run that was gone on with after its test has lost it.
+    // The predictions are not journalled, so a run that resumed after its test must compute them again.
     if (this.#sharedSaid.length === 0 && prepared.labels.length > 0)
       this.#sharedSaid = (await this.#context.judge(together, 'test', aloneRows, state.decision)).said;
     return {
@@ -124,7 +125,7 @@ class Simulation {
   }
 }
 
-/** Runs a simulated federation and leaves a run folder; ends with the `result` event. */
+/** Runs a simulated federation and writes a run folder. The last event is `result`. */
 export async function* simulate(
   given: SimulateOptions,
   signal: AbortSignal,
@@ -140,7 +141,7 @@ export async function* simulate(
   const { options: asked, resumed } = await chosenOptions(given);
   const ready = await prepareRun(asked, datasets, openEngine, { signal, onReading });
   const whole = { prepared: ready, options: withResolved(asked, ready.recipe) };
-  // A run that goes on keeps its plan.
+  // A resumed run keeps its plan, so the time budget applies only to a new run.
   const { prepared, options, warnings } =
     resumed === null
       ? await withinBudget(whole, { evaluation: evaluationBatch, glance: glanceRows, alone: aloneRows }, signal)
@@ -154,7 +155,7 @@ export async function* simulate(
       yield* context.emit({ kind: 'status', message: describeTogether(ready.proposal, options.line, null) });
     const simulation = new Simulation(context, options);
     const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
-    // Hospitals with accelerators are parts of the process that has them.
+    // With shielding, the hospitals run in this process, because it owns the accelerators.
     const trained = yield* simulation.federated(options.shielding === null ? (runRounds ?? here) : here);
     if (yield* mayCompare(context, options)) {
       if (options.local) yield* eachAlone(context, options, await simulation.sharedAnswers(trained));

@@ -1,5 +1,5 @@
-// A simulated run as a study on this computer: the same terms, invitations and policy as a real one, except that they say
-// that nothing was proved.
+// Sets up a simulation as a study on this computer. It has terms, invitations and a policy like a real study, except that they are marked
+// as simulated and the server is not attested.
 
 import { createPrivateKey } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -22,7 +22,7 @@ import type { Policy } from '../attestation/context.ts';
 import { termsOfRecipe } from '../recipe/stored.ts';
 
 const dayMs = 86_400_000;
-/** A policy that nobody signed, for a year. */
+/** Returns an unsigned policy that is valid for a year. */
 export function simulatedPolicy(nowMs: number, accept: Policy): string {
   const policy = {
     name: 'SIMULATED',
@@ -88,7 +88,7 @@ export async function openSimulatedStudy(
   const office = createPrivateKey(await readFile(join(folder, studyFiles.officeKey)));
   const isTogether = terms.steps !== undefined;
   const inputs = new Map<string, string>();
-  // A dataset may lose people while the run goes on.
+  // A registered dataset is not fingerprinted, because people may be withdrawn from it during the run.
   if (prepared.registered === null)
     for (const [hospital, texts] of prepared.hospitals ?? []) inputs.set(hospital, await textsSha256(texts));
   return {
@@ -108,7 +108,7 @@ export async function openSimulatedStudy(
         storeRoot: options.storeRoot,
         threads: options.threads,
         ...prepared.computing,
-        // TensorFlow.js computes on the thread that carries the messages.
+        // The engine is not lent with TensorFlow.js, which would compute on the thread that carries the messages.
         ...(prepared.computing.engine !== 'tfjs' && { isEngineLent: true }),
         weights: options.weights,
         data: {
@@ -122,7 +122,7 @@ export async function openSimulatedStudy(
           inputsSha256: inputs.get(hospital),
         },
         padFolder: null,
-        // Who trains together computes at the same time.
+        // In synchronous training all hospitals compute at the same time, so they do not take turns.
         hasTurns: !isTogether,
         ownRows: glanceRows,
         evaluatesShared: false,

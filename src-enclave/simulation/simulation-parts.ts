@@ -1,4 +1,4 @@
-// What a simulation is given by whoever starts it: where its rounds run, when it may stand still, who opens its data.
+// The dependencies that a caller passes to a simulation: where its rounds run, when it may pause, and how its data is opened.
 
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
@@ -8,12 +8,12 @@ import type { PausePoint, RunContext } from '../runs/run-context.ts';
 import type { DataControls } from '../runs/run-data.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 
-/** Evaluates the shared adapter of a round and journals that it did. */
+/** Evaluates the shared adapter of a round and records in the journal that it has done so. */
 export type FollowRound = (adapter: NamedTensors, round: number) => AsyncGenerator<RunEvent, void, void>;
 
 /**
- * Runs all rounds that are left, under a coordinator: in this process, or in a server of its own. The context's state has what
- * hospitals share.
+ * Runs all remaining rounds under a coordinator, either in this process or in a separate server. The shared adapter is kept in the
+ * context's state.
  */
 export type RunRounds = (
   context: RunContext,
@@ -23,13 +23,16 @@ export type RunRounds = (
 
 export type SimulationParts = {
   readonly pausePoint?: PausePoint;
-  /** Called while a measurement goes on, which tells nothing until its end. */
+  /** A heartbeat that is called during long evaluations, which emit no events until they end. */
   readonly onSign?: () => void;
-  /** On processes; left out: in this one. They are handed in: a simulation must run where no connection can be opened. */
+  /**
+   * Runs the rounds on separate processes. If it is absent, they run in this process. It is injected because a simulation must also work in
+   * a process that cannot open connections.
+   */
   readonly runRounds?: RunRounds;
   readonly datasets?: OpenDatasets | null;
-  /** Left out: the plain engine of this process. */
+  /** Opens the engine. The default is the unshielded engine in this process. */
   readonly openEngine?: OpenEngine | undefined;
-  /** Told how far the file is read. */
+  /** Receives the progress of reading the data file. */
   readonly onReading?: DataControls['onReading'];
 };

@@ -1,6 +1,6 @@
-// The rounds of a split simulation in one process: every virtual hospital's hidden states are computed once and lie sealed in the
-// run's folder, then the layers behind the cut are trained on all of them. As in a server, who trains them is the coordinator's only
-// participant.
+// Runs the rounds of a split simulation in one process. Each virtual hospital's hidden states are computed once and stored encrypted in the
+// run's folder, and the layers after the cut are then trained on all of them. As on a server, the trainer of those layers is the
+// coordinator's only participant.
 
 import { join } from 'node:path';
 import { expectDefined } from '../base/expect.ts';
@@ -25,7 +25,7 @@ import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { dpSgdOptions, privacySpent } from '../local/site-noise.ts';
 
-/** The server's place in journals, as released versions call it. */
+/** The name of the server's training in the journal. It must match the journals of released versions. */
 const name = 'back half';
 
 export const splitRounds: RunRounds = async function* (context, { epochs, batch, rounds }, followRound) {
@@ -52,7 +52,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
     const start = fitted && state.progress?.party !== name ? await fitted.parameters() : initial;
     const train = async function* (round: number): AsyncGenerator<RunEvent, TrainingResult, void> {
       const upToNow = noise && { privacy: await dpSgdOptions(noise, round * steps) };
-      // One optimiser over all rounds, which goes on where it stood.
+      // One optimiser spans all rounds, so each round continues from its previous state.
       const trainer = yield* context.train(
         { name, isRound: true, session, learningOf: noise ? () => privacySpent(noise, round * steps) : undefined },
         texts,
@@ -64,7 +64,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
         },
       );
       const snapshot = trainer.snapshot();
-      // The next round's losses are counted anew.
+      // Reset the sum of losses for the next round.
       state.progress = { party: name, snapshot: { ...snapshot, lossSum: 0 } };
       const adapter = splitParameters(definition.layout, trainer.parameters);
       return { adapter, examples: texts.length, loss: noise ? 0 : snapshot.lossSum / steps };
@@ -72,7 +72,7 @@ export const splitRounds: RunRounds = async function* (context, { epochs, batch,
     const contributionsTo = (round: number, loss: number, adapter: NamedTensors) => {
       const bytesDown = encodeTensorFrame(null, adapter).length;
       return [...sent].map(([hospital, { bytes, examples }]) => {
-        // Hidden states are sent once.
+        // Hidden states are uploaded only once, in the first round.
         const bytesUp = round === 1 ? bytes : 0;
         return { hospital, examples, loss, bytesUp, bytesDown };
       });

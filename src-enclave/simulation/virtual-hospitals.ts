@@ -1,4 +1,4 @@
-// Virtual hospitals that train in this process, round by round or together step by step.
+// Runs virtual hospitals in this process, either in rounds (FedAvg) or with synchronous training (FedSGD).
 
 import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
@@ -35,7 +35,7 @@ export const roundsOfHospitals: RunRounds = async function* (context, options, f
   yield* coordinatedRounds(context, { participants, followRound });
 };
 
-/** Checkpoints go into the run's journal, and the run charges the privacy account. */
+/** Trains a hospital's round. Checkpoints go into the run's journal, and the run charges the privacy account. */
 function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
   const { prepared, state } = context;
   const { name: hospital, texts, rounds } = site;
@@ -65,7 +65,7 @@ function virtualRound(context: RunContext, site: Site): RunRound<RunEvent> {
   };
 }
 
-/** The event of a step is written to the run's folder before the gradient is sent. */
+/** Sets up a hospital for synchronous training. A step's event is written to the run's folder before the gradient is sent. */
 function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepping<RunEvent> {
   const { session, plan, frozen, texts } = context.prepared;
   const terms = plan.federation?.linear;
@@ -77,7 +77,7 @@ function virtualSteps(context: RunContext, site: Site, office: KeyObject): Stepp
     sendsLabelCounts: plan.training.restarts !== undefined,
     membership: membershipOf(office, site.name),
     journal: null,
-    // The run has read all texts already.
+    // No progress is reported, because the run has already passed all texts through the frozen model.
     linear: terms && { terms, validation, journal: null, status: () => [] },
     charge: (spent) => context.permit(spent),
     report: (step) =>

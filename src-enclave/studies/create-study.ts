@@ -1,5 +1,5 @@
-// A new study as a folder: its terms, the adapter that round 1 starts from, and the secrets of its office. The server needs
-// no model afterwards; what it starts from is a file that the terms name by hash.
+// Creates the folder of a new study, with its terms, the initial adapter and the study office's secrets. The server then needs no base
+// model to start from, only the adapter file that the terms identify by hash.
 
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -69,8 +69,8 @@ export async function resolveStudyRecipe(asked: Omit<RecipeOptions, 'reading'>):
 }
 
 /**
- * Makes the folder; without one, only says what the terms would be.
- * @param release Needed if the study passes on an earlier adapter (`--from`, `--validate`).
+ * Creates the study's folder and returns its terms. If `folder` is null, it only returns the terms and writes nothing.
+ * @param release Required if the study passes on an earlier adapter (`--from`, `--validate`).
  * @throws Failure run-exists, model-missing, option-invalid, study-invalid, not-permitted, disk-full, no-permission.
  */
 export async function createStudy(
@@ -131,7 +131,7 @@ export async function createStudy(
   }
 }
 
-/** Before anything is computed. @throws Failure option-invalid for an adapter that no message can carry. */
+/** Checks the adapter's size before anything is computed. @throws Failure option-invalid if it is too large for a message. */
 export function expectSendable({ layout }: Pick<ModelDefinition, 'layout'>): void {
   const bytes = layout.entries.reduce((sum, { shape }) => sum + 4 * elementCount(shape), 0);
   if (bytes + largestHeaderBytes <= largestFrameBytes) return;
@@ -141,12 +141,12 @@ export function expectSendable({ layout }: Pick<ModelDefinition, 'layout'>): voi
   );
 }
 
-/** Fills a new folder. @throws Failure disk-full, no-permission. */
+/** Writes a study's files into a new folder. @throws Failure disk-full, no-permission. */
 export async function writeStudy(folder: string, terms: StudyTerms, adapter: NamedTensors): Promise<void> {
   await writeSafetensorsFile(join(folder, studyFiles.initialAdapter), adapter);
   const office = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
   await writeFileAtomically(join(folder, studyFiles.officeKey), office, 0o600);
   await writeFileAtomically(join(folder, studyFiles.secret), `${randomBytes(32).toString('hex')}\n`, 0o600);
-  // Last: without it the folder is no study.
+  // The terms are written last, because the folder counts as a study only once they exist.
   await writeFileAtomically(join(folder, studyFiles.terms), `${JSON.stringify(terms, null, 2)}\n`);
 }

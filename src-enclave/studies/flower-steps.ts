@@ -1,5 +1,6 @@
-// The coordinator of masked steps behind a Flower app: the one that Cloister's own server runs, so that both give the same model. The app
-// (integrations/flower) only carries frames; this decides which node is sent what, and when.
+// Runs the coordinator of synchronous training with secure aggregation behind a Flower app. It is the same coordinator that Cloister's own
+// server runs, so both produce the same model. The app (integrations/flower) only carries frames; this module decides what each node is
+// sent, and when.
 
 import type { Clock } from '../base/clock.ts';
 import { expectDefined } from '../base/expect.ts';
@@ -13,9 +14,12 @@ import { DurableRounds } from '../server/durable-rounds.ts';
 import { Saving } from '../server/saving.ts';
 import type { StudyDatabase } from '../server/study-database.ts';
 
-/** A node that has nothing to do is asked so often whether it has joined again. */
+/** The interval at which an idle node is polled, in case it has joined again. */
 const idleMs = 3000;
-/** A message may be lost with a hospital's process: it is asked again after so long, then after twice as long. */
+/**
+ * The initial timeout before an unanswered node is asked again, since a message may be lost with a hospital's process. It doubles on each
+ * retry.
+ */
 const firstPatienceMs = 10_000;
 const longestPatienceMs = 600_000;
 
@@ -24,11 +28,11 @@ export type Carried = { readonly node: string; readonly frames: readonly Uint8Ar
 type Line = {
   hospital: string | null;
   waiting: Uint8Array[];
-  /** When it is sent a message even if no frame waits. */
+  /** When the node is next sent a message, even if no frame is waiting. */
   dueMs: number;
-  /** Null: it has answered. */
+  /** The current timeout for the node's reply. Null if it has replied. */
   patienceMs: number | null;
-  /** It has answered since it was last sent frames. */
+  /** True if the node has replied since it was last sent frames. */
   hasAnswered: boolean;
   isOnline: boolean;
 };
@@ -41,7 +45,7 @@ type FlowerStepsOptions = {
   readonly clock: Clock;
 };
 
-/** Whose join it is; null for any other frame. */
+/** Returns the hospital named in a `join` frame, or null for any other frame. */
 function joining(frame: Uint8Array): string | null {
   try {
     const { message } = decodeFrame(frame);
@@ -68,12 +72,12 @@ export class FlowerSteps {
       policyVersion: () => 0,
       contributionsOf: () => null,
       onStep: (step) => this.#queue(step),
-      // The exchange fails, and the app with it.
+      // Nothing needs to be done here, because the exchange throws and the Flower app fails with it.
       onForgotten: () => undefined,
     });
   }
 
-  /** Takes what nodes have answered, and says what those who are online are sent next. */
+  /** Processes the nodes' replies and returns the next message for each online node that is due one. */
   exchange(online: readonly string[], answers: readonly Carried[]): Carried[] {
     for (const answer of answers) this.#take(answer, online);
     this.rounds.take((coordinator) => coordinator.tick());
@@ -91,7 +95,7 @@ export class FlowerSteps {
     });
   }
 
-  /** Everybody has the result, or was waited for as long as for a step. */
+  /** True once every hospital has the result, or the wait for them has exceeded the deadline of a step. */
   get isOver(): boolean {
     const { terms, clock } = this.#options;
     if (this.#finishedAtMs === null) return false;
@@ -101,7 +105,10 @@ export class FlowerSteps {
     return told.length >= members.length || clock.now() - this.#finishedAtMs > patienceMs;
   }
 
-  /** An answer alone may be to another message than the last, which was lost: a hospital that has the result also goes offline. */
+  /**
+   * Returns true if the hospital has the result. A reply alone does not prove that, because it may answer an earlier message while the last
+   * one was lost. A hospital that has the result also goes offline.
+   */
   #isTold({ hospital, waiting, hasAnswered, isOnline }: Line): boolean {
     return hospital !== null && waiting.length === 0 && hasAnswered && !isOnline;
   }
@@ -113,7 +120,7 @@ export class FlowerSteps {
     for (const frame of frames) {
       const hospital = frame.length < 2048 ? joining(frame) : null;
       if (hospital !== null) {
-        // Who may be a node is the SuperLink's to say. A place is the first one's for as long as it is online.
+        // The SuperLink decides who may be a node. The first node to claim a hospital keeps that place for as long as it is online.
         const [holder, held] = [...this.#lines].find(([, other]) => other.hospital === hospital) ?? [node, line];
         if (holder !== node && online.includes(holder)) return;
         held.hospital = null;
@@ -128,7 +135,7 @@ export class FlowerSteps {
     for (const { to, frame, isLater } of frames) if (!isLater) lines.get(to)?.waiting.push(frame);
   }
 
-  /** A node takes no message that is much larger than two adapters. */
+  /** Takes the next waiting frames, up to the size of two adapters, because a node rejects messages that are much larger. */
   #nextFrames({ waiting }: Line): Uint8Array[] {
     let bytes = 0;
     const beyond = waiting.findIndex(

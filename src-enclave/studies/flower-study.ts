@@ -1,5 +1,5 @@
-// What the ServerApp of a study on Flower needs (integrations/flower): the hash of the terms, and the first adapter as PEFT has it;
-// in steps also the terms themselves, for its coordinator.
+// Writes the files that the ServerApp of a Flower study needs (integrations/flower): the hash of the terms, and the initial adapter in
+// PEFT's layout. For synchronous training it also writes the terms, which the coordinator needs.
 
 import { join } from 'node:path';
 import { writeFileAtomically } from '../base/atomic-file.ts';
@@ -13,7 +13,7 @@ import { withPlainSession } from '../local/open-model.ts';
 
 type Model = { readonly definition: ModelDefinition; readonly checkpoint: Checkpoint };
 
-/** Fills the folder `flower` of a study. @throws Failure disk-full, no-permission. */
+/** Writes the subfolder `flower` of a study. @throws Failure disk-full, no-permission. */
 export async function writeFlowerStudy(
   study: string,
   terms: StudyTerms,

@@ -1,4 +1,5 @@
-// A study that only validates (`--validate ADAPTER`): model, task, labels and the way of reading are the adapter's own.
+// Sets up a study that only validates an existing adapter (`--validate ADAPTER`). The model, task, labels and text settings are taken from
+// the adapter.
 
 import { basename, resolve } from 'node:path';
 import { Failure } from '../base/failure.ts';
@@ -21,7 +22,10 @@ async function factsOf(adapter: string, model: string | null, storeRoot: string)
 
 type Flags = Readonly<Record<string, unknown>>;
 
-/** @throws Failure option-invalid, and those of opening an adapter. */
+/**
+ * With --validate, returns the flags with the adapter's model, task and labels filled in.
+ * @throws Failure option-invalid, and the failures of opening an adapter.
+ */
 export async function withGivenFlags<Given extends Flags>(given: Given, storeRoot: string): Promise<Given> {
   const { validate, model: named } = given;
   if (typeof validate !== 'string') return given;
@@ -36,7 +40,10 @@ export async function withGivenFlags<Given extends Flags>(given: Given, storeRoo
 
 type GivenTerms = { readonly counts: CountTerms; readonly recipe: StudyRecipe };
 
-/** Null for a study that trains. @param counts With the path of the adapter. @throws Failure option-invalid. */
+/**
+ * Returns the terms that follow from the adapter to validate, or null for a study that trains.
+ * @param counts Its `given.name` is still the path of the adapter. @throws Failure option-invalid.
+ */
 export async function givenTerms(
   counts: CountTerms | undefined,
   { whole: _whole, window: _window, system: _system, ...recipe }: StudyRecipe,

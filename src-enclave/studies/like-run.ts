@@ -27,11 +27,11 @@ export type LikeRun = EarlierRun & {
   readonly recipe: Recipe;
   /** The run's settings as flags of `cloister study`, overridden by the explicit ones. */
   readonly flags: Flags;
-  /** Null if a flag names other labels or another task. */
+  /** The run's labels. Null if a flag names other labels or another task. */
   readonly labels: readonly string[] | null;
   /** How the run pooled the model's output. It is null if the study has another model. */
   readonly pooling: Pick<SharedOptions, 'pooling' | 'readsMean'> | null;
-  /** False if a flag changes what is trained, so that the run's numbers no longer apply. */
+  /** False if a flag changes what is trained, so that the run's hyperparameters no longer apply. */
   readonly trainsTheSame: boolean;
 };
 
@@ -51,7 +51,7 @@ function modelFlags({ plan, options }: EarlierRun): Flags {
   );
   return {
     ...Object.fromEntries(changed),
-    // Under differential privacy the default adapter is another one.
+    // The default adapter is different under differential privacy, so the run's adapter is always stated.
     ...(plan.privacy && { adapter }),
     task,
     maxTokens: maxTokens ?? (plan.data.whole ? null : plan.data.maxTokens),

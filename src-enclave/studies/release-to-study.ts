@@ -18,7 +18,10 @@ export type StudyRelease = {
 
 type NewStudy = { readonly folder: string; readonly terms: StudyTerms; readonly write: () => Promise<void> };
 
-/** Makes the study's folder and has it filled, unless the adapter may not leave. @throws Failure as `releaseModel`; run-exists. */
+/**
+ * Creates the study's folder and writes its files, unless the adapter may not be released.
+ * @throws Failure run-exists, and as `releaseModel` does.
+ */
 export async function releaseToStudy(
   adapter: string,
   { folder, terms, write }: NewStudy,

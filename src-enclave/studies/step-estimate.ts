@@ -1,5 +1,5 @@
-// What a hospital's part of a step takes on this computer, in seconds: for the office of a study, which says how long it will take. The
-// texts are made up; only their number and length count.
+// Measures the seconds that one hospital's share of a step takes on this computer, so that the study office can estimate a study's
+// duration. The texts are synthetic, because only their number and length matter.
 
 import { availableParallelism } from 'node:os';
 import { usualThreads } from '../protocol/options/run-options.ts';
@@ -15,7 +15,7 @@ import { withSession } from '../local/open-model.ts';
 import { madeUpTexts, timeStep } from '../local/time-step.ts';
 import { sumOf } from '../base/sums.ts';
 
-/** Of a text, where the terms let it be as long: most letters and sentences have fewer. */
+/** The assumed number of tokens per text, unless the terms set a lower limit. */
 const usualTokens = 64;
 
 /** @throws Failure model-missing, engine-failed. */
@@ -23,7 +23,7 @@ export async function secondsPerStep({ model, recipe }: Pick<StudyTerms, 'model'
   const checkpoint = await openNamedModel(storeRoot, model.name);
   const threads = usualThreads(availableParallelism());
   try {
-    // An office that never trained is not kept waiting for the trials: most computers take int16.
+    // If this computer has not yet run the arithmetic self-tests, skip them to avoid the wait and assume int16, which most computers use.
     const computing = (await areIntegersTried(storeRoot))
       ? await computingFor(checkpoint, { engine: 'auto', arithmetic: 'auto', storeRoot, threads })
       : ({ engine: 'onnx', arithmetic: 'int16' } as const);

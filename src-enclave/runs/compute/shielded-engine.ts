@@ -86,7 +86,7 @@ type ExecutorChoice = {
 export const innerExecutor = (weights: WeightSource, threads: number): Executor =>
   createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads);
 
-/** Creates a shielded executor. Problems with an accelerator are not reported here, but when the first program uses it. */
+/** Creates a shielded executor. A problem with an accelerator is reported not here, but by the first program that runs. */
 export function createShieldedExecutor(
   weights: WeightSource,
   { threads, addresses: [first = '', second], onMisbehaviour }: ExecutorChoice,

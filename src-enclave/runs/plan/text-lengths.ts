@@ -28,7 +28,7 @@ function rarerShareOf(examples: readonly Example[]): number | null {
   return counts.length === 2 ? Math.min(...counts) / examples.length : null;
 }
 
-/** Returns the measuring function, which throws Failure model-missing or model-invalid if the model cannot be opened. */
+/** Returns the measuring function. That function throws Failure model-missing, model-corrupt or model-unsupported. */
 export function lengthMeter(storeRoot: string): MeasureLengths {
   return async ({ task, examples }, model) => {
     const checkpoint = await openNamedModel(storeRoot, model);

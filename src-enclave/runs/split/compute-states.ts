@@ -1,5 +1,5 @@
-// What the frozen layers in front of a cut make of all texts, computed once for every epoch. It lies sealed in the run's folder,
-// under keys that are in memory alone: after a restart it is done again.
+// Computes the hidden states of all texts at the cut once, for reuse in every epoch. They are stored encrypted in the run's folder, under
+// keys that exist only in memory, so they are computed again after a restart.
 
 import { randomBytes } from 'node:crypto';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
@@ -17,7 +17,7 @@ import type { RunContext } from '../run-context.ts';
 
 type Sent = { readonly offer: Offer; readonly bytes: number; readonly examples: number };
 
-/** @param hospitals Whose texts they are, by name. */
+/** @param hospitals The texts of each hospital, by hospital name. */
 export async function* computeStates(
   context: Pick<RunContext, 'prepared' | 'signal' | 'progress'>,
   cache: HiddenStates,

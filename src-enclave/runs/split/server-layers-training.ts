@@ -1,5 +1,5 @@
-// Trains the later layers of a split model in the server: one optimiser over all rounds, as if all examples lay in one place. Its
-// state is journalled, so that a server that was stopped ends with the same bits.
+// Trains the server's layers of a split model, with one optimiser across all rounds as in centralised training. Its state is journalled, so
+// a server that was stopped and restarted produces bit-identical results.
 
 import { Failure } from '../../base/failure.ts';
 import { openJournal } from '../../base/journal.ts';
@@ -30,7 +30,7 @@ const journalEvery = 20;
 
 type BackSurroundings = { readonly storeRoot: string; readonly threads: number; readonly folder: string };
 
-/** @throws Failure model-missing, model-corrupt when the server does not have the model that the terms name. */
+/** @throws Failure model-missing or model-corrupt if the server does not have the model that the terms name. */
 export async function openServerLayers(
   terms: StudyTerms,
   { storeRoot, threads, folder }: BackSurroundings,
@@ -49,7 +49,8 @@ export async function openServerLayers(
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
   const journal = await openJournal(folder, 'back-half');
   const { epochs, split, privacy, dpSgd } = recipe;
-  // DP-SGD, with the noise added once. All else that hospitals are told would be outside it, and is left out.
+  // With DP-SGD the server adds the noise once. Losses, gradient norms, token counts and evaluations would not be covered by the guarantee,
+  // so they are not sent to the hospitals.
   const noise = privacy && dpSgd && { ...dpSgd, ...planNoise(dpSgd, privacy.epsilon, privacy.delta) };
   const untold = noise && { loss: 0, gradientNorm: 0, tokens: 0 };
   let open: {
@@ -80,8 +81,8 @@ export async function openServerLayers(
     const found = entry === null ? null : readTrainingPosition(entry.bytes);
     const isOfRound = (step: number): boolean => step >= before && step <= before + steps;
     const none = new Float32Array(layout.length);
-    // Where hospitals came or went, the optimiser keeps what it knows of the gradients; not under noise, where steps that are taken anew
-    // would count twice.
+    // If hospitals joined or left, the optimiser keeps its moment estimates. With DP-SGD they are reset, because steps that are repeated
+    // would otherwise count twice.
     const known = before === 0 || noise ? undefined : found?.snapshot;
     const { firstMoment, secondMoment } = known ?? { firstMoment: none, secondMoment: none };
     const fresh = async (): Promise<TrainerSnapshot> => {

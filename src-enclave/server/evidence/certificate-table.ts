@@ -1,6 +1,6 @@
-// The certificates that the host of an SEV-SNP guest hands in beside a report (GHCB specification 2.03, section 4.1.8.1):
-// entries of GUID, offset and length, the last one all zero, then the certificates. The host is not trusted: nothing here
-// is believed, only bounded and sorted; a hospital checks each certificate against AMD's pinned keys.
+// Parses the certificate table that the host of an SEV-SNP guest supplies with a report (GHCB specification 2.03, section 4.1.8.1). It has
+// entries of GUID, offset and length, ending with an all-zero entry, followed by the certificates. The host is untrusted, so this code only
+// checks bounds and identifies entries; each hospital verifies the certificates against AMD's pinned keys.
 
 import { readSnpReport } from '../../attestation/amd-snp/report.ts';
 
@@ -17,13 +17,13 @@ const names: ReadonlyMap<string, Name> = new Map([
   ['92f81bc358114d3d97ffd19f88dc67ea', 'crl'],
 ]);
 
-/** Hosts write a GUID as it is spelt, or with its first three fields little-endian: both are met, neither means another. */
+/** Swaps the byte order of a GUID's first three fields. Hosts use both orders, and no known GUID becomes another one when swapped. */
 function swapFields(guid: string): string {
   const swap = (text: string): string => (text.match(/../g) ?? []).reverse().join('');
   return swap(guid.slice(0, 8)) + swap(guid.slice(8, 12)) + swap(guid.slice(12, 16)) + guid.slice(16);
 }
 
-/** The leaf that did not sign this report; null for bytes that are no report. */
+/** Returns the kind of leaf certificate (VCEK or VLEK) that did not sign this report, or null if the bytes are not a report. */
 function otherLeaf(report: Uint8Array): Name | null {
   try {
     return readSnpReport(report).signingKey === 'vcek' ? 'vlek' : 'vcek';
@@ -33,9 +33,9 @@ function otherLeaf(report: Uint8Array): Name | null {
 }
 
 /**
- * Certificates and lists, DER; none where the host gives none. Things of other GUIDs are left out, as is, where the report is
- * given, the leaf that did not sign it: a host may have both, and whoever checks looks for one.
- * @throws RangeError for an entry that lies outside of the table, or two of one name.
+ * Returns the certificates and revocation lists as DER, or an empty list if the host supplies none. Entries with unknown GUIDs are omitted.
+ * If `report` is given, the leaf that did not sign it is omitted too, because a host may have both and the verifier expects one.
+ * @throws RangeError if an entry lies outside the table, or if two entries have the same name.
  */
 export function readCertificateTable(table: Uint8Array, report?: Uint8Array): readonly Uint8Array[] {
   const bytes = Buffer.from(table);

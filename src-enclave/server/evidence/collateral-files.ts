@@ -1,11 +1,11 @@
-// What an operator keeps beside the server for hospitals to check its evidence with: certificates, lists, statements. Read
-// anew for each evidence, so that a file can be renewed under a running server (by renaming a new one over it).
+// Reads the collateral that the operator supplies for hospitals to verify the server's evidence: certificates, revocation lists and
+// statements. The files are read again for every attestation, so one can be renewed while the server runs, by renaming a new file over it.
 
 import { readFile, stat } from 'node:fs/promises';
 import { Failure } from '../../base/failure.ts';
 
 const largestFileBytes = 150_000;
-/** A message of evidence has room for sixteen; a host's certificate table gives at most five. */
+/** An evidence message holds at most sixteen items of collateral, and a host's certificate table supplies up to five of them. */
 const mostFiles = 11;
 
 async function readOne(file: string): Promise<Uint8Array> {
@@ -13,7 +13,7 @@ async function readOne(file: string): Promise<Uint8Array> {
     new Failure('option-invalid', `${file} ${why}. Give the maker’s files with --collateral.`, options);
   let bytes: Uint8Array;
   try {
-    // A pipe would wait for ever, a device never end.
+    // Only regular files are read, because a pipe could block for ever and a device might never end.
     const found = await stat(file);
     if (!found.isFile()) throw new TypeError('not a file');
     if (found.size > largestFileBytes)
@@ -27,7 +27,7 @@ async function readOne(file: string): Promise<Uint8Array> {
   return bytes;
 }
 
-/** @throws Failure option-invalid for a file that is not there, empty or too large, and for too many. */
+/** @throws Failure option-invalid if a file is missing, empty or too large, or if there are too many files. */
 export async function readCollateral(files: readonly string[]): Promise<readonly Uint8Array[]> {
   if (files.length > mostFiles)
     throw new Failure('option-invalid', `--collateral takes at most ${mostFiles} files. Put certificates into one.`);

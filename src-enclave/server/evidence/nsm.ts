@@ -1,6 +1,6 @@
-// Attestation documents of an AWS Nitro enclave. /dev/nsm is spoken to by ioctl, which Node cannot do without native code; a
-// tiny program of the operator's does it and writes the document to its output (docs/evidence-providers.md). It is run
-// without a shell and without this process' environment, and what it writes is bounded.
+// Obtains attestation documents in an AWS Nitro enclave. /dev/nsm requires ioctl, which Node cannot call without native code, so a small
+// helper supplied by the operator does that and writes the document to its standard output (docs/evidence-providers.md). The helper runs
+// without a shell and with an empty environment, and its output is limited in size.
 
 import { execFile } from 'node:child_process';
 import { access, constants, stat } from 'node:fs/promises';
@@ -27,7 +27,7 @@ async function run(helper: string, args: readonly string[], timeoutMs: number): 
   });
 }
 
-/** @throws Failure option-invalid without a helper that can be run. */
+/** @throws Failure option-invalid if no executable helper was given. */
 export async function nsmProvider(
   { nsmHelper }: Pick<ProviderOptions, 'nsmHelper'>,
   timeoutMs = defaultHelperMs,
@@ -39,11 +39,11 @@ export async function nsmProvider(
       { cause: error },
     );
   if (nsmHelper === null) throw missing();
-  // A bare name would be looked up in a list of folders, and be another program than the one that was checked.
+  // A bare name would be looked up in the search path, and could resolve to a different program from the one that is checked here.
   const helper = absolute(nsmHelper);
   try {
     await access(helper, constants.X_OK);
-    // Folders can be "executed" too.
+    // Directories also pass the check for execute permission.
     if (!(await stat(helper)).isFile()) throw new TypeError('not a file');
   } catch (error) {
     throw missing(error);
@@ -53,7 +53,7 @@ export async function nsmProvider(
     make: async (reportData, peerNonce = reportData.subarray(0, 32)) => {
       const args = ['--user-data', toHex(reportData), '--nonce', toHex(peerNonce)];
       const evidence = await run(helper, args, timeoutMs);
-      // Told here and not by every hospital: text, base64, or the module's whole answer.
+      // Detect a wrong format (text, base64 or the module's whole response) here, rather than leaving every hospital to reject it.
       if (kindOfEvidence(evidence) !== 'aws-nitro')
         throw new Failure(
           'server-failed',

@@ -1,5 +1,5 @@
-// The provider of evidence is chosen by name, never by what happens to be there: a server that was meant to be hardware must not
-// become simulated because a device is missing.
+// Opens the provider of attestation evidence. It is chosen by name and never detected automatically, so that a server meant for attested
+// hardware cannot fall back to simulation because a device is missing.
 
 import { Failure } from '../../base/failure.ts';
 import { nsmProvider } from './nsm.ts';
@@ -9,8 +9,8 @@ import { tsmProvider } from './tsm.ts';
 import { defaultTpm, providerNames, type EvidenceProvider, type ProviderOptions } from './provider.ts';
 
 /**
- * Whoever connects has the server make evidence, before anything is known of him. Beyond these he is told to come again, as
- * hospitals do: else a stranger who asks and leaves keeps them waiting for ever.
+ * The maximum number of pending requests for evidence. Any peer triggers one before it is authenticated, so without a limit a stranger who
+ * connects and leaves could block the hospitals indefinitely. Further peers are told to retry, which hospitals do.
  */
 const mostWaiting = 64;
 
@@ -31,7 +31,7 @@ export function bounded({ name, make }: EvidenceProvider): EvidenceProvider {
   };
 }
 
-/** @throws Failure option-invalid when the provider cannot work here. */
+/** @throws Failure option-invalid if the provider cannot work on this machine. */
 export async function openProvider(name: string, options: ProviderOptions): Promise<EvidenceProvider> {
   return bounded(await providerOf(name, options));
 }

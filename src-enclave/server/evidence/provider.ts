@@ -1,14 +1,15 @@
-// Where the server's evidence comes from.
+// The interface and options of the providers that produce the server's attestation evidence.
 
 import type { EvidenceMessage } from '../../channel/evidence-message.ts';
 
 export type EvidenceProvider = {
   readonly name: ProviderName;
   /**
-   * @param reportData 64 bytes that the evidence must answer.
-   * @param peerNonce 32 bytes; only Nitro documents have a place for them. The start of the report data where it is absent, as
-   *   the hospitals expect: the report data is over both nonces already.
-   * @throws Failure server-failed; option-invalid for a file of the operator's that is gone.
+   * Produces fresh evidence.
+   * @param reportData The 64 bytes that the evidence must be bound to.
+   * @param peerNonce 32 bytes, used only in Nitro documents. It defaults to the start of the report data, which is what hospitals expect,
+   * because the report data already covers both nonces.
+   * @throws Failure server-failed; option-invalid if one of the operator's files is missing.
    */
   readonly make: (reportData: Uint8Array, peerNonce?: Uint8Array) => Promise<EvidenceMessage>;
 };
@@ -18,16 +19,16 @@ type ProviderName = (typeof providerNames)[number];
 
 export type ProviderOptions = {
   readonly tsmFolder: string;
-  /** Device or socket of the TPM; `defaultTpm` where it is absent. */
+  /** The path of the TPM's device or socket. The default is `defaultTpm`. */
   readonly tpm?: string;
-  /** Files with what the maker says of this machine, read again for each evidence, so that they can be renewed. */
+  /** The manufacturer's collateral files for this machine. They are read again for every attestation, so that they can be renewed. */
   readonly collateralFiles: readonly string[];
-  /** The program that speaks to /dev/nsm; see docs/evidence-providers.md. */
+  /** The path of the helper program that accesses /dev/nsm (see docs/evidence-providers.md). */
   readonly nsmHelper: string | null;
-  /** 32 bytes; what simulated servers of this version measure as where it is absent. */
+  /** The 32-byte measurement that a simulated server reports. The default is the standard simulated measurement of this version. */
   readonly simulatedMeasurement?: Uint8Array;
 };
 
-/** The kernel's resource manager: several programs can use the TPM through it. */
+/** The kernel's TPM resource manager, through which several programs can share the TPM. */
 export const defaultTpm = '/dev/tpmrm0';
 export const defaultTsmFolder = '/sys/kernel/config/tsm/report';

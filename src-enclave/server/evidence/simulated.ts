@@ -1,4 +1,4 @@
-// Evidence that proves nothing, for simulations: its measurement is a hash of the product's name and version.
+// Produces simulated evidence, which attests nothing. Its measurement is a hash of the product's name and version.
 
 import { expectBytes } from '../../base/expect.ts';
 import { createHash } from 'node:crypto';

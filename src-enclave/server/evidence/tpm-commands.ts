@@ -1,5 +1,5 @@
-// Commands of a TPM 2.0 as bytes (TCG, "Trusted Platform Module Library", Part 1 section 18 for the frame, Part 3 for each command),
-// over the kernel's device or the Unix socket of an emulator. Numbers are big-endian.
+// Encodes TPM 2.0 commands and sends them to the kernel's device or to an emulator's Unix socket. See TCG, "Trusted Platform Module
+// Library", Part 1 section 18 for the framing and Part 3 for each command. Numbers are big-endian.
 
 import { open, stat } from 'node:fs/promises';
 import { createConnection } from 'node:net';
@@ -20,18 +20,18 @@ const codes = {
   PolicyGetDigest: 0x189,
 } as const;
 
-/** TPM_RC_YIELDED, TPM_RC_TESTING and TPM_RC_RETRY. */
+/** The response codes after which a command is retried: TPM_RC_YIELDED, TPM_RC_TESTING and TPM_RC_RETRY. */
 const busy = new Set([0x908, 0x90a, 0x922]);
 const attempts = 50;
 const headerBytes = 10;
 const largestAnswerBytes = 4096;
-/** Chips take up to a minute for an RSA key. */
+/** The response timeout. A TPM can take up to a minute to generate an RSA key. */
 const longestAnswerMs = 120_000;
 
 export const u16 = (value: number): Buffer => Buffer.of(value >> 8, value);
 export const u32 = (value: number): Buffer => Buffer.of(value >>> 24, value >> 16, value >> 8, value);
 
-/** A TPM2B. */
+/** Encodes a TPM2B structure: the bytes preceded by their 16-bit length. */
 export function sized(...parts: readonly Uint8Array[]): Buffer {
   const bytes = Buffer.concat(parts);
   return Buffer.concat([u16(bytes.length), bytes]);
@@ -39,12 +39,12 @@ export function sized(...parts: readonly Uint8Array[]): Buffer {
 
 type Command = {
   readonly handles?: readonly number[];
-  /** What authorises the first handle. The answer then has the size of its parameters before them. */
+  /** The session that authorises the first handle. If it is given, the response's parameters are preceded by their size. */
   readonly session?: number;
   readonly parameters?: readonly Uint8Array[];
 };
 
-/** Gives what follows the header of the answer. */
+/** Sends a command and returns the part of the response that follows the header. */
 export type Tpm = (name: keyof typeof codes, command: Command) => Promise<Bytes>;
 
 type Line = { readonly exchange: (bytes: Buffer) => Promise<Buffer>; readonly close: () => Promise<void> };
@@ -61,7 +61,7 @@ async function deviceLine(path: string): Promise<Line> {
   };
 }
 
-/** swtpm takes a connection for each command. */
+/** Opens a new connection for each command, as swtpm expects. */
 function socketLine(path: string): Line {
   return {
     exchange: async (bytes) => {
@@ -83,7 +83,7 @@ async function openLine(path: string): Promise<Line> {
   try {
     const found = await stat(path);
     if (found.isSocket()) return socketLine(path);
-    // A command would be written into a file.
+    // Refuse a regular file, because commands would be written into it.
     if (!found.isCharacterDevice()) throw new TypeError('neither a device nor a socket');
     return await deviceLine(path);
   } catch (error) {
@@ -95,14 +95,14 @@ async function openLine(path: string): Promise<Line> {
 }
 
 function framed(name: keyof typeof codes, { handles = [], session, parameters = [] }: Command): Buffer {
-  // No nonce, the session goes on, no password.
+  // The authorisation area has an empty nonce, the continueSession flag and an empty password.
   const authorisation = session === undefined ? [] : [u32(9), u32(session), sized(), Buffer.of(1), sized()];
   const body = Buffer.concat([...handles.map(u32), ...authorisation, ...parameters]);
   const tag = session === undefined ? 0x8001 : 0x8002;
   return Buffer.concat([u16(tag), u32(headerBytes + body.length), u32(codes[name]), body]);
 }
 
-/** @throws Failure option-invalid where there is no TPM, server-failed where it refuses. */
+/** Opens the TPM for the duration of `work`. @throws Failure option-invalid if there is no TPM, server-failed if it rejects a command. */
 export async function withTpm<Result>(path: string, work: (tpm: Tpm) => Promise<Result>): Promise<Result> {
   const line = await openLine(path);
   try {

@@ -1,5 +1,5 @@
-// What Cloister asks of a TPM 2.0: quotes, and a key that only the software which is running now can have. Both rest on primary keys,
-// which a TPM derives from its seed and their template: the same at each start, with nothing to store.
+// Uses a TPM 2.0 for attestation quotes, and for a key that only the currently running software can obtain. Both rely on primary keys,
+// which a TPM derives from its seed and a template, so they are the same at every start and nothing needs to be stored.
 
 import { createPublicKey, randomBytes } from 'node:crypto';
 import { type Bytes, toHex } from '../../attestation/bytes.ts';
@@ -10,29 +10,32 @@ import { createInTurn } from '../../base/in-turn.ts';
 import type { EvidenceProvider } from './provider.ts';
 import { sized, u16, u32, withTpm, type Tpm } from './tpm-commands.ts';
 
-// TCG, "Trusted Platform Module Library, Part 2: Structures": TPM_ALG_ID, TPM_RH and TPMA_OBJECT.
+// The constants come from TCG, "Trusted Platform Module Library, Part 2: Structures": TPM_ALG_ID, TPM_RH and TPMA_OBJECT.
 const algorithm = { rsa: 0x01, hmac: 0x05, keyedHash: 0x08, sha256: 0x0b, none: 0x10, rsassa: 0x14 } as const;
 const permanent = { owner: 0x40000001, none: 0x40000007, password: 0x40000009, endorsement: 0x4000000b } as const;
-/** fixedTPM, fixedParent, sensitiveDataOrigin, noDA, sign: made inside, never leaves, and no power cut locks it. */
+/**
+ * The attributes fixedTPM, fixedParent, sensitiveDataOrigin, noDA and sign. The key is generated inside the TPM, never leaves it, and is
+ * not locked out after power cuts.
+ */
 const signingKey = 0x2 | 0x10 | 0x20 | 0x400 | 0x40000;
 const userWithAuth = 0x40;
 const adminWithPolicy = 0x80;
-/** It signs only what the TPM itself has put together. */
+/** A restricted key signs only structures that the TPM itself has produced. */
 const restricted = 0x10000;
 
-/** Linux extends PCR 10 while it runs: it could change between reading and quoting. */
+/** PCR 10 is omitted because Linux extends it at run time, so it could change between reading and quoting. */
 const quotedPcrs = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15];
 const pcrsAtOnce = 8;
 
 const takeSized = (answer: Bytes): Uint8Array => answer.take(answer.u16be());
 
-/** TPML_PCR_SELECTION of the SHA-256 bank. */
+/** Encodes a TPML_PCR_SELECTION for the SHA-256 bank. */
 function selection(pcrs: readonly number[]): Buffer {
   const map = pcrs.reduce((bits, index) => bits | (1 << index), 0);
   return Buffer.concat([u32(1), u16(algorithm.sha256), Buffer.of(3, map, map >> 8, map >> 16)]);
 }
 
-/** The answer begins with a handle, which is flushed afterwards: a TPM has room for three. */
+/** Runs `work` with the handle at the start of a response, and then flushes the handle, because a TPM has room for only three. */
 async function withLoaded<Result>(tpm: Tpm, answer: Bytes, work: (handle: number) => Promise<Result>): Promise<Result> {
   const handle = answer.u32be();
   try {
@@ -47,7 +50,7 @@ async function createPrimary(tpm: Tpm, hierarchy: number, template: readonly Uin
   return await tpm('CreatePrimary', { handles: [hierarchy], session: permanent.password, parameters });
 }
 
-/** `publicKey`: SubjectPublicKeyInfo. `context` loads it again, far quicker than it is derived. */
+/** `publicKey` is a SubjectPublicKeyInfo. `context` reloads the key, which is much faster than deriving it again. */
 type AttestationKey = { readonly publicKey: Buffer; readonly context: Uint8Array };
 
 async function attestationKey(tpm: Tpm): Promise<AttestationKey> {
@@ -68,12 +71,15 @@ async function attestationKey(tpm: Tpm): Promise<AttestationKey> {
   });
 }
 
-/** What a policy enrols this TPM by (`akPublicSha256`). @throws Failure option-invalid, server-failed. */
+/**
+ * Returns the hash of the attestation key, by which a policy enrols this TPM (`akPublicSha256`).
+ * @throws Failure option-invalid, server-failed.
+ */
 export async function tpmKeyOf(path: string): Promise<string> {
   return sha256Hex((await withTpm(path, attestationKey)).publicKey);
 }
 
-/** By index; empty where it is not quoted. */
+/** Returns the PCR values by index, with an empty string for those that are not quoted. */
 async function readPcrs(tpm: Tpm): Promise<readonly string[]> {
   const pcrs = Array.from({ length: 16 }, () => '');
   for (let at = 0; at < quotedPcrs.length; at += pcrsAtOnce) {
@@ -95,7 +101,7 @@ async function quote(tpm: Tpm, { publicKey, context }: AttestationKey, nonce: Ui
     const answer = await tpm('Quote', { handles: [handle], session: permanent.password, parameters });
     answer.u32be();
     const message = Buffer.from(takeSized(answer)).toString('base64');
-    // Scheme and hash are those of the key.
+    // Skip the signature's scheme and hash algorithm, which are those of the key.
     answer.u32be();
     const signature = Buffer.from(takeSized(answer)).toString('base64');
     return Buffer.from(
@@ -121,8 +127,9 @@ export async function tpmProvider(path: string): Promise<EvidenceProvider> {
 }
 
 /**
- * 32 bytes that follow from `purpose`, this TPM, and what `pcrs` hold now: an HMAC by a key that the TPM uses under these values alone.
- * A sealed blob would not do: anybody can seal a key of his own choice to the same values, and hand that in.
+ * Derives 32 bytes from `purpose`, this TPM and the current values of `pcrs`. They are an HMAC with a key that the TPM uses only while the
+ * PCRs have these values. A sealed blob would not be enough, because anyone can seal a key of their own choice to the same values and
+ * substitute it.
  * @throws Failure option-invalid, server-failed.
  */
 export async function sealedKey(path: string, pcrs: readonly number[], purpose: Uint8Array): Promise<Uint8Array> {

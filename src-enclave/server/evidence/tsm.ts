@@ -1,6 +1,6 @@
-// Reports of the kernel's one interface to confidential guests (Linux 6.7, Documentation/ABI/testing/configfs-tsm-report): a
-// folder is made, the report data goes into `inblob`, the report comes from `outblob`. SEV-SNP and TDX. `generation` counts
-// writes: when there was more than ours, somebody else wrote between, and the report is asked for again.
+// Obtains SEV-SNP and TDX attestation reports through the kernel's configfs-tsm interface (Linux 6.7,
+// Documentation/ABI/testing/configfs-tsm-report). It creates an entry folder, writes the report data to `inblob` and reads the report from
+// `outblob`. `generation` counts the writes, so if it shows that another process wrote in between, the report is requested again.
 
 import { randomBytes } from 'node:crypto';
 import { access, mkdir, open, readFile, rmdir, writeFile } from 'node:fs/promises';
@@ -15,7 +15,7 @@ import type { EvidenceProvider, ProviderOptions } from './provider.ts';
 const attempts = 5;
 const largestBlobBytes = 1 << 17;
 
-/** What the kernel does when an entry is made and removed. Tests put a folder here. */
+/** Creates and removes report entries. Tests replace the kernel's behaviour with an ordinary folder. */
 export type ReportEntries = {
   readonly make: (path: string) => Promise<void>;
   readonly remove: (path: string) => Promise<void>;
@@ -25,11 +25,11 @@ const kernelEntries: ReportEntries = {
   make: async (path) => {
     await mkdir(path);
   },
-  // The files in it are the kernel's and go with it.
+  // The files in the entry belong to the kernel and disappear with it.
   remove: async (path) => await rmdir(path),
 };
 
-/** Gives work an entry of its own, which is removed whatever happens. */
+/** Runs `work` with a new entry, which is always removed afterwards. */
 async function withEntry<T>(folder: string, entries: ReportEntries, work: (entry: string) => Promise<T>): Promise<T> {
   const entry = join(folder, `cloister-${randomBytes(8).toString('hex')}`);
   await entries.make(entry);
@@ -37,7 +37,7 @@ async function withEntry<T>(folder: string, entries: ReportEntries, work: (entry
   try {
     result = await work(entry);
   } catch (error) {
-    // What went wrong first is what is told.
+    // Report the original error, not a failure to clean up.
     await entries.remove(entry).catch(() => {});
     throw error;
   }
@@ -66,8 +66,8 @@ const isMissing = (error: unknown): boolean => hasCode(error, 'ENOENT');
 type Blobs = { readonly provider: string; readonly evidence: Uint8Array; readonly table: Uint8Array };
 
 /**
- * A guest under a service module (SVSM) may ask for reports of its own level and above, which `privlevel_floor` names; without
- * `privlevel` the kernel asks for level 0 and the chip refuses. TDX has neither file.
+ * Sets the privilege level of the report. A guest under a service module (SVSM) may request only levels from `privlevel_floor` upwards.
+ * Without `privlevel` the kernel requests level 0, which the chip refuses. TDX has neither file.
  */
 async function choosePrivilegeLevel(entry: string): Promise<void> {
   try {
@@ -86,11 +86,12 @@ async function readBlobs(entry: string, reportData: Uint8Array): Promise<Blobs> 
     const provider = await textOf(join(entry, 'provider'));
     const evidence = await bounded(join(entry, 'outblob'));
     const table = await bounded(join(entry, 'auxblob')).catch((error: unknown) => {
-      // TDX has none.
+      // TDX has no `auxblob`.
       if (isMissing(error)) return new Uint8Array();
       throw error;
     });
-    // One write is ours. After another's the report may answer another's question, and the two blobs belong to two reports.
+    // One write is ours. After any other write, the report may be for someone else's data, and the two blobs may belong to different
+    // reports.
     if ((await generationOf(entry)) - before <= 1n) return { provider, evidence, table };
   }
   throw new Failure('server-failed', 'Another program keeps asking for reports. Stop it and try again.');
@@ -107,7 +108,10 @@ function collateralOf({ provider, evidence, table }: Blobs): Pick<EvidenceMessag
   }
 }
 
-/** Whether reports can be asked for: without a provider the kernel refuses the entry, without the right the first write. */
+/**
+ * Checks that reports can be requested. The kernel refuses to create an entry if there is no provider, and refuses the first write if the
+ * user lacks permission.
+ */
 async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<void> {
   try {
     await access(tsmFolder);
@@ -119,7 +123,7 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
     );
   }
   try {
-    // Nothing is written, so nothing is asked of the chip.
+    // The file is only opened and not written, so no request reaches the chip.
     await withEntry(tsmFolder, entries, async (entry) => await (await open(join(entry, 'inblob'), 'w')).close());
   } catch (error) {
     throw new Failure(
@@ -130,20 +134,21 @@ async function expectUsable(tsmFolder: string, entries: ReportEntries): Promise<
   }
 }
 
-/** @throws Failure option-invalid where no reports can be had. */
+/** @throws Failure option-invalid if reports are not available on this machine. */
 export async function tsmProvider(
   { tsmFolder, collateralFiles }: Pick<ProviderOptions, 'tsmFolder' | 'collateralFiles'>,
   entries: ReportEntries = kernelEntries,
 ): Promise<EvidenceProvider> {
   await expectUsable(tsmFolder, entries);
   await readCollateral(collateralFiles);
-  // The chip makes one at a time, and each read waits for it in a thread of Node's: many at once would hold up every file.
+  // Requests are serialised. The chip produces one report at a time and each read blocks a thread in Node's pool, so many at once would
+  // stall all file access.
   const inTurn = createInTurn();
   const ask = async (reportData: Uint8Array): Promise<EvidenceMessage> => {
     try {
       const blobs = await withEntry(tsmFolder, entries, async (entry) => await readBlobs(entry, reportData));
       const { kind, collateral } = collateralOf(blobs);
-      // The operator's come last: of two lists of revocations the last counts, and his is the newer one.
+      // The operator's files come last, because the last of two revocation lists takes effect and the operator's is the newer one.
       const files = await readCollateral(collateralFiles);
       return { kind, evidence: blobs.evidence, collateral: [...collateral, ...files] };
     } catch (error) {
