@@ -1,11 +1,11 @@
-// What has arrived and waits to be taken, in order, by one receiver at a time: the inside of every pipe of messages.
+// An in-order queue of received messages, read by one receiver at a time. Message pipes are built on it.
 
 export class Arrivals<T extends object> {
   readonly #waiting: T[] = [];
   #wake: (() => void) | null = null;
   #end: Error | null = null;
 
-  /** How many `next` would give without waiting. */
+  /** The number of items that `next` can return without waiting. */
   get length(): number {
     return this.#waiting.length;
   }
@@ -15,13 +15,16 @@ export class Arrivals<T extends object> {
     this.#wake?.();
   }
 
-  /** Nothing more will arrive: once all is taken, `next` throws this. The first reason stays. */
+  /** Closes the queue: once it is empty, `next` throws `reason`. If this is called twice, the first reason is kept. */
   end(reason: Error): void {
     this.#end ??= reason;
     this.#wake?.();
   }
 
-  /** Waits for the next. @throws the signal's reason, the reason of `end`; TypeError when someone else waits. */
+  /**
+   * Waits for the next item.
+   * @throws The signal's reason, the reason passed to `end`, or a TypeError if another receiver is already waiting.
+   */
   async next(signal?: AbortSignal): Promise<T> {
     if (this.#wake !== null) throw new TypeError('someone else is receiving here');
     for (;;) {

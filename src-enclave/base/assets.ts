@@ -1,5 +1,5 @@
-// Where the product's own files are: in a checkout, in the built `dist` folder, and in a packaged app, whose assets lie
-// beside the archive with the code. Found by walking up from this file, so nothing depends on the working folder.
+// Locates Cloister's own files in a checkout, in the built `dist` folder, and in a packaged app, where the assets lie next to the code
+// archive. It searches upwards from this file, so the working directory does not matter.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -17,7 +17,7 @@ function findUpwards(relative: string): string {
   }
 }
 
-/** The path of a file or folder under the product's `assets`. Always a real file, never inside an archive. */
+/** Returns the path of a file or folder under `assets`. The path is always on the real file system, never inside an archive. */
 export function assetPath(...parts: readonly string[]): string {
   return join(dirname(findUpwards(marker)), '../..', ...parts);
 }
@@ -34,7 +34,7 @@ export function productVersion(): string {
   throw new TypeError('package.json names no version');
 }
 
-/** The version of a package that the product depends on, as pinned; empty when it does not. */
+/** Returns the version of a dependency as pinned in package.json, or an empty string if it is not a dependency. */
 export function pinnedVersion(packageName: string): string {
   const found = description();
   const pins: unknown = 'dependencies' in found ? found.dependencies : null;

@@ -1,5 +1,5 @@
-// Files that are there whole or not at all, also after a power cut: written beside, synced, renamed, folder synced.
-// Readers never see half a file. Two writers of the same path at once: the last rename wins.
+// Writes files atomically, even across a power cut: write a temporary file, sync it, rename it, then sync the folder. Readers never see a
+// partial file. If two writers use the same path at once, the last rename wins.
 
 import { randomBytes } from 'node:crypto';
 import { open, rm } from 'node:fs/promises';
@@ -9,9 +9,9 @@ import { asFailure } from './failure.ts';
 import { rename } from './rename.ts';
 
 /**
- * Replaces the file at `path`. Its folder must exist. On an error the old file stands and the temporary one is gone.
- * `mode`: its rights from the first byte on, less what the umask takes away; for secrets 0o600.
- * Throws Failure `disk-full` or `no-permission`; other file system errors pass through.
+ * Replaces the file at `path`, whose folder must exist. If writing fails, the old file is kept and the temporary file is removed.
+ * @param mode The file's permissions from the moment it is created, subject to the umask. Use 0o600 for secrets.
+ * @throws Failure `disk-full` or `no-permission`. Other file system errors pass through.
  */
 export async function writeFileAtomically(path: string, content: Uint8Array | string, mode = 0o666): Promise<void> {
   const temporary = `${path}.${randomBytes(6).toString('hex')}.tmp`;
@@ -31,7 +31,7 @@ export async function writeFileAtomically(path: string, content: Uint8Array | st
   }
 }
 
-/** Makes renames and new names in a folder durable. Windows cannot sync a folder; its file system journals names. */
+/** Makes renames and new entries in a folder durable. Does nothing on Windows, which cannot sync a folder but journals file names. */
 export async function syncFolder(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const folder = await open(path, 'r');

@@ -1,10 +1,10 @@
-// Time as an argument, so that tests need not wait and a run can be replayed.
-// Nothing outside this file reads the system's clock where the result matters.
+// An injectable clock, so that tests need not wait and a run can be replayed. Code whose result depends on the time should use it instead
+// of the system clock.
 
 export type Clock = {
-  /** Wall clock: milliseconds since 1970-01-01 UTC. May jump. */
+  /** Returns the wall-clock time in milliseconds since 1970-01-01 UTC. It may jump. */
   readonly now: () => number;
-  /** Monotonic: milliseconds since some fixed moment of this process. For durations. */
+  /** Returns monotonic time in milliseconds since a fixed moment in this process. Use it to measure durations. */
   readonly elapsed: () => number;
 };
 

@@ -1,7 +1,6 @@
-// Where this person's models, runs and settings are kept: $CLOISTER_HOME, else the data folder the platform has for
-// applications. One folder each: `models`, `runs`, `downloads` (partial ones), `exports`, `app` (settings, activity, log),
-// `studies`, `offices` (studies that were made in the app), `ledger` (the audit log), `pads` (where a person may put pad books),
-// `vault` (datasets and records, encrypted).
+// Locates the user's data folder: $CLOISTER_HOME if it is set, otherwise the platform's folder for application data. Its subfolders are
+// `models`, `runs`, `downloads` (partial downloads), `exports`, `app` (settings, activity and log), `studies`, `offices` (studies created
+// in the app), `ledger` (the audit log), `pads` (where the user may put pad books) and `vault` (encrypted datasets and records).
 
 import { join } from 'node:path';
 

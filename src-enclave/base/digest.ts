@@ -1,5 +1,5 @@
-// SHA-256, in lower-case hexadecimal, of bytes, of files (streamed) and of JSON values (canonical form).
-// For naming data and detecting change. It proves nothing about who made the bytes.
+// Computes SHA-256 digests, in lower-case hexadecimal, of bytes, files and canonical JSON. They identify data and detect changes, but do
+// not authenticate who produced it.
 
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -8,7 +8,7 @@ export function sha256Hex(bytes: Uint8Array | string): string {
   return createHash('sha256').update(bytes).digest('hex');
 }
 
-/** Reads the file once, in bounded memory. File system errors pass through. */
+/** Hashes a file in one streaming pass with bounded memory. File system errors pass through. */
 export async function sha256OfFile(path: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const chunk of createReadStream(path)) hash.update(chunk);
@@ -20,8 +20,9 @@ export function sha256OfJson(value: unknown): string {
 }
 
 /**
- * JSON with keys in code-unit order and no white space: equal values give equal text. Members that are undefined are
- * left out, as in JSON. Throws TypeError for what JSON cannot say (NaN, infinities, functions, undefined elements).
+ * Serialises a value as JSON with keys in code-unit order and no white space, so equal values give equal text. Undefined properties are
+ * omitted, as `JSON.stringify` does.
+ * @throws TypeError for values that JSON cannot represent (NaN, infinities, functions, undefined array elements).
  */
 export function canonicalJson(value: unknown): string {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return JSON.stringify(value);
@@ -37,7 +38,7 @@ export function canonicalJson(value: unknown): string {
   throw new TypeError(`a ${typeof value} that JSON cannot represent`);
 }
 
-// A Map, a Date or a typed array would silently lose what it holds.
+// Only plain objects are accepted, because a Map, a Date or a typed array would silently lose its contents.
 function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;

@@ -1,15 +1,15 @@
-// Is there room on the disk? Asked before something large is copied or downloaded, so that it fails at once and with
-// numbers instead of half way. The answer may be outdated a moment later: writing must still expect a full disk.
+// Checks free disk space before a large copy or download, so that it fails at once with exact figures instead of half way through. Free
+// space can change at any moment, so writers must still handle a full disk.
 
 import { statfs } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 
 import { Failure, hasCode } from './failure.ts';
 
-/** How many bytes may still be written where a folder is, or will be made. */
+/** Returns the free bytes on the disk that holds a folder. The folder need not exist yet. */
 export type FreeBytes = (folder: string) => Promise<number>;
 
-// Folders, manifests and what the file system itself needs.
+// Extra space for folders, manifests and file system overhead.
 const MARGIN_BYTES = 16_000_000;
 
 export const freeDiskBytes: FreeBytes = async (folder) => {
@@ -25,8 +25,9 @@ export const freeDiskBytes: FreeBytes = async (folder) => {
 };
 
 /**
- * @param what Subject of the sentence: `The model`.
- * @throws Failure disk-full, with the numbers, when `neededBytes` and a small margin do not fit.
+ * Checks that the disk that holds `folder` has enough free space.
+ * @param what The subject of the error message, such as `The model`.
+ * @throws Failure disk-full, stating the sizes, if `neededBytes` plus a small margin does not fit.
  */
 export async function expectRoom(
   folder: string,
@@ -45,12 +46,12 @@ export async function expectRoom(
   );
 }
 
-/** Decimal units with one digit, for sentences: `4.9 GB`. */
+/** Formats a size in decimal units with one decimal place, such as `4.9 GB`. */
 export function describeBytes(bytes: number): string {
   const units = ['kB', 'MB', 'GB', 'TB'];
   let value = bytes;
   let unit = 'B';
-  // 999.95 is where one digit would round up to the next unit.
+  // From 999.95 upwards, rounding to one decimal place would give 1000.0, so the next unit is used.
   for (const next of units) {
     if (value < (unit === 'B' ? 1000 : 999.95)) break;
     value /= 1000;

@@ -1,5 +1,5 @@
-// The one door of the enclave process: messages from and to the process that started it, over Electron's parent port or a
-// Node child's channel. It carries JSON values and knows nothing of calls.
+// The message channel between an enclave process and its parent, over Electron's parent port or Node's IPC channel. It only carries JSON
+// values; calls and replies are built on top of it.
 
 import { packedMark, packMessage, unpackMessage } from './packed-messages.ts';
 
@@ -25,7 +25,7 @@ function isParentPort(value: unknown): value is ParentPort {
   );
 }
 
-/** The port of this process, or null when nobody is at its other end. */
+/** Returns the port to the parent process, or null if no parent is connected. */
 export function openParentPort(): EnclavePort | null {
   const parentPort: unknown = Reflect.get(process, 'parentPort');
   if (isParentPort(parentPort)) return utilityPort(parentPort);
@@ -33,7 +33,7 @@ export function openParentPort(): EnclavePort | null {
   const isPacked = packedMark in process.env;
   return {
     send: (message) => {
-      // A parent that is going away is told of by `disconnect`.
+      // Send errors are ignored, because the `disconnect` event reports that the parent has gone.
       if (process.connected)
         process.send?.(isPacked ? packMessage(message) : message, undefined, undefined, () => undefined);
     },

@@ -1,5 +1,5 @@
-// Checks of arguments at public doors, by name: a TypeError for the wrong kind, a RangeError for the wrong value.
-// They catch bugs of the caller; what a person typed is checked by schemas and reported as a Failure.
+// Argument checks for public functions. They throw a TypeError for a wrong type and a RangeError for a wrong value, and are meant to catch
+// programming errors. User input is validated by schemas instead and reported as a Failure.
 
 export function expectPositiveInteger(value: number, name: string): number {
   if (!Number.isSafeInteger(value) || value < 1)
@@ -12,12 +12,12 @@ export function expectFraction(value: number, name: string): number {
   return value;
 }
 
-/** Of a key, a hash or an id: its length is all that can be checked. */
+/** Checks the length of a key, hash or id, which is the only property of it that can be checked. */
 export function expectBytes(bytes: Uint8Array, length: number, name: string): void {
   if (bytes.length !== length) throw new RangeError(`${name} must have ${length} bytes, got ${bytes.length}`);
 }
 
-/** Returns the value, or throws: for what an invariant promises to be there. */
+/** Returns a value that an invariant guarantees to exist. Throws a TypeError if it is null or undefined. */
 export function expectDefined<T>(value: T | null | undefined, name: string): T {
   if (value === undefined || value === null) throw new TypeError(`${name} is missing`);
   return value;

@@ -1,8 +1,7 @@
-// The one error for everything a person can put right: a bad file, a bad option, a full disk.
-// The message is a whole sentence that says what is wrong and what to do. It never carries record text, keys or
-// adapter values. Anything else that is thrown is a bug.
+// Defines `Failure`, the error for problems that a user can fix, such as a bad file, a bad option or a full disk. Its message is a whole
+// sentence that says what is wrong and what to do, and never contains record text, keys or adapter values. Any other thrown error is a bug.
 
-/** Why something could not be done, for programs. Each code has one meaning across the product. */
+/** The machine-readable failure codes. Each code has one meaning across the product. */
 export const failureCodes = [
   'accelerator-failed',
   'accelerator-wrong',
@@ -79,7 +78,7 @@ export type FailureCode = (typeof failureCodes)[number];
 export class Failure extends Error {
   override readonly name = 'Failure';
   readonly code: FailureCode;
-  /** Certificate of the withdrawal that this comes from; null: of none. */
+  /** The id of the withdrawal certificate, if a withdrawal of data caused this failure. Null otherwise. */
   readonly withdrawal: string | null;
 
   constructor(code: FailureCode, message: string, options: ErrorOptions & { readonly withdrawal?: string } = {}) {
@@ -89,14 +88,14 @@ export class Failure extends Error {
   }
 }
 
-/** Turns the abort of a signal into the failure it stands for: the signal's own reason when that is one. */
+/** Throws if the signal is aborted: the signal's reason if that is a Failure, otherwise Failure `cancelled`. */
 export function throwIfCancelled(signal: AbortSignal | undefined): void {
   if (signal?.aborted !== true) return;
   const reason: unknown = signal.reason;
   throw reason instanceof Failure ? reason : new Failure('cancelled', 'Stopped on request.');
 }
 
-/** What was thrown because the signal was aborted, by itself or by what waited on it. */
+/** True if the error was caused by aborting `signal`, either directly or through an operation that was waiting on it. */
 export function isAbort(thrown: unknown, signal: AbortSignal): boolean {
   if (!signal.aborted) return false;
   if (thrown === signal.reason) return true;
@@ -105,8 +104,9 @@ export function isAbort(thrown: unknown, signal: AbortSignal): boolean {
 }
 
 /**
- * Turns the operating system's refusals (disk full, no permission, a library that does not load) into failures; other errors pass through.
- * @param next What to do once there is room, as the rest of a sentence.
+ * Converts operating system errors (full disk, no permission, busy file, unloadable library) to a Failure. Other errors are returned
+ * unchanged.
+ * @param next What the user should do once the cause is fixed, worded to complete "Free some space and …".
  */
 export function asFailure(error: unknown, doing: string, next = 'run the same command with --resume'): unknown {
   if (!(error instanceof Error) || !('code' in error)) return error;
@@ -137,7 +137,10 @@ export function asFailure(error: unknown, doing: string, next = 'run the same co
   }
 }
 
-/** Windows does not say which library it missed; those of SQLite, the keystore and ONNX Runtime need the same one. */
+/**
+ * Returns advice for a native library that fails to load. Windows does not name the missing library, but SQLite, the keystore and ONNX
+ * Runtime all need the same one, the Visual C++ runtime.
+ */
 export function libraryRemedy(platform: string = process.platform): string {
   const again = 'Cloister again, and check whether a security program holds back its files.';
   return platform === 'win32'
@@ -145,7 +148,7 @@ export function libraryRemedy(platform: string = process.platform): string {
     : `Install ${again}`;
 }
 
-/** What the work gives; whatever it throws is told as this failure. */
+/** Returns the result of `work`. Any error that it throws is wrapped in a Failure with this code and message. */
 export function orFail<T>(code: FailureCode, message: string, work: () => T): T {
   try {
     return work();
@@ -154,7 +157,7 @@ export function orFail<T>(code: FailureCode, message: string, work: () => T): T 
   }
 }
 
-/** What the work gives, or throws as `asFailure` has it. */
+/** Awaits `work`, and converts any error with `asFailure` before rethrowing it. */
 export async function whileDoing<T>(doing: string, work: Promise<T>, next?: string): Promise<T> {
   try {
     return await work;
@@ -163,12 +166,12 @@ export async function whileDoing<T>(doing: string, work: Promise<T>, next?: stri
   }
 }
 
-/** What was thrown, as an error: a reason of a signal need not be one. */
+/** Converts a thrown value to an Error. An abort signal's reason, for example, need not be one. */
 export function asError(thrown: unknown): Error {
   return thrown instanceof Error ? thrown : new TypeError('something that is no error was thrown', { cause: thrown });
 }
 
-/** Whether the operating system, or Node, named the error so: `ENOENT`, `EEXIST`. */
+/** True if the error has one of these operating system or Node error codes, such as `ENOENT` or `EEXIST`. */
 export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' && codes.includes(error.code);
 }

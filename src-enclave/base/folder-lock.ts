@@ -1,7 +1,6 @@
-// One process at a time in a folder. Each process that wants it lays down a claim, a small file under a name of its own,
-// and looks for the claims of others: so no two can both miss each other, and the claim of a process that was killed is
-// recognised (its process is gone) and removed by whoever comes next. It opens no socket.
-// It may assume that all claimants run on one computer and see each other's process ids.
+// Locks a folder for one process at a time, without opening a socket. Each process first writes a uniquely named claim file and then looks
+// for other claims, so two processes can never both miss each other; a claim left by a dead process is removed by the next claimant. All
+// claimants must run on the same computer and be able to see each other's process ids.
 
 import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
@@ -20,25 +19,25 @@ const mostAttempts = 200;
 
 const claimSchema = z.object({
   processId: z.int().positive(),
-  /** Which process had that id: ids are used again. Null where the system does not say. */
+  /** The process's start time, which tells apart processes that reuse an id. Null if the system does not report it. */
   started: z.string().nullable(),
-  /** When the computer started, seconds since 1970. */
+  /** The computer's boot time, in seconds since 1970. */
   bootedAtSeconds: z.number(),
-  /** False while its process still looks for the claims of others. */
+  /** True once the process holds the lock. False while it is still looking for other claims. */
   isHeld: z.boolean(),
 });
 type Claim = z.infer<typeof claimSchema>;
 
-/** Two readings of the start of the computer may differ by what the clock was corrected since. */
+/** Two readings of the boot time may differ by this much, because the clock may have been corrected in between. */
 const bootToleranceSeconds = 300;
 
 export type FolderLock = {
   readonly wasAbandoned: boolean;
-  /** Gives the folder free. Never throws; also safe when it is called twice or while the process ends. */
+  /** Releases the lock. It never throws, and is safe to call twice or while the process exits. */
   release(): void;
 };
 
-/** Files in a folder that belong to its lock, and not to what the folder holds. */
+/** True if a file in the folder belongs to the lock rather than to the folder's contents. */
 export function isLockFile(name: string): boolean {
   return name.startsWith(claimPrefix);
 }
@@ -47,11 +46,11 @@ function bootedAtSeconds(): number {
   return Date.now() / 1000 - uptime();
 }
 
-/** What /proc says of a process: its state and the tick it started at; null where there is no /proc or no such process. */
+/** Reads a process's state and start tick from /proc. Returns null if there is no /proc or no such process. */
 function processFacts(processId: number): { readonly state: string; readonly started: string } | null {
   try {
     const text = readFileSync(`/proc/${processId}/stat`, 'utf8');
-    // The name in parentheses may hold anything; the fields after it are counted from the state.
+    // The command name in parentheses may contain any character, so fields are counted from the state, which follows it.
     const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
     return { state: fields[0] ?? '', started: fields[19] ?? '' };
   } catch {
@@ -59,12 +58,12 @@ function processFacts(processId: number): { readonly state: string; readonly sta
   }
 }
 
-/** Whether a process of this id runs; ids are used again, so it may be another than the one that was meant. */
+/** True if a process with this id is running. Ids are reused, so it may not be the process that made the claim. */
 function isProcessAlive(processId: number): boolean {
   try {
     process.kill(processId, 0);
   } catch (error) {
-    // No permission to signal it: it is there and another person's.
+    // EPERM means that the process exists but belongs to another user.
     if (!hasCode(error, 'EPERM')) return false;
   }
   return processFacts(processId)?.state !== 'Z';
@@ -76,7 +75,7 @@ function isAlive({ processId, started, bootedAtSeconds: bootedAt }: Claim): bool
   return facts === null || started === null || facts.started === started;
 }
 
-/** The claim in a file; null when the file is gone; a claim that cannot be read is taken for one that is held. */
+/** Reads a claim file. Returns null if the file is gone, or `unreadable`, which callers treat as a held lock. */
 async function readClaim(path: string): Promise<Claim | 'unreadable' | null> {
   let text: string;
   try {
@@ -93,7 +92,7 @@ async function readClaim(path: string): Promise<Claim | 'unreadable' | null> {
 
 type Others = { readonly others: 'none' | 'asking' | 'holding'; readonly wasAbandoned: boolean };
 
-/** Who else is there. Claims of processes that are gone are removed. */
+/** Reports whether other processes hold or are requesting the lock, and removes the claims of dead processes. */
 async function lookAround(folder: string, own: string): Promise<Others> {
   let others: Others['others'] = 'none';
   let wasAbandoned = false;
@@ -109,7 +108,10 @@ async function lookAround(folder: string, own: string): Promise<Others> {
   return { others, wasAbandoned };
 }
 
-/** Whether a process has the folder now. Only looks: lays down no claim and removes none. @throws what reading it throws. */
+/**
+ * True if a process currently holds the lock. It neither writes nor removes claims.
+ * @throws File system errors from listing the folder.
+ */
 export async function isFolderTaken(folder: string): Promise<boolean> {
   for (const name of await readdir(folder)) {
     if (!isLockFile(name) || name.endsWith(draftSuffix)) continue;
@@ -119,7 +121,7 @@ export async function isFolderTaken(folder: string): Promise<boolean> {
   return false;
 }
 
-/** There whole at once; a name that exists stays while its content is replaced, so that no listing misses it. */
+/** Writes a claim atomically. An existing claim is replaced by a rename, so a directory listing never misses it. */
 async function layDown(path: string, claim: Claim): Promise<void> {
   const draft = `${path}${draftSuffix}`;
   await writeFile(draft, JSON.stringify(claim));
@@ -127,9 +129,9 @@ async function layDown(path: string, claim: Claim): Promise<void> {
 }
 
 /**
- * Takes a folder that exists for this process.
- * @param inUse The sentence for the person when another process has it.
- * @param patienceMs How long to wait for a process that has it and may be ending.
+ * Locks an existing folder for this process.
+ * @param inUse The error message for the user if another process holds the lock.
+ * @param patienceMs How long to wait for the current holder, which may be about to exit.
  * @throws Failure data-folder-in-use, no-permission, disk-full.
  */
 export async function takeFolder(folder: string, inUse: string, patienceMs = 0): Promise<FolderLock> {
@@ -153,7 +155,7 @@ export async function takeFolder(folder: string, inUse: string, patienceMs = 0):
         await layDown(path, { ...claim, isHeld: true });
         return { release, wasAbandoned };
       }
-      // Both may have seen each other: both step back, and by chance one comes again first.
+      // Two processes may have seen each other's claims. Both withdraw, and a random delay lets one of them retry first.
       release();
       if ((found.others === 'holding' && performance.now() >= deadline) || attempt === mostAttempts)
         throw new Failure('data-folder-in-use', inUse);

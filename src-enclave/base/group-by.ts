@@ -1,6 +1,6 @@
-// As Map.groupBy of ES2024, which the types of the project do not have.
+// A stand-in for ES2024's `Map.groupBy`, which the project's type libraries do not include.
 
-/** Items by key, in order of first appearance. */
+/** Groups items by key. The groups are in order of first appearance. */
 export function groupBy<Item, Key>(
   items: readonly Item[],
   keyOf: (item: Item) => Key,

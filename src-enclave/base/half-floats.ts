@@ -1,13 +1,13 @@
-// 16-bit floats to float32 by bits, so that every value, also NaN and subnormals, comes out as hardware gives it.
-// Targets are the float32 buffer seen as 32-bit integers: storing NaN as a number might change its payload.
+// Converts between 16-bit floats and float32 on their bit patterns, so that widening matches hardware for every value, including NaN and
+// subnormals. Float32 buffers are accessed as 32-bit integers, because storing NaN as a number might change its payload.
 
-/** float32 bits of each of the 65,536 half-precision values. */
+/** The float32 bit pattern of each of the 65,536 half-precision values. */
 const FLOAT32_BITS_OF_FLOAT16: Uint32Array = makeFloat16Table();
 
-/** The same table as numbers, for arithmetic with block scales. */
+/** The same lookup table viewed as floats, for arithmetic with the scales of quantised blocks. */
 export const FLOAT32_OF_FLOAT16: Float32Array = new Float32Array(FLOAT32_BITS_OF_FLOAT16.buffer);
 
-/** The half-precision number at a byte position, little-endian. */
+/** Reads the little-endian half-precision number at a byte position. */
 export function halfAt(bytes: Uint8Array, position: number): number {
   return FLOAT32_OF_FLOAT16[(bytes[position] ?? 0) | ((bytes[position + 1] ?? 0) << 8)] ?? 0;
 }
@@ -21,8 +21,8 @@ export function widenBfloat16(source: Uint16Array, target: Uint32Array): void {
 }
 
 /**
- * float32 bits to half precision, rounded to nearest, ties to even. What is larger than half precision holds becomes its
- * largest number, not infinity; NaN stays NaN.
+ * Converts float32 bit patterns to half precision, rounding to nearest with ties to even. Values that are too large saturate at the largest
+ * finite half instead of becoming infinity. NaN stays NaN.
  */
 export function narrowFloat16(source: Uint32Array, target: Uint16Array): void {
   for (let i = 0; i < source.length; i += 1) target[i] = halfOfBits(source[i] ?? 0);
@@ -35,7 +35,7 @@ function halfOfBits(bits: number): number {
   if (exponent === 143 && fraction !== 0) return sign | 0x7e00;
   if (exponent >= 31) return sign | 0x7bff;
   if (exponent < -10) return sign;
-  // Subnormal halves have the leading bit in the fraction.
+  // A subnormal half stores the leading bit explicitly in its fraction.
   const shift = exponent > 0 ? 13 : 14 - exponent;
   const digits = exponent > 0 ? fraction : fraction | 0x800000;
   const kept = (exponent > 0 ? exponent << 10 : 0) | (digits >>> shift);
@@ -61,7 +61,7 @@ function bitsOfHalf(half: number): number {
   }
   if (exponent !== 0) return (sign | ((exponent + 112) << 23) | (fraction << 13)) >>> 0;
   if (fraction === 0) return sign >>> 0;
-  // Subnormal: shift until the leading bit is the implicit one.
+  // Normalise a subnormal value: shift until its leading bit becomes the implicit bit.
   const shift = Math.clz32(fraction) - 21;
   return (sign | ((113 - shift) << 23) | (((fraction << shift) & 0x3ff) << 13)) >>> 0;
 }

@@ -1,8 +1,8 @@
-// Where something listens on a network, as people write it: `host:port`, `[::1]:port`.
+// Parses and formats network addresses of the form `host:port` or `[::1]:port`.
 
 export type HostPort = { readonly host: string; readonly port: number };
 
-/** Null when the text is no such address. */
+/** Parses an address. Returns null if the text is not a valid `host:port`. */
 export function parseHostPort(text: string): HostPort | null {
   const [, bracketed, plain, digits] = /^(?:\[([^\]]+)\]|([^:/\\[\]]+)):(\d{1,5})$/.exec(text.trim()) ?? [];
   const host = bracketed ?? plain;
@@ -10,7 +10,7 @@ export function parseHostPort(text: string): HostPort | null {
   return host === undefined || port > 65_535 ? null : { host, port };
 }
 
-/** A `host` that is the path of a Unix socket or the name of a pipe, and has no port. */
+/** True if `host` is the path of a Unix socket or a named pipe, which has no port. */
 export const isLocalSocket = (host: string): boolean => /^[/\\]/.test(host);
 
 export function formatHostPort({ host, port }: HostPort): string {

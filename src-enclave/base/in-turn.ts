@@ -1,6 +1,6 @@
-// Work that must not overlap: one piece after the other, in the order it was given.
+// A serial queue for asynchronous tasks that must not overlap. Tasks run in the order in which they were submitted.
 
-/** Begins when all that was given before has ended, well or badly; resolves or throws as the work itself does. */
+/** Runs `work` once all earlier tasks have succeeded or failed, and resolves or rejects as `work` does. */
 type InTurn = <T>(work: () => Promise<T>) => Promise<T>;
 
 export function createInTurn(): InTurn {

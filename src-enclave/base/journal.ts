@@ -1,6 +1,6 @@
-// The one journal of the product: the newest state of something, kept in two slots so that one is always whole.
-// After a crash at any moment, read() gives the last acknowledged write or the one under way, never garbage, never older.
-// It may assume a single writer, and a disk that keeps what it said it synced. It is no log: older states are gone.
+// A crash-safe journal that keeps the latest state in two alternating slots, so that one of them is always intact. After a crash at any
+// moment, read() returns the last acknowledged write or the write in progress, never corrupt or older data. It assumes a single writer and
+// a disk that honours sync, and it keeps no older states.
 
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
@@ -12,29 +12,29 @@ import { asFailure, Failure, whileDoing } from './failure.ts';
 import { readIfThere } from './read-if-there.ts';
 
 export type JournalEntry = {
-  /** Counts writes from 1. */
+  /** The number of this write, counted from 1. */
   readonly sequence: number;
-  /** A copy at the start of its own buffer, so typed arrays can be laid over it. */
+  /** A copy of the payload that starts at offset 0 of its own buffer, so typed arrays can be laid over it. */
   readonly bytes: Uint8Array<ArrayBuffer>;
 };
 
 export type Journal = {
-  /** The newest acknowledged entry (or, after a crash, the one that was under way); null before the first write. */
+  /** Returns the newest acknowledged entry (after a crash, possibly the write in progress), or null before the first write. */
   readonly read: () => Promise<JournalEntry | null>;
-  /** Resolves to the sequence once the joined parts are on disk. One write at a time. */
+  /** Writes the concatenated parts and resolves to the sequence number once they are on disk. Writes must not overlap. */
   readonly write: (parts: readonly Uint8Array[]) => Promise<number>;
 };
 
-/** A file opened for writing and emptied. */
+/** A file that has been opened for writing and truncated. */
 type JournalFile = {
   readonly append: (bytes: Uint8Array) => Promise<void>;
   readonly sync: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
 
-/** What a journal needs of a file system. Tests put one here that crashes and forgets what was not synced. */
+/** The file operations that a journal needs. Tests inject a version that crashes and loses unsynced data. */
 export type JournalFileSystem = {
-  /** Whole content, or null when there is no such file. */
+  /** Returns the whole content, or null if the file does not exist. */
   readonly read: (path: string) => Promise<Uint8Array | null>;
   readonly create: (path: string) => Promise<JournalFile>;
   readonly syncFile: (path: string) => Promise<void>;
@@ -42,9 +42,9 @@ export type JournalFileSystem = {
 };
 
 /**
- * Opens the journal `name` in an existing folder: files `NAME.0` and `NAME.1`, made at the first writes.
- * Throws Failure `run-invalid` when both slots are there and neither is whole, which no crash can bring about;
- * `disk-full` and `no-permission` for the operating system's refusals, from `write` too.
+ * Opens the journal `name` in an existing folder. Its files, `NAME.0` and `NAME.1`, are created by the first two writes.
+ * @throws Failure `run-invalid` if both slots exist and neither is intact, which a crash cannot cause; `disk-full` or `no-permission` for
+ * operating system errors, also from `write`.
  */
 export async function openJournal(
   folder: string,
@@ -60,7 +60,7 @@ export async function openJournal(
 
   const settle = async (): Promise<{ newest: Slot | null; sequence: number }> => {
     const found = await Promise.all(slots.map(async (slot) => ({ slot, entry: await slot.read() })));
-    // A process may have died after making a slot and before its name was durable; from here on present means durable.
+    // A process may have died after creating a slot but before its name was durable. After this sync, every slot that exists is durable.
     await fileSystem.syncFolder(folder);
     const whole = found.flatMap(({ slot, entry }) => (entry === null ? [] : [{ slot, sequence: entry.sequence }]));
     const [newest] = whole.sort((left, right) => right.sequence - left.sequence);
@@ -68,8 +68,8 @@ export async function openJournal(
       if (slots.every((slot) => slot.isPresent)) throw damaged();
       return { newest: null, sequence: 0 };
     }
-    // A process killed between write and sync leaves an entry that only the page cache holds. Unless it is made durable
-    // now, the next write would empty the only slot that a power cut spares.
+    // A process killed between write and sync leaves an entry that exists only in the page cache. Unless it is synced now, the next write
+    // would truncate the only slot that would survive a power cut.
     await fileSystem.syncFile(newest.slot.path);
     return { newest: newest.slot, sequence: newest.sequence };
   };
@@ -95,7 +95,7 @@ export async function openJournal(
       const isNew = !target.isPresent;
       await target.write(sequence + 1, parts);
       if (isNew) await fileSystem.syncFolder(folder);
-      // Only now: after a failure the next write takes the same slot again.
+      // The state is updated only after success, so that the write after a failure reuses the same slot.
       target.isPresent = true;
       newest = target;
       sequence++;
@@ -111,9 +111,9 @@ export async function openJournal(
 }
 
 /**
- * The newest whole entry, for one who only looks, also while another process writes: opens nothing for writing and syncs
- * nothing, so a power cut may still take back what is found. Null when nothing was written yet.
- * Throws Failure `run-invalid` when both slots are there and neither is whole, which may also be a writer's passing.
+ * Reads the newest intact entry without writing or syncing anything, so it can be used while another process writes. A power cut may still
+ * lose the entry that it returns. Returns null if nothing has been written yet.
+ * @throws Failure `run-invalid` if both slots exist and neither is intact, which a concurrent writer can cause briefly.
  */
 export async function peekJournal(folder: string, name: string): Promise<JournalEntry | null> {
   const slots = ['0', '1'].map((number) => new Slot(join(folder, `${name}.${number}`), nodeFileSystem));
@@ -124,8 +124,8 @@ export async function peekJournal(folder: string, name: string): Promise<Journal
   return newest ?? null;
 }
 
-// Layout, little-endian: magic u32, version u32, sequence u64, payload length u64, SHA-256 of those 24 bytes and the
-// payload, payload. The header is under the checksum too: a flipped bit must not make an old slot the newest.
+// Slot layout, little-endian: magic u32, version u32, sequence u64, payload length u64, SHA-256 of those 24 bytes and the payload, payload.
+// The checksum covers the header so that a flipped bit cannot make an old slot look like the newest.
 const magic = 0x4c4a4c43; // "CLJL"
 const version = 1;
 const digestOffset = 24;
@@ -133,7 +133,7 @@ const headerSize = 56;
 
 class Slot {
   readonly path: string;
-  /** The file is there and its name is known to be durable. */
+  /** True if the file exists and its directory entry is known to be durable. */
   isPresent = false;
   readonly #fileSystem: JournalFileSystem;
 

@@ -1,10 +1,10 @@
-// A folder that must not exist yet, readable by this person alone.
+// Creates a new folder that only the current user can read, and fails if it already exists.
 
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { asFailure, Failure, hasCode } from './failure.ts';
 
-/** Makes the folders it is in, too. @throws Failure run-exists, disk-full, no-permission. */
+/** Creates the folder and any missing parent folders. @throws Failure run-exists, disk-full, no-permission. */
 export async function makeNewFolder(folder: string): Promise<void> {
   try {
     await mkdir(dirname(folder), { recursive: true });

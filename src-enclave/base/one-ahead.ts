@@ -1,4 +1,7 @@
-/** The same items, of which the next is being made while the caller works at one. What fails in that is thrown when it is due. */
+/**
+ * Prefetches one item: the generator produces the next item while the caller processes the current one. An error during prefetching is
+ * thrown when the caller asks for that item.
+ */
 export async function* oneAhead<Item>(items: AsyncGenerator<Item, void, void>): AsyncGenerator<Item, void, void> {
   try {
     for (let next = items.next(), found = await next; !found.done; found = await next) {

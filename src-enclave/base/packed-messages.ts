@@ -1,16 +1,16 @@
-// Messages between two processes with different versions of V8, as CBOR in a string. V8's own format will not do: a newer V8
-// writes a version of it that an older one refuses. Carries JSON values, bytes, `undefined` and every number.
+// Encodes messages as base64 CBOR for processes that run different versions of V8. V8's own serialisation cannot be used, because an older
+// V8 rejects the format of a newer one. The encoding supports JSON values, bytes, `undefined` and all numbers.
 
 import { decode, encode } from 'cborg';
 
-/** In the environment of a process whose messages are packed. */
+/** The environment variable that tells a child process to use packed messages. */
 export const packedMark = 'CLOISTER_PACKED_MESSAGES';
 
-/** Keys keep their order, which cborg would sort. */
+/** Encodes a message. The custom sorter preserves the order of keys, which cborg would otherwise sort. */
 export const packMessage = (message: unknown): string =>
   Buffer.from(encode(message, { mapSorter: () => 0 })).toString('base64');
 
-/** Undefined for what is no packed message: the receiver's schema refuses that. */
+/** Decodes a message. Returns undefined for invalid input, which the receiver's schema then rejects. */
 export function unpackMessage(packed: unknown): unknown {
   try {
     return typeof packed === 'string' ? decode(new Uint8Array(Buffer.from(packed, 'base64'))) : undefined;

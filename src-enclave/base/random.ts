@@ -1,6 +1,7 @@
-// Seeded randomness, the same on every platform: independent streams by label, and a state that can be journalled.
-// For sampling, shuffling and dropout only. Never for keys, masks or privacy noise: those need the system's generator.
-// Only functions whose bits V8 computes in software (log, exp, cos) or IEEE fixes (sqrt) are used: no Math.pow.
+// A seeded random number generator that gives the same results on every platform, with independent labelled streams and a state that can be
+// journalled. Use it only for sampling, shuffling and dropout: keys, cryptographic masks and differential privacy noise need the system's
+// secure generator. To stay reproducible it avoids Math.pow, and uses only functions that V8 computes in software (log, exp, cos) or that
+// IEEE 754 specifies exactly (sqrt).
 
 import { createHash } from 'node:crypto';
 import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64';
@@ -9,28 +10,28 @@ import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus'
 
 import { expectDefined, expectPositiveInteger } from './expect.ts';
 
-/** Four signed 32-bit integers: all there is to know of a stream. JSON-safe. */
+/** The complete state of a stream: four signed 32-bit integers, which are safe to store as JSON. */
 type RandomState = readonly [number, number, number, number];
 
 export type Random = {
-  /** A multiple of 2^-53 in [0, 1). */
+  /** Returns a uniform multiple of 2^-53 in [0, 1). */
   readonly uniform: () => number;
-  /** An integer in [0, exclusiveMaximum); the maximum is at most 2^32. */
+  /** Returns a uniform integer in [0, exclusiveMaximum). The maximum may be at most 2^32. */
   readonly integer: (exclusiveMaximum: number) => number;
-  /** Standard normal. Each call draws two uniforms (Box-Muller, one half unused), so the state says everything. */
+  /** Returns a standard normal sample (Box-Muller). The second value is discarded rather than cached, so `state()` is complete. */
   readonly normal: () => number;
-  /** A shuffled copy (Fisher-Yates). */
+  /** Returns a shuffled copy (Fisher-Yates). */
   readonly shuffle: <T extends string | number | object>(values: readonly T[]) => T[];
-  /** Gamma with this shape (positive) and scale 1. */
+  /** Returns a sample from the gamma distribution with this positive shape and scale 1. */
   readonly gamma: (shape: number) => number;
-  /** `parts` proportions, at least 0 with sum 1, from the symmetric Dirichlet with this concentration. */
+  /** Returns `parts` non-negative proportions that sum to 1, drawn from the symmetric Dirichlet with concentration `alpha`. */
   readonly dirichlet: (alpha: number, parts: number) => number[];
   readonly state: () => RandomState;
 };
 
 /**
- * The stream of a seed and labels. Different labels give independent streams; `1` and `'1'` are different labels.
- * Example: `createRandom(plan.seed, 'batches', hospital, epoch)`.
+ * Creates the random stream for a seed and labels, as in `createRandom(plan.seed, 'batches', hospital, epoch)`. Different labels give
+ * independent streams, and `1` and `'1'` count as different labels.
  */
 export function createRandom(seed: number, ...labels: readonly (string | number)[]): Random {
   if (!Number.isSafeInteger(seed)) throw new RangeError(`seed must be an integer, got ${seed}`);
@@ -40,7 +41,7 @@ export function createRandom(seed: number, ...labels: readonly (string | number)
   return restoreRandom([hash.readInt32LE(0), hash.readInt32LE(4), hash.readInt32LE(8), hash.readInt32LE(12)]);
 }
 
-/** Continues a stream from `state()`. Throws RangeError when the numbers cannot be a state. */
+/** Restores a stream from the result of `state()`. Throws a RangeError if the numbers are not a valid state. */
 export function restoreRandom(state: readonly number[]): Random {
   if (state.length !== 4 || state.some((word) => word !== (word | 0)) || state.every((word) => word === 0))
     throw new RangeError('a random state is four 32-bit integers, not all zero');
@@ -54,7 +55,7 @@ export function restoreRandom(state: readonly number[]): Random {
     return uniformInt(generator, 0, exclusiveMaximum - 1);
   };
 
-  // 1 - uniform() lies in (0, 1]: the logarithm is finite.
+  // 1 - uniform() lies in (0, 1], so the logarithm is finite.
   const normal = (): number => Math.sqrt(-2 * Math.log(1 - uniform())) * Math.cos(2 * Math.PI * uniform());
 
   const shuffle = <T extends string | number | object>(values: readonly T[]): T[] => {
@@ -68,8 +69,8 @@ export function restoreRandom(state: readonly number[]): Random {
     return shuffled;
   };
 
-  // Marsaglia and Tsang, A simple method for generating gamma variables (2000). Kept as a logarithm: for a small shape
-  // the value itself underflows.
+  // Follows Marsaglia and Tsang, A simple method for generating gamma variables (2000). It returns the logarithm of the sample, because the
+  // sample itself underflows for a small shape.
   const logGamma = (shape: number): number => {
     if (shape < 1) return logGamma(shape + 1) + Math.log(1 - uniform()) / shape;
     const d = shape - 1 / 3;

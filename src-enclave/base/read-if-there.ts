@@ -1,9 +1,9 @@
-// Files that need not be there.
+// Reads files that may not exist.
 
 import { readFile } from 'node:fs/promises';
 import { hasCode } from './failure.ts';
 
-/** Null where there is none; errors of the file system pass through. */
+/** Returns the file's content, or null if it does not exist. Other file system errors pass through. */
 export async function readIfThere(path: string): Promise<Buffer | null> {
   return await readFile(path).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT', 'ENOTDIR')) return null;

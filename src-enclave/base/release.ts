@@ -1,5 +1,5 @@
-// Which Cloister this is: its version, and a digest of its own files. A checkout and an installed package hash the files that they
-// run from; a bundle, which has no sources, is told by its build what it was made of. All three agree for the same sources.
+// Identifies this Cloister release by its version and a digest of its files. A checkout or an installed package hashes the files that it
+// runs from, whereas a bundle has no sources and gets the digest from its build. All three give the same digest for the same sources.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,9 +11,9 @@ export type Release = { readonly version: string; readonly digest: string };
 /** Defined by build/configs.ts. */
 declare const bundledReleaseDigest: string | undefined;
 
-/** What runs beside records or in a server, and the versions of the packages that it needs. */
+/** The folders that the digest covers: what runs with access to records or on a server. package.json adds the dependency versions. */
 const releaseFolders = ['assets', 'src-enclave'];
-/** What file managers and Python leave in folders. */
+/** Matches the files that file managers and Python leave behind, which the digest ignores. */
 const litter = /^\.|^(__pycache__|Thumbs\.db|desktop\.ini)$/;
 
 function filesUnder(root: string, folder: string): readonly string[] {
@@ -24,13 +24,13 @@ function filesUnder(root: string, folder: string): readonly string[] {
     );
 }
 
-/** SHA-256 of the lines that `sha256sum` prints for the files, sorted by path. */
+/** Returns the SHA-256 of the lines that `sha256sum` would print for the release's files, sorted by path. */
 export function releaseDigestOf(root: string): string {
   const paths = ['package.json', ...releaseFolders.flatMap((folder) => filesUnder(root, folder))].sort();
   return sha256Hex(paths.map((path) => `${sha256Hex(readFileSync(join(root, path)))}  ${path}\n`).join(''));
 }
 
-/** Reads some 25 MB where it runs from sources: ask once. */
+/** Returns this release's version and digest. When run from sources it reads about 25 MB, so call it only once. */
 export function ownRelease(): Release {
   const digest =
     typeof bundledReleaseDigest === 'string' ? bundledReleaseDigest : releaseDigestOf(dirname(assetPath()));

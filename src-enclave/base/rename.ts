@@ -1,5 +1,5 @@
-// The one way to rename. Windows refuses to while anybody has the file open, the one that it replaces, or one in the folder:
-// a virus scanner, the indexer, a command of ours that reads it. They let go soon, so the rename waits for them.
+// A rename that retries on Windows; use it for every rename. Windows refuses a rename while any process has the source, the target or a
+// file in the renamed folder open. Such holders (a virus scanner, the indexer, another Cloister command) usually let go quickly.
 
 import { rename as renameOnce } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -7,7 +7,7 @@ import { hasCode } from './failure.ts';
 
 const [firstPauseMs, longestPauseMs] = [5, 250];
 
-/** On Windows it waits up to 20 seconds; elsewhere a refusal is final. @throws what the system said last. */
+/** Renames a path, retrying for up to 20 seconds on Windows and not at all elsewhere. @throws The last file system error. */
 export async function rename(from: string, to: string): Promise<void> {
   await retryWhileHeld(() => renameOnce(from, to), process.platform === 'win32' ? 20_000 : 0);
 }
@@ -18,7 +18,7 @@ export async function retryWhileHeld(attempt: () => Promise<void>, patienceMs: n
     try {
       return await attempt();
     } catch (error) {
-      // libuv's names for ERROR_ACCESS_DENIED, and for ERROR_SHARING_VIOLATION and ERROR_LOCK_VIOLATION (src/win/error.c).
+      // These are libuv's codes for ERROR_ACCESS_DENIED, ERROR_SHARING_VIOLATION and ERROR_LOCK_VIOLATION (libuv's src/win/error.c).
       if (!hasCode(error, 'EPERM', 'EACCES', 'EBUSY') || waitedMs >= patienceMs) throw error;
     }
     await wait(pauseMs);

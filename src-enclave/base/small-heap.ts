@@ -1,8 +1,9 @@
-// For work that makes many objects and keeps few: V8 doubles the space for new ones up to 96 MB, which saves it little then.
+// Limits V8's young generation during work that allocates many objects and keeps few. V8 would otherwise keep doubling it up to 96 MB, with
+// little benefit for such work.
 
 import { setFlagsFromString } from 'node:v8';
 
-/** That space grows no further during `work`; it is no larger than a few megabytes in a process that has done little yet. */
+/** Runs `work` without letting the young generation grow. In a process that has just started, it is only a few megabytes. */
 export async function inSmallHeap<T>(work: () => Promise<T>): Promise<T> {
   setFlagsFromString('--semi-space-growth-factor=1');
   try {

@@ -1,27 +1,30 @@
-// How a process or a thread of ours is started from its source. Node strips types by itself, but not under node_modules,
-// where an installed Cloister lies; what the build made needs nothing.
+// Helpers for starting Cloister's own processes and worker threads. Node strips TypeScript types itself, except under node_modules, so an
+// installed Cloister needs a loader. Built bundles need none.
 
 import { setFlagsFromString } from 'node:v8';
 
 const isInstalledSource = import.meta.url.includes('/node_modules/') && import.meta.url.endsWith('.ts');
 
-/** What Node has to be told before the name of a source file. */
+/** The Node options that must precede the name of a TypeScript source file. */
 export const sourceOptions: readonly string[] = isInstalledSource
   ? [`--import=${new URL('../../bin/strip-types.js', import.meta.url).href}`]
   : [];
 
 /**
- * For processes that live beside several others: V8 keeps up to 48 MB for new objects, which this makes 12. Four hospitals then need
- * 280 MB less together.
+ * A Node option for processes that run alongside several others. It shrinks V8's young generation from up to 48 MB to 12 MB, which saves
+ * 280 MB in total with four hospitals.
  */
 export const smallYoungHeap = '--max-semi-space-size=2';
 
-/** The like for a process that runs already: its room for new objects, which would grow to 128 MB, stays as it is. */
+/** Stops the young generation of an already running process from growing. It could otherwise reach 128 MB. */
 export function keepYoungHeapSmall(): void {
   setFlagsFromString('--semi-space-growth-factor=1');
 }
 
-/** For a process that streams for hours and keeps nothing: V8 would let garbage grow to several times what is alive. */
+/**
+ * Limits heap growth in a process that streams for hours and retains nothing. V8 would otherwise let garbage grow to several times the live
+ * data.
+ */
 export function keepHeapFlat(): void {
   keepYoungHeapSmall();
   setFlagsFromString('--heap-growing-percent=30');
@@ -29,13 +32,14 @@ export function keepHeapFlat(): void {
 
 const compiledFolder = process.env['NODE_COMPILE_CACHE'];
 
-/** Where Node keeps what it compiled of our sources: with it, a process that is given no environment of ours starts in half the time. */
+/** Passes Node's compile cache on to a child process that inherits no other environment, which halves its start-up time. */
 export const sourceEnvironment: Readonly<Record<string, string>> =
   compiledFolder === undefined ? {} : { NODE_COMPILE_CACHE: compiledFolder };
 
 /**
- * A program or thread of ours, from the module that starts it: where the source lies, or, once built, beside it under its own name.
- * @param from `import.meta.url` of that module.
+ * Returns the URL of a process or worker entry point: `source` when running from sources, or the bundle `built` next to the calling module
+ * after a build.
+ * @param from `import.meta.url` of the module that starts the process or worker.
  */
 export const ownModule = (from: string, source: string, built: string): URL =>
   new URL(from.endsWith('.ts') ? source : `./${built}.js`, from);

@@ -1,4 +1,4 @@
-// What the weights in a model's folder are called, whole or in shards that an index lists; the first that is there is taken.
+// The file names of a model's weights, either as one file or as shards listed in an index. The first format that is present is used.
 
 export const weightFileNames = [
   { whole: 'model.safetensors', index: 'model.safetensors.index.json', ending: '.safetensors' },

@@ -1,5 +1,5 @@
-// The other things that cross between the app's processes: models, jobs, datasets, checks of this computer.
-// Names, counts and verdicts only; never record text, keys, tokens or whole paths.
+// Schemas for the models, jobs, datasets and system checks that the app's processes exchange. They hold only names, counts and verdicts,
+// never record text, keys, tokens or full paths.
 
 import { z } from 'zod';
 import { taskSchema } from '../results/run-events.ts';
@@ -11,14 +11,14 @@ export const modelSummarySchema = z.object({
   name: z.string(),
   modelType: z.string(),
   parameters: count,
-  /** Null for a model that an older version added. */
+  /** The number of layers. Null if an older version of Cloister added the model. */
   layers: z.int().positive().nullable(),
-  /** How the weights are stored: float32, int8 rows, Q4_1 … */
+  /** The storage format of the weights, such as float32, int8 rows or Q4_1. */
   weights: z.string(),
   sizeBytes: count,
   sha256: z.string(),
   isEmbedded: z.boolean(),
-  /** File name or hub id it came from; null for a built-in one. */
+  /** The file name or hub id that the model came from. Null for a built-in model. */
   origin: z.string().nullable(),
 });
 export type ModelRecord = z.infer<typeof modelSummarySchema>;
@@ -28,21 +28,21 @@ export const modelNameSchema = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99
 export const jobSchema = z.object({
   id: z.string(),
   kind: z.enum(['add-file', 'add-hub']),
-  /** File name or hub id. */
+  /** The file name or hub id of the model being added. */
   title: z.string(),
   state: z.enum(['waiting', 'downloading', 'checking', 'copying', 'done', 'failed', 'cancelled']),
-  /** Base name of the file at hand; null between files. */
+  /** The base name of the file being processed. Null between files. */
   file: z.string().nullable(),
   doneBytes: count,
   totalBytes: count.nullable(),
   startedAtMs: z.number(),
-  /** The model it made, once done. */
+  /** The name of the added model. Null until the job is done. */
   model: z.string().nullable(),
   failure: failureSchema.nullable(),
 });
 export type Job = z.infer<typeof jobSchema>;
 
-/** A dataset that can be trained on. Today: a sample that ships with Cloister. */
+/** A dataset that can be trained on. This schema is currently used only for the samples that ship with Cloister. */
 export const datasetSchema = z.object({
   id: z.string(),
   isSample: z.boolean(),
@@ -52,7 +52,7 @@ export const datasetSchema = z.object({
   validation: count,
   test: count,
   columns: z.array(z.string()),
-  /** Those of `columns` that are read for training; the others are left out. */
+  /** The subset of `columns` that training reads. */
   columnsUsed: z.array(z.string()),
   labels: z.array(z.string()),
   sizeBytes: count,
@@ -64,7 +64,7 @@ export type Dataset = z.infer<typeof datasetSchema>;
 
 const unasked = ['no-server', 'studies-unread', 'server-address', 'broken'] as const;
 
-/** Why a line has its verdict, for those whose verdicts have several causes: each has words, and a fix, of its own. */
+/** The possible causes of each verdict, for checks where a verdict can have several. Each cause has its own message and remedy. */
 export const checkCauses = {
   proxy: {
     proved: ['none', 'excluded', 'used', 'system-none', 'system-used'],
@@ -118,8 +118,8 @@ const allCauses: readonly CheckCause[] = Object.values(checkCauses).flatMap((byV
 );
 
 /**
- * One line of a check of this computer. `args` fill the sentence that the renderer has for `id`, `verdict` and, where
- * `checkCauses` has the id, `cause`. They are shown and copied: no path, no credentials.
+ * One line of the system check. `args` fill in the renderer's message for `id`, `verdict` and, if `checkCauses` lists the id, `cause`.
+ * Users see and copy these lines, so they must contain no paths or credentials.
  */
 export const checkLineSchema = z.object({
   id: z.enum([
@@ -132,80 +132,83 @@ export const checkLineSchema = z.object({
 });
 export type CheckLine = z.infer<typeof checkLineSchema>;
 
-/** What a process found when it tried its own confinement. */
+/** The result of a process testing its own confinement. */
 export const confinementSchema = z.object({
   isNetworkClosed: z.boolean(),
   areFilesClosed: z.boolean(),
-  /** Why it could not take both from itself: switched off, another system than Linux, koffi, the kernel. */
+  /**
+   * Why the process could not give up both network and file access: confinement is switched off, the system is not Linux, the koffi library
+   * failed, or the kernel refused. Null if there was no obstacle.
+   */
   obstacle: z.enum(['off', 'system', 'library', 'kernel']).nullable(),
   /**
-   * Only of the enclave's own program on Windows: what the firewall's settings say of it. `not-applied`: there is a rule, but for
-   * some kind of network the firewall is off, or ignores this computer's own rules.
+   * The Windows firewall's settings for the enclave's own executable; absent for any other process. `not-applied` means that a rule exists,
+   * but for some network profile the firewall is off or ignores local rules.
    */
   firewall: z.enum(['set', 'not-applied', 'none']).optional(),
-  /** An administrator lets nothing be trained without. */
+  /** True if an administrator has made confinement a requirement for training. */
   isRequired: z.boolean(),
 });
 export type Confinement = z.infer<typeof confinementSchema>;
 
-/** What is known of the isolation of the client enclave. False means: not proved. */
+/** What is known about the isolation of the client enclave. False means that a property has not been verified. */
 export const isolationSchema = z.object({
   kind: z.enum(['utility-process', 'child-process']),
   processId: z.int().nullable(),
   isSeparateProcess: z.boolean(),
-  /** The process tried, and the operating system refused it a file that is not its own. */
+  /** True if the process tried to open a file outside its own and the operating system refused. */
   isSandboxed: z.boolean(),
-  /** The environment was scrubbed: only listed variables reach it. */
+  /** True if only an allow-list of environment variables reaches the process. */
   isEnvironmentScrubbed: z.boolean(),
-  /** The process loads no networking module of its own; nothing of the operating system enforces it. */
+  /** True if the process loads no networking module of its own. The operating system does not enforce this. */
   hasNoConnectionCode: z.boolean(),
   isNetworkBlockedByOs: z.boolean(),
   isMemoryUndumpable: z.boolean(),
   deviceKey: z.enum(['none', 'software', 'tpm', 'secure-enclave']),
-  /** Electron fuses and asar integrity; null where it cannot be checked. */
+  /** The result of checking Electron's fuses and asar integrity. Null if they cannot be checked. */
   areFilesUnchanged: z.boolean().nullable(),
 });
 export type Isolation = z.infer<typeof isolationSchema>;
 
-/** A pad book of this computer: names and counts; its bytes and its folder's place never cross. */
+/** A summary of a pad book on this computer. It holds names and counts, never the pad bytes or the folder's path. */
 export const padBookSchema = z.object({
   id: z.string().regex(/^[0-9a-f]{32}$/),
   name: z.string(),
   side: z.enum(['a', 'b']),
   createdAt: z.iso.datetime(),
-  /** Where the random bytes came from, in the book's words; null for the operating system's generator. */
+  /** The source of the random bytes, as the book describes it. Null for the operating system's generator. */
   source: z.string().nullable(),
   halfBytes: count,
-  /** Null while the book cannot be read. */
+  /** The unused pad bytes in each direction. Null while the book cannot be read. */
   leftToSend: count.nullable(),
   leftToReceive: count.nullable(),
   /**
-   * `low`: either way under a tenth; `empty`: either way nothing; `in-use`: a process of this computer has it open;
-   * `missing`: its folder cannot be reached; `cloned`: it is in two folders.
+   * `low`: less than a tenth is left in at least one direction. `empty`: nothing is left in at least one direction. `in-use`: a process on
+   * this computer has the book open. `missing`: its folder cannot be reached. `cloned`: it exists in two folders.
    */
   state: z.enum(['ready', 'low', 'empty', 'in-use', 'missing', 'damaged', 'cloned']),
-  /** False: its folder lies in the data folder, and it is listed as long as it does. */
+  /** False if the book is inside the data folder, where it stays listed for as long as it is there. */
   canForget: z.boolean(),
 });
 export type PadBookRecord = z.infer<typeof padBookSchema>;
 
-/** What a training step costs here with an accelerator on this computer, beside a plain one; taken in turn. */
+/** The time of one shielded training step with a local accelerator, compared with a plain step. The two are measured in turn. */
 export const shieldingCostSchema = z.object({
   measuredAtMs: z.number(),
   plainMs: z.number().nonnegative(),
   shieldedMs: z.number().nonnegative(),
-  /** As it names itself. */
+  /** The name that the accelerator reports. */
   accelerator: z.string().max(200),
 });
 export type ShieldingCost = z.infer<typeof shieldingCostSchema>;
 
 export const padIdSchema = padBookSchema.pick({ id: true });
 
-/** Where something was saved. Folder and file names only, never whole paths. */
+/** Where a file was saved. It holds only the folder and file names, never full paths. */
 export const savedSchema = z.object({
   folderName: z.string(),
   fileName: z.string(),
-  /** Read back and measured: the accuracy it has again on the run's test rows; null when that was not asked. */
+  /** The accuracy on the run's test set after loading the export back. Null if accuracy was not measured. */
   checkedAccuracy: z.number().nullable(),
 });
 export type Saved = z.infer<typeof savedSchema>;

@@ -1,6 +1,6 @@
-// The machinery of every process boundary: a contract is data, one entry a call; its handlers, its client and its test
-// double are projections of it by mapped types, so no channel name is written twice. What crosses is `unknown` until
-// parsed, on the receiving side, both ways. Knows no transport: a bridge carries names and JSON values.
+// Typed calls between processes. A contract is a data structure with one entry per call, and its handlers, client and test double are
+// derived from it by mapped types, so no channel name is written twice. The receiving side validates every message in both directions, and
+// a `Bridge` supplies the transport for names and JSON values.
 
 import { z } from 'zod';
 
@@ -10,7 +10,7 @@ type InvokeCall<Input extends z.ZodType = z.ZodType, Output extends z.ZodType = 
   readonly output: Output;
 };
 
-/** From the serving side to all that listen; no answer. */
+/** A notification from the serving side to all listeners. It has no reply. */
 type NotifyCall<Payload extends z.ZodType = z.ZodType> = {
   readonly kind: 'notify';
   readonly payload: Payload;
@@ -35,7 +35,7 @@ type InputOf<Call> = Call extends InvokeCall<infer Input> ? z.output<Input> : ne
 type OutputOf<Call> = Call extends InvokeCall<z.ZodType, infer Output> ? z.output<Output> : never;
 type PayloadOf<Call> = Call extends NotifyCall<infer Payload> ? z.output<Payload> : never;
 
-/** What the serving side implements. A call whose input is `void` takes none. Throws are turned into failures. */
+/** The handlers that the serving side implements. A call with `void` input takes no argument. Thrown errors become failure replies. */
 export type Handlers<C extends Contract> = {
   readonly [Group in keyof C]: {
     readonly [Name in keyof Invokes<C[Group]>]: (
@@ -44,14 +44,14 @@ export type Handlers<C extends Contract> = {
   };
 };
 
-/** What the calling side uses: the same calls. They reject with RemoteFailure. */
+/** The calling side's functions, one for each call. They reject with a RemoteFailure. */
 export type Client<C extends Contract> = {
   readonly [Group in keyof C]: {
     readonly [Name in keyof Invokes<C[Group]>]: (input: InputOf<C[Group][Name]>) => Promise<OutputOf<C[Group][Name]>>;
   };
 };
 
-/** `group.name` of every notification, and what it carries. */
+/** Maps the `group.name` of each notification to its payload type. */
 export type Notifications<C extends Contract> = {
   [Group in Key<C>]: {
     [Name in Key<C[Group]> as C[Group][Name] extends NotifyCall ? `${Group}.${Name}` : never]: PayloadOf<
@@ -71,7 +71,7 @@ export type Emit<C extends Contract> = <Name extends keyof Notifications<C>>(
   payload: Notifications<C>[Name],
 ) => void;
 
-/** What comes back of a call, as JSON. `detail` is a whole sentence without record text, keys or paths. */
+/** The JSON reply to a call. `detail` is a whole sentence that contains no record text, keys or paths. */
 export type Reply =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly code: string; readonly detail: string };
@@ -84,11 +84,11 @@ export const replySchema = z.union([
 /** Carries calls to the serving side and its notifications back. */
 export type Bridge = {
   call(name: string, input: unknown): Promise<unknown>;
-  /** Returns the function that ends the subscription. */
+  /** Subscribes to notifications, and returns a function that unsubscribes. */
   listen(listener: (name: string, payload: unknown) => void): () => void;
 };
 
-/** A refusal by the other side, or by this side's check of what the other side sent. */
+/** Thrown when the other side rejects a call, or when its reply fails validation on this side. */
 export class RemoteFailure extends Error {
   override readonly name = 'RemoteFailure';
   readonly code: string;
@@ -99,24 +99,24 @@ export class RemoteFailure extends Error {
   }
 }
 
-/** Codes that the machinery itself gives, besides those of Failure. */
+/** The error codes of the call layer itself, in addition to the codes of Failure. */
 export const contractCodes = ['call-unknown', 'call-invalid', 'call-too-large', 'answer-invalid', 'internal'] as const;
 
-/** Splits `group.name` and finds the call; undefined for a name that the contract does not have. */
+/** Looks up a call by `group.name`. Returns undefined if the contract has no such call. */
 function findCall(contract: Contract, name: string): InvokeCall | NotifyCall | undefined {
   const [group = '', call = '', ...rest] = name.split('.');
   const calls = Object.hasOwn(contract, group) ? contract[group] : undefined;
   return rest.length === 0 && calls !== undefined && Object.hasOwn(calls, call) ? calls[call] : undefined;
 }
 
-/** Turns what a handler threw into a code and a sentence that may cross. */
+/** Converts a handler's error to a code and a message that are safe to send to the caller. */
 export type DescribeError = (error: unknown, call: string) => { readonly code: string; readonly detail: string };
 
 export type Dispatch = (name: unknown, input: unknown) => Promise<Reply>;
 
 /**
- * The serving side: checks name, size and shape of what came, calls the handler, and checks what goes back.
- * @param maxInputCharacters Bound of the input as JSON text.
+ * Creates the serving side's dispatcher. It validates each call's name, size and shape, runs the handler, and validates the result.
+ * @param maxInputCharacters The maximum length of the input as JSON text.
  */
 export function createDispatch<C extends Contract>(
   contract: C,
@@ -155,7 +155,7 @@ function isBounded(input: unknown, maxCharacters: number): boolean {
   }
 }
 
-/** The calling side: the contract's calls over a bridge. An answer that does not fit the contract is refused. */
+/** Creates a client that makes the contract's calls over a bridge. It rejects replies that do not match the contract. */
 export function createClient<C extends Contract>(contract: C, bridge: Pick<Bridge, 'call'>): Client<C> {
   const groups = Object.entries(contract).map(([group, calls]) => {
     const invokes = Object.entries(calls).flatMap(([method, call]) =>
@@ -183,7 +183,7 @@ export type Listen<C extends Contract> = <Name extends keyof Notifications<C>>(
   listener: (payload: Notifications<C>[Name]) => void,
 ) => () => void;
 
-/** Subscribes to single notifications. One that does not fit the contract is dropped and handed to `onInvalid`. */
+/** Returns a function that subscribes to one notification. An invalid payload is dropped and reported to `onInvalid`. */
 export function createListen<C extends Contract>(
   contract: C,
   bridge: Pick<Bridge, 'listen'>,
@@ -200,7 +200,7 @@ export function createListen<C extends Contract>(
     });
 }
 
-/** Subscribes to all of them: the compiler asks for what becomes of each. */
+/** Subscribes to every notification in the contract. The type of `listeners` requires a listener for each one. */
 export function listenToAll<C extends Contract>(
   contract: C,
   bridge: Pick<Bridge, 'listen'>,
@@ -212,7 +212,7 @@ export function listenToAll<C extends Contract>(
   for (const name of Object.keys(listeners) as (keyof Notifications<C>)[]) listen(name, listeners[name]);
 }
 
-/** Both ends in one process, over JSON: for tests, with any handlers. */
+/** Creates a test double that connects both sides in one process, passing every message through JSON. */
 export function createDouble<C extends Contract>(
   contract: C,
   handlers: Handlers<C>,

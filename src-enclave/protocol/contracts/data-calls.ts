@@ -1,5 +1,5 @@
-// What both the app and the main process may ask of a hospital's stored data. The two contracts hold these calls as they are
-// and add their own where a file is named: a path between main and enclave, a ticket between renderer and main.
+// The calls on a hospital's stored data that the app contract and the enclave contract share. Each contract adds its own calls that name a
+// file: by path between the main process and the enclave, and by ticket between the renderer and the main process.
 
 import { z } from 'zod';
 import { invoke, notify } from './contract.ts';
@@ -37,9 +37,9 @@ const dataset = z.object({ dataset: datasetIdSchema });
 
 export const vaultCalls = {
   status: invoke(z.void(), vaultStateSchema),
-  /** Opens it, or makes it where there is none. Null: the key of the operating system's keystore. */
+  /** Unlocks the vault, or creates it if there is none. A null passphrase selects the key in the operating system's keystore. */
   unlock: invoke(z.strictObject({ passphrase: z.string().max(1024).nullable() }), vaultStateSchema),
-  /** `current`: null where the keystore has kept the key. The old passphrase opens nothing any more, but older backups. */
+  /** Changes the passphrase. `current` is null if the keystore held the key. The old passphrase then opens only older backups. */
   changePassphrase: invoke(
     z.strictObject({ current: z.string().max(1024).nullable(), next: z.string().max(1024) }),
     vaultStateSchema,
@@ -48,110 +48,113 @@ export const vaultCalls = {
 } as const;
 
 export const datasetCalls = {
-  /** None where the stored data is locked or absent. */
+  /** Lists the datasets. The list is empty if the vault is locked or does not exist. */
   list: invoke(z.void(), z.array(datasetEntrySchema)),
   verify: invoke(dataset, datasetEntrySchema),
-  /** What trainings with noise have told of its people, and the most that they may. */
+  /** Returns the dataset's privacy budget and how much of it runs with differential privacy have spent. */
   privacy: invoke(dataset, privacyAccountSchema),
-  /** Sets the most; it holds from the next round of any run on. */
+  /** Sets the dataset's privacy budget (the maximum ε). It applies to every run from its next round. */
   limitPrivacy: invoke(dataset.extend({ epsilon: z.number().min(0.01).max(1000) }), privacyAccountSchema),
-  /** How long its texts are for a model, measured on some of them. Null: the sample that comes with Cloister. */
+  /** Measures the token lengths of some of the dataset's texts for a model. A null dataset selects the built-in sample. */
   lengths: invoke(
     z.strictObject({ dataset: datasetNameSchema.nullable(), model: z.string().min(1).max(200) }),
     textLengthsSchema,
   ),
-  /** Datasets, records or withdrawals are not what they were: read them again. */
+  /** Signals that datasets, records or withdrawals have changed and should be fetched again. */
   changed: notify(z.object({ atMs: z.number() })),
 } as const;
 
 export const importCalls = {
-  /** Those under way, oldest first. */
+  /** Lists the imports in progress, oldest first. */
   list: invoke(z.void(), z.array(importViewSchema)),
-  /** Keeps the answers and does the work that they allow; `changed` tells how it goes. */
+  /** Saves the wizard's answers and starts the work that they allow. `changed` reports the progress. */
   answer: invoke(z.strictObject({ id: importIdSchema, answers: importAnswersSchema }), importViewSchema),
-  /** What was filled in last, answered or not; null: nothing yet. */
+  /** Returns the latest form contents, whether submitted or not. Null if nothing has been entered yet. */
   forms: invoke(anImport, importFormsSchema.nullable()),
-  /** Keeps what is filled in, at each key press. It answers nothing and ends no work. */
+  /** Saves the form contents on every key press. It does not submit them or interrupt any work. */
   keepForms: invoke(z.strictObject({ id: importIdSchema, forms: importFormsSchema }), z.void()),
   stop: invoke(anImport, importViewSchema),
   /**
-   * Three rows for a steward who asked for them, identifiers masked; written to the audit log without content. `columns`: as
-   * these uses would have them, before the source is read.
+   * Returns three rows with identifiers redacted, at a steward's request. The audit log records the access without the content. `columns`
+   * previews a column mapping before the source has been read.
    */
   preview: invoke(
     z.strictObject({ id: importIdSchema, columns: z.record(z.string().max(300), columnUseSchema).nullable() }),
     previewRowsSchema,
   ),
-  /** The first rows as they are read now, to see whether the letters and columns are right; written to the audit log as a count. */
+  /** Returns the first rows as currently parsed, so that the user can check the encoding and columns. The audit log records a count. */
   firstRows: invoke(anImport, firstRowsSchema),
   /**
-   * Findings for a steward who decides them one by one: `answer` keeps what is decided under `identifiers.findings`, by id.
-   * Words of rows pass here: they are shown, written to the audit log as a count, and kept nowhere.
+   * Returns identifier findings for a steward to decide one by one. `answer` saves the decisions by id under `identifiers.findings`. The
+   * result contains record text, which is displayed but never stored; the audit log records only a count.
    */
   findings: invoke(z.strictObject({ id: importIdSchema, ...findingsRequestSchema.shape }), findingsPageSchema),
-  /** Masked texts of a random sample: `answer` keeps under `identifiers.sample` how many were read and what was left. Logged. */
+  /**
+   * Returns redacted texts from a random sample, and logs the access. `answer` saves under `identifiers.sample` how many texts were read
+   * and which identifiers were missed.
+   */
   sample: invoke(z.strictObject({ id: importIdSchema, ...sampleRequestSchema.shape }), samplePageSchema),
   /**
-   * Trains a few steps on the rows that were read, so that `facts.training` and `trainingCostOf` can tell what a round takes
-   * here. `changed` tells when it is known; an answer given meanwhile ends it.
+   * Trains for a few steps on the imported rows, so that `facts.training` and `trainingCostOf` can estimate the cost of a round on this
+   * computer. `changed` reports the result. Submitting an answer in the meantime cancels the estimate.
    */
   estimate: invoke(anImport, importViewSchema),
-  /** Writes and registers the dataset; `changed` tells when it is signed. */
+  /** Writes and registers the dataset. `changed` reports when it has been signed. */
   sign: invoke(anImport, importViewSchema),
   cancel: invoke(anImport, z.void()),
-  /** How much the identifiers check masks of what is marked in public sets. */
+  /** Returns the recall of the identifiers check on public annotated datasets. */
   recall: invoke(z.void(), recallSchema),
-  /** Models of this computer that label words: each can be `identifiers.model`. */
+  /** Lists the token classification models on this computer. Each can be used as `identifiers.model`. */
   detectors: invoke(z.void(), z.array(z.string())),
   changed: notify(importViewSchema),
   removed: notify(anImport),
 } as const;
 
-/** Masked texts pass here, one at a time: they are shown, written to the audit log as a count, and kept nowhere. */
+/** The calls for labelling. They return one redacted text at a time, which is displayed but not stored; the audit log records a count. */
 export const labellingCalls = {
   show: invoke(dataset, labellingViewSchema),
-  /** Answers once it is on disk. */
+  /** Saves the labels of a row, and resolves once they are on disk. */
   answer: invoke(dataset.extend(labelAnswerSchema.shape), labellingViewSchema),
   undo: invoke(dataset, labellingViewSchema),
-  /** The version that has all labels so far; a new one where they changed. */
+  /** Returns the dataset version that has all labels so far, creating a new version if the labels have changed. */
   keep: invoke(dataset, z.object({ version: z.int().positive() })),
-  /** Lets the model go. */
+  /** Ends the labelling session and releases its model. */
   close: invoke(z.void(), z.void()),
-  /** The model has caught up. */
+  /** Sent when the model has caught up with the labels given so far. */
   progress: notify(labellingProgressSchema.extend(dataset.shape)),
 } as const;
 
 const record = z.object({ id: recordIdSchema });
 
-/** Studies, approvals, agreements, consents. `datasets.changed` tells of new ones. */
+/** The calls for governance records: studies, approvals, agreements and consents. `datasets.changed` reports new records. */
 export const recordCalls = {
   list: invoke(z.void(), z.array(recordSchema)),
-  /** Logged, then kept as it is: a record is never changed. */
+  /** Writes an audit log entry and then stores the record as given. An existing record is never overwritten. */
   add: invoke(z.strictObject({ record: recordSchema }), recordSchema),
   signConsent: invoke(z.strictObject({ id: recordIdSchema, name: z.string().trim().min(1).max(300) }), recordSchema),
   withdrawConsent: invoke(record, recordSchema),
 } as const;
 
 export const withdrawalCalls = {
-  /** Certificates of what was taken out, oldest first. */
+  /** Lists the certificates of past withdrawals, oldest first. */
   list: invoke(z.void(), z.array(signedCertificateSchema)),
-  /** What it would do; changes nothing. */
+  /** Returns what a withdrawal would do, without changing anything. */
   consider: invoke(withdrawalRequestSchema, withdrawalEffectSchema),
-  /** Cannot be taken back. */
+  /** Carries out the withdrawal. This cannot be undone. */
   withdraw: invoke(
     z.strictObject({ request: withdrawalRequestSchema, hospital: z.string().trim().min(1).max(300) }),
     withdrawnSchema,
   ),
 } as const;
 
-/** The audit log of this computer. It can be read while the stored data is locked. */
+/** The calls for this computer's audit log, which can be read while the vault is locked. */
 export const auditCalls = {
-  /** The newest ones before an index, oldest first. */
+  /** Returns up to `most` of the newest entries before an index, oldest first. */
   entries: invoke(
     z.strictObject({ before: z.int().positive().nullable(), most: z.int().min(1).max(1000) }),
     z.array(auditEntrySchema),
   ),
   egress: invoke(z.void(), z.array(studyEgressSchema)),
-  /** Checks every line, link and signature. */
+  /** Verifies every entry, hash link and signature in the log. */
   verify: invoke(z.void(), auditVerdictSchema),
 } as const;

@@ -1,6 +1,6 @@
-// What the main process may ask of the client enclave, and what the enclave tells it. The enclave is the one that serves.
-// Main passes file paths that a person chose, as `path` to read and as `folder` to save in (host/file-door.ts goes by these names); the
-// enclave never passes one back.
+// The calls that the main process makes to the client enclave, and the notifications that the enclave sends back. The main process passes
+// user-chosen paths as `path` (to read) or `folder` (to save in), and host/file-door.ts relies on these two field names. The enclave never
+// returns a path.
 
 import { z } from 'zod';
 import { loggedDisclosureSchema } from '../study/disclosures.ts';
@@ -84,26 +84,26 @@ export type AcceleratorRequest = z.infer<typeof acceleratorRequestSchema>;
 
 const within = ({ min, max }: { readonly min: number; readonly max: number }) => z.int().min(min).max(max);
 
-/** How virtual hospitals train together, with what only one way of it asks for. */
+/** The training method of a simulation, with the options that are specific to each method. */
 const trainingMethodSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('federated'),
-    /** In steps under masks, where there are enough hospitals for them. */
+    /** True to use synchronous training with secure aggregation, provided that there are enough hospitals for it. */
     isMasked: z.boolean().optional(),
   }),
   z.strictObject({
     kind: z.literal('split'),
-    /** Layers that stay at the hospitals; null is half of them. */
+    /** The number of layers that stay at the hospitals. Null means half of the layers. */
     cut: z.int().min(1).max(1000).nullable(),
-    /** The share of the base's own heads and rows that the server trains beside the adapter; null is none. */
+    /** The fraction of the base model's attention heads and weight rows that the server trains besides the adapter. Null means none. */
     spf: z.number().min(0.01).max(1).nullable(),
   }),
   z.strictObject({ kind: z.literal('shielded') }),
 ]);
 
 /**
- * What a person chooses of a simulation; everything else has the product's defaults. `budgetSeconds`: fewer rounds where
- * this computer would need longer, measured before the start.
+ * The settings that a user chooses for a simulation; all others take the product's defaults. `budgetSeconds` reduces the number of rounds
+ * if a measurement before the start shows that this computer would take longer.
  */
 export const simulationChoiceSchema = z.strictObject({
   kind: z.literal('simulate').default('simulate'),
@@ -114,40 +114,42 @@ export const simulationChoiceSchema = z.strictObject({
   method: trainingMethodSchema.default({ kind: 'federated' }),
   hospitals: within(formRanges.hospitals).default(4),
   rounds: within(formRanges.rounds).default(4),
-  /** `alike`: rows dealt at random; `different`: label shares drawn from a Dirichlet distribution. */
+  /** The partition of the rows. `alike` deals them at random (IID); the others draw label shares from a Dirichlet distribution. */
   data: z.enum(['alike', 'different', 'very-different']).default('different'),
   local: z.boolean().default(true),
   compare: z.boolean().default(false),
   seed: within(formRanges.seed).default(1),
-  /** A registered dataset, and the study whose records permit it; null: the sample letters. */
+  /** A registered dataset, and the study whose records permit its use. Null selects the sample letters. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),
   maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
-  /** Noise hides the people in the rows so well; null: none does. Not where the model is split. */
+  /** The ε for differential privacy, or null to train without it. It cannot be used with a split model. */
   epsilon: hidingEpsilonSchema.nullable().default(null),
 });
 export type SimulationChoice = z.infer<typeof simulationChoiceSchema>;
 
-/** What a person chooses of training on rows of their own, here, without virtual hospitals. */
+/** The settings that a user chooses for training on this computer alone, without virtual hospitals. */
 export const trainingChoiceSchema = simulationChoiceSchema
   .omit({ method: true, hospitals: true, rounds: true, data: true, local: true, compare: true, budgetSeconds: true })
   .extend({
     kind: z.literal('train'),
-    /** False: only where the test rows would hold too few cases of a rare finding. */
+    /**
+     * True to always cross-validate. If false, the run cross-validates only if the test set would have too few positives of a rare label.
+     */
     crossValidates: z.boolean().default(false),
   });
 
 export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSchema]);
 export type ChosenRun = z.infer<typeof chosenRunSchema>;
 
-/** The run of two clicks: the sample letters on the built-in model, at most about a minute and a half on two cores. */
+/** The quick-start simulation: the sample letters on the built-in model, which takes at most about 90 seconds on two cores. */
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({ rounds: 3, budgetSeconds: 80 });
 
-/** Of a trial on somebody's own file, from the little that its person chooses. */
+/** Returns the run settings for a test run on the user's own file, from the few choices that the user makes. */
 export function trialRun({ crossValidates, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>): ChosenRun {
   const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
-  // As the recipe under noise has it for the built-in encoder.
+  // With differential privacy only the head is trained, as in the DP-SGD recipe for the built-in encoder.
   const trained = asked.epsilon === null ? {} : { adapter: 'head' };
   return chosenRunSchema.parse({
     ...asked,
@@ -156,7 +158,7 @@ export function trialRun({ crossValidates, ...asked }: Omit<z.infer<typeof start
   });
 }
 
-/** A run that is not started yet, with what is known of its rows. `tokens`: that are read of a row, on average. */
+/** A planned run and the size of its data, for estimating its duration. `tokens` is the mean number of tokens read per row. */
 const runAheadSchema = z.strictObject({
   choice: chosenRunSchema,
   task: taskSchema,
@@ -166,7 +168,7 @@ const runAheadSchema = z.strictObject({
 });
 export type RunAhead = z.infer<typeof runAheadSchema>;
 
-/** They differ where a fitted head may leave the adapter nothing to learn. */
+/** The estimated range of a run's duration. The bounds differ if a fitted head may make adapter training unnecessary. */
 const timeAheadSchema = z.object({ leastSeconds: z.number(), mostSeconds: z.number() });
 export type TimeAhead = z.infer<typeof timeAheadSchema>;
 
@@ -177,38 +179,38 @@ export const runCalls = {
   start: invoke(chosenRunSchema, id),
   pause: invoke(id, z.void()),
   resume: invoke(id, z.void()),
-  /** Resolves when the run has stopped at the next step boundary, journalled. */
+  /** Resolves once the run has stopped at the next step boundary and journalled its state. */
   stop: invoke(id, z.void()),
-  /** Null: it is called after its data again. */
+  /** Renames a run. A null name restores the default, which is based on the run's data. */
   rename: invoke(z.object({ id: runIdSchema, name: runNameSchema.nullable() }), z.void()),
   changed: notify(runSummarySchema),
-  /** At most ten a second over all runs. */
+  /** Sent at most ten times a second in total over all runs. */
   progress: notify(runPatchSchema),
   removed: notify(id),
 } as const;
 
 export const enclaveContract = {
   process: {
-    /** Answers when the enclave can take calls. */
+    /** Resolves once the enclave is ready to take calls. */
     hello: invoke(z.void(), z.object({ version: z.string(), processId: z.int() })),
     confinement: invoke(z.void(), confinementSchema),
     checkup: invoke(z.void(), z.array(checkLineSchema)),
-    /** Journals and stops what runs, so that the process can end; resolves when nothing is lost by ending it. */
+    /** Journals and stops all work in progress. Resolves once the process can be ended without losing anything. */
     prepareToEnd: invoke(z.void(), z.void()),
   },
   runs: {
     ...runCalls,
     remove: invoke(id, z.void()),
-    /** `folder` is one the person chose; a new folder is made inside it. Loads what it wrote and measures it again. */
+    /** Exports the adapter to a new subfolder of the user's chosen `folder`, then loads it back and evaluates it again. */
     exportAdapter: invoke(z.object({ id: runIdSchema, folder: path, ...exportedAs }), savedSchema),
-    /** The report as HTML, for the print path. */
+    /** Returns the report as HTML, for printing. */
     report: invoke(id.extend(reportRequestSchema.shape), z.object({ html: z.string() })),
-    /** The page for colleagues and the ethics board. */
+    /** Returns the summary page for colleagues and the ethics board, as HTML. */
     page: invoke(id.extend(pageRequestSchema.shape), z.object({ html: z.string() })),
   },
   models: {
     list: invoke(z.void(), z.array(modelSummarySchema)),
-    /** A model folder or a GGUF file. `isOwned`: the files were made for this call and may be moved instead of copied. */
+    /** Adds a model folder or GGUF file. `isOwned` means that the files were created for this call and may be moved instead of copied. */
     add: invoke(
       z.object({
         jobId: z.string(),
@@ -221,22 +223,22 @@ export const enclaveContract = {
       z.object({ name: z.string() }),
     ),
     cancelAdd: invoke(z.object({ jobId: z.string() }), z.void()),
-    /** Refuses a model whose weights are not there yet, where its configuration or tokenizer cannot be used. */
+    /** Checks a model before its weights are present, and fails if its configuration or tokenizer cannot be used. */
     expectUsable: invoke(file, z.void()),
     remove: invoke(z.object({ name: z.string() }), z.void()),
     ...tryingCalls,
     fileColumns: invoke(triedModelSchema.extend({ path, reading: trialReadingSchema }), fileColumnsSchema),
-    /** Writes the table into `folder`, or goes on with one that the same call has left unfinished there. */
+    /** Writes a table of predictions into `folder`, or resumes a table that the same call left unfinished there. */
     predict: invoke(triedModelSchema.extend({ path, folder: path, request: predictionRequestSchema }), predictedSchema),
     predicting: notify(predictionProgressSchema),
     job: notify(jobSchema),
   },
-  /** Agreements and what is taken out; taking part is done by a process of its own for each study. */
+  /** The calls for agreeing to studies, managing them and exporting their results. Participation runs in a separate process per study. */
   studies: {
     list: invoke(z.void(), z.object({ studies: z.array(studyRecordSchema), damaged: z.array(z.string()) })),
     open: invoke(file, studyRecordSchema),
     columns: invoke(file, z.array(z.string())),
-    /** What the rows of a file have where the study has its answers. */
+    /** Returns the values in the file's label column, for matching with the study's labels. */
     labels: invoke(study.extend({ path, columns: columnChoiceSchema }), columnLabelsSchema),
     agree: invoke(
       z.object({
@@ -252,31 +254,33 @@ export const enclaveContract = {
       }),
       studyRecordSchema,
     ),
-    /** `digest`: of the software that a person was shown. */
+    /** Approves the software that the user was shown, identified by its `digest`. */
     approveSoftware: invoke(study.extend({ digest: z.string() }), z.void()),
     setPaused: invoke(z.object({ id: studyIdSchema, isPaused: z.boolean() }), studyRecordSchema),
-    /** What computes the frozen layers when the study's process starts next; null: that process. */
+    /**
+     * Sets the accelerator for the frozen layers from the next start of the study's process. If null, that process computes them itself.
+     */
     setAccelerator: invoke(study.extend({ accelerator: studyAcceleratorSchema.nullable() }), studyRecordSchema),
-    /** Into the audit log: an accelerator elsewhere is about to be used, or one gave a wrong answer. */
+    /** Records in the audit log that a remote accelerator is about to be used, or that an accelerator returned a wrong result. */
     noteAccelerator: invoke(study.extend({ isWrong: z.boolean() }), z.void()),
-    /** For the study's process, which made the key pair: what it reads its registered rows with, sealed. */
+    /** Returns the grant for reading the registered dataset, encrypted to the public key that the study's process generated. */
     openData: invoke(
       study.extend({ publicKey: z.string(), isCompared: z.boolean() }),
       z.object({ sealed: z.string() }),
     ),
-    /** These answer for its registered dataset, as `Permit` of host/permitted-hospital.ts says. */
+    /** This call and those after it implement `Permit` (host/permitted-hospital.ts) for the study's registered dataset. */
     beginData: invoke(study.extend({ isCompared: z.boolean() }), z.void()),
     askPermit: invoke(
       study.extend({ learning: learningSchema.nullish(), hasNews: z.boolean() }),
       z.enum(['go-on', 'read-again']),
     ),
     hasStatesAtServer: invoke(study, z.boolean()),
-    /** A person lets it go on that a withdrawal had stopped, without the rows that were taken out. */
+    /** Lets a study that a withdrawal stopped resume without the withdrawn rows, at the user's request. */
     goOnWithout: invoke(study, z.void()),
     closeData: invoke(study.extend({ how: z.enum(['done', 'cancelled', 'failed']) }), z.void()),
     leave: invoke(study, studyRecordSchema),
     remove: invoke(study, z.void()),
-    /** What happened so far, without the steps. */
+    /** Returns the study's events so far, without the per-step events. */
     events: invoke(study, z.array(timedEventSchema)),
     page: invoke(study.extend(pageRequestSchema.shape), z.object({ html: z.string() })),
     exportAdapter: invoke(z.object({ id: studyIdSchema, folder: path, ...exportedAs }), savedSchema),
@@ -287,19 +291,19 @@ export const enclaveContract = {
   },
   vault: {
     ...vaultCalls,
-    /** Writes a page with a new code that opens the stored data; the code before opens nothing any more. */
+    /** Writes a recovery sheet with a new code that unlocks the vault. The previous code stops working. */
     saveRecoverySheet: invoke(z.object({ folder: path, language: z.enum(resultLanguages) }), savedSchema),
   },
   datasets: datasetCalls,
   records: recordCalls,
   withdrawals: {
     ...withdrawalCalls,
-    /** Writes the signed certificate into `folder` under a new name. */
+    /** Writes the signed certificate into `folder` under a new file name. */
     save: invoke(z.object({ id: certificateIdSchema, folder: path }), savedSchema),
   },
   audit: {
     ...auditCalls,
-    /** Writes down what a process of a study has sent since it was started. */
+    /** Records in the audit log what a study's process has sent since it started. */
     countEgress: invoke(
       z.object({
         study: z.string().max(200),
@@ -311,7 +315,7 @@ export const enclaveContract = {
       }),
       z.void(),
     ),
-    /** Of the settings that main keeps: before it is changed. Values are names that anybody may know, never a secret. */
+    /** Logs a change to one of the main process's settings before it is applied. The values must be public names, never secrets. */
     settingChanged: invoke(
       z.strictObject({ setting: auditIdSchema, before: auditIdSchema, after: auditIdSchema }),
       z.void(),
@@ -320,26 +324,29 @@ export const enclaveContract = {
   },
   imports: {
     ...importCalls,
-    /** Looks at a file or folder and begins an import. `isOwned`: it was made for this call and is moved. */
+    /** Inspects a file or folder and starts an import. `isOwned` means that it was created for this call, and it is then moved. */
     begin: invoke(z.object({ path, isOwned: z.boolean() }), importViewSchema),
   },
   labelling: labellingCalls,
-  /** First runs on a file of the person's own, without records: see trial.ts. */
+  /** Test runs on the user's own file, which need no governance records. See results/trial.ts. */
   trials: {
-    /** Three rows of a file, and what would be taken for text and answer. */
+    /** Returns three rows of a file, with the suggested text and label columns. */
     look: invoke(z.object({ path, reading: trialReadingSchema }), trialViewSchema),
-    /** How long its texts are for the built-in model. */
+    /** Measures the token lengths of the file's texts for the built-in model. */
     lengths: invoke(trialTextsSchema.extend({ path }), textLengthsSchema),
-    /** `isOwned`: the file was made for this call; it is moved, and deleted with the trial. */
+    /** Starts a test run. `isOwned` means that the file was created for this call; it is then moved, and deleted with the test run. */
     start: invoke(startTrialSchema.extend({ path, isOwned: z.boolean() }), id),
     onLabels: invoke(labelledTrialSchema, id),
-    /** Begins the import of its file, with all that the trial knows already answered. @throws vault-locked. */
+    /** Starts an import of a test run's file, prefilled with the test run's choices. @throws Failure vault-locked. */
     import: invoke(id, importViewSchema),
   },
   shielding: {
     cost: invoke(z.void(), shieldingCostSchema.nullable()),
     measure: invoke(z.void(), shieldingCostSchema),
-    /** The enclave starts no process: it asks for accelerators, and is told where they listen, or why there are none. */
+    /**
+     * Asks the main process to start accelerators, because the enclave starts no processes. The main process replies through `started` with
+     * their addresses, or with the reason why there are none.
+     */
     wanted: notify(acceleratorRequestSchema),
     unwanted: notify(acceleratorRequestSchema.pick({ request: true })),
     started: invoke(
@@ -349,7 +356,7 @@ export const enclaveContract = {
   },
   pads: {
     list: invoke(z.void(), z.array(padBookSchema)),
-    /** A folder the person chose; it stays where it is. */
+    /** Registers the pad book in a folder that the user chose. The folder is not moved. */
     add: invoke(file, padIdSchema),
     forget: invoke(padIdSchema, z.void()),
   },

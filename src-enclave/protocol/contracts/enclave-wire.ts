@@ -1,15 +1,15 @@
-// What travels over the port between the main process and the enclave process. JSON values only; each side parses.
+// The messages on the port between the main process and the enclave process. They are JSON values, and each side validates them.
 
 import { z } from 'zod';
 
-/** Main → enclave. */
+/** A request from the main process to the enclave. */
 export const enclaveRequestSchema = z.strictObject({
   id: z.int().nonnegative(),
   name: z.string().max(100),
   input: z.unknown().optional(),
 });
 
-/** Enclave → main. `reply` is a Reply of contract.ts, parsed by the client. */
+/** A message from the enclave to the main process. `reply` is a `Reply` (contract.ts), which the client validates. */
 export const enclaveMessageSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('reply'), id: z.int().nonnegative(), reply: z.unknown() }),
   z.object({ kind: z.literal('notify'), name: z.string().max(100), payload: z.unknown() }),

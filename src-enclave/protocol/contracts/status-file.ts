@@ -1,4 +1,4 @@
-// What a server and a hospital write of where they stand, for `cloister status`: one sentence, and who wrote it when.
+// The status file that a server or a hospital writes for `cloister status`. It holds a one-sentence status, the writer and the time.
 
 import { z } from 'zod';
 import { progressNoteSchema } from '../study/study.ts';
@@ -11,7 +11,7 @@ export const statusFileSchema = z.looseObject({
   processId: z.int().positive(),
   at: z.iso.datetime(),
   sentence: z.string(),
-  /** There is nothing left to go on with. */
+  /** True if the work has ended and there is nothing left to resume. */
   isFinished: z.boolean().default(false),
   hospitals: z
     .array(
@@ -20,9 +20,9 @@ export const statusFileSchema = z.looseObject({
         isConnected: z.boolean(),
         lastHeard: z.string().nullable(),
         progress: progressNoteSchema.nullable(),
-        /** That it says it trains on; absent before it has. */
+        /** The number of training rows that the hospital reports. Absent until it has reported one. */
         rows: z.int().positive().optional(),
-        /** The study. Absent in files of older versions. */
+        /** True if the hospital has left the study. Absent in files written by older versions. */
         hasLeft: z.boolean().optional(),
       }),
     )

@@ -1,10 +1,10 @@
-// What may be written to a node's audit chain: ids, counts, hashes, roles and outcomes. There is no member that could hold
-// a sentence: every string is of a closed list or of a narrow alphabet without spaces, and bounded.
-// The list of actions is closed on writing, so that an export can say what each one means; reading takes any name.
+// The events that may be written to a computer's audit log: ids, counts, hashes, roles and outcomes. No field can hold free text, because
+// every string is an enum value or is limited in length and to a narrow alphabet without spaces. Writers must use a listed action, so that
+// an export can explain each one, but readers accept any action name.
 
 import { z } from 'zod';
 
-/** An action is `thing.done`. Adding one changes no format: a reader that does not know it shows its name. */
+/** The audit actions, named `thing.done`. Adding one does not change the format: a reader that does not know it shows its name. */
 export const auditActions = [
   'node.set-up',
   'key.created',
@@ -77,7 +77,7 @@ const name = z.string().regex(/^[a-z][A-Za-z0-9]{0,31}$/, 'must be a name such a
 export const auditIdSchema = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9._:-]{0,149}$/, 'must be an id: letters, digits, . _ : - and at most 150 of them');
-/** An address or another public name as an id: `https://hub.example/models` is `hub.example:models`. */
+/** Converts an address or another public name to an audit id: `https://hub.example/models` becomes `hub.example:models`. */
 export function auditName(text: string): string {
   const plain = text.replace(/^[a-z]+:\/\//, '').replaceAll(/[^A-Za-z0-9._-]+/g, ':');
   return plain.replaceAll(/^[^A-Za-z0-9]+|:$/g, '').slice(0, 150);
@@ -95,9 +95,9 @@ function table<Value extends z.ZodType>(value: Value) {
 const common = {
   role: z.enum(auditRoles),
   outcome: z.enum(auditOutcomes),
-  /** Of the study that this is about, for filters. */
+  /** The id of the study that the event concerns, used for filtering. */
   study: auditIdSchema.optional(),
-  /** What was acted on: `{ kind: 'dataset', id: … }`. */
+  /** The object of the action, such as `{ kind: 'dataset', id: … }`. */
   object: z.strictObject({ kind: name, id: auditIdSchema }).optional(),
   ids: table(auditIdSchema),
   counts: table(z.int().nonnegative()),
@@ -107,7 +107,7 @@ const common = {
 export const auditEventSchema = z.strictObject({ action: z.enum(auditActions), ...common });
 export type AuditEvent = z.infer<typeof auditEventSchema>;
 
-/** As it is read: a newer Cloister may know more actions. */
+/** The schema for reading events. It accepts unknown actions, which a newer version of Cloister may have written. */
 export const readAuditEventSchema = z.strictObject({
   action: z
     .string()

@@ -1,4 +1,5 @@
-// The stored data of a hospital as the app sees it: whether it is open, what each dataset may be used for, what a withdrawal did.
+// The app's view of a hospital's stored data: whether the vault is unlocked, what each dataset may be used for, the effects of withdrawals,
+// and the audit log.
 
 import { z } from 'zod';
 import { sealedBytesSchema } from '../study/hospital-events.ts';
@@ -9,16 +10,16 @@ import { certificateSchema, permissionSchema, recordIdSchema, signedCertificateS
 const count = z.int().nonnegative();
 
 export const vaultStateSchema = z.object({
-  /** `absent`: nothing was stored yet, the first import makes it. */
+  /** `absent` means that nothing has been stored yet. The first import creates the vault. */
   state: z.enum(['absent', 'locked', 'open']),
-  /** Null where there is none yet. */
+  /** How the vault's key is protected. Null if there is no vault yet. */
   protection: z.enum(['keystore', 'passphrase']).nullable(),
-  /** Whether the operating system keeps a key, so that nobody has to choose a passphrase. */
+  /** True if the operating system's keystore can hold the key, so that no passphrase is needed. */
   isKeystoreAvailable: z.boolean(),
 });
 export type VaultState = z.infer<typeof vaultStateSchema>;
 
-/** A dataset in the app's lists: its newest version, and for which studies it may be used now. */
+/** A dataset as the app lists it: its newest version, and the studies for which it may currently be used. */
 export const datasetEntrySchema = datasetViewSchema.extend({
   permissions: z.array(
     z.object({
@@ -26,11 +27,11 @@ export const datasetEntrySchema = datasetViewSchema.extend({
       title: z.string(),
       consent: recordIdSchema,
       permission: permissionSchema,
-      /** Of the federation that the consent was signed for. */
+      /** The hash of the federated study's terms that the consent was signed for. */
       termsHash: z.string().optional(),
     }),
   ),
-  /** Labels were given since its newest version. */
+  /** True if rows have been labelled since the newest version was created. */
   hasNewLabels: z.boolean().optional(),
   versions: z.array(
     z.object({ version: z.int().positive(), state: datasetStateSchema, createdAtMs: z.number(), rows: count }),
@@ -38,24 +39,27 @@ export const datasetEntrySchema = datasetViewSchema.extend({
 });
 export type DatasetEntry = z.infer<typeof datasetEntrySchema>;
 
-/** What became of the keys of a withdrawal. For the person who gave them: it is stored and logged nowhere. */
+/** How the patient keys of a withdrawal matched the datasets. It is only shown to the user who entered them, never stored or logged. */
 const keysFoundSchema = z.object({
-  /** Keys that nobody has, by their place in the list from 1, with keys of people that are one slip of the hand away. */
+  /** The keys that match nobody, each with its 1-based position in the list and the existing keys that are one typo away. */
   unmatched: z.array(z.object({ key: z.string(), place: count, near: z.array(z.string()) })),
-  /** Keys that a dataset has in another writing. */
+  /** The keys that a dataset stores in a different spelling. */
   foundAs: z.array(z.object({ key: z.string(), as: z.string() })),
-  /** Datasets without a column of people: no key finds anybody in them. */
+  /** The datasets without a person column, in which no key can match. */
   withoutKeys: z.array(z.string()),
 });
 export type KeysFound = z.infer<typeof keysFoundSchema>;
 
-/** Keys that nobody has are on the list all the same. */
+/** The result of a withdrawal. Keys that matched nobody are still added to the list of withdrawn people. */
 export const withdrawnSchema = keysFoundSchema.extend({ signed: signedCertificateSchema });
 export type Withdrawn = z.infer<typeof withdrawnSchema>;
 
 const keys = z.array(z.string().max(300)).min(1).max(5000);
 
-/** Who or what is taken out. Keys of people as the hospital writes them; `dataset` null: out of all, those to come too. */
+/**
+ * Specifies the people or data to withdraw. `keys` are patient keys as the hospital writes them. A null `dataset` withdraws the people from
+ * all datasets, including future ones.
+ */
 export const withdrawalRequestSchema = z.discriminatedUnion('scope', [
   z.strictObject({ scope: z.literal('person'), keys, dataset: datasetIdSchema.nullable() }),
   z.strictObject({ scope: z.literal('list'), keys, dataset: datasetIdSchema.nullable() }),
@@ -66,27 +70,26 @@ export const withdrawalRequestSchema = z.discriminatedUnion('scope', [
 export type WithdrawalRequest = z.infer<typeof withdrawalRequestSchema>;
 
 export const withdrawalEffectSchema = keysFoundSchema.extend({
-  /** Null: of whole datasets. */
+  /** The number of people affected. Null if whole datasets are withdrawn. */
   people: count.nullable(),
   rows: count,
-  /** Those that a program, or the server of a split study, is at. */
+  /** The runs that would be stopped, because a process or the server of a split study is currently working on them. */
   runsStopped: z.array(z.string()),
   notUndone: certificateSchema.shape.notUndone,
 });
 export type WithdrawalEffect = z.infer<typeof withdrawalEffectSchema>;
 
-/** An entry of the audit log. `event`: what was done; the others are the log's own. */
-/** What one study sent, from the audit log: bytes as the isolated process counted them, and the relay by itself. */
+/** The traffic of one study according to the audit log. The isolated process and the relay count the bytes sent independently. */
 export const studyEgressSchema = z.object({
   study: z.string(),
   sent: sealedBytesSchema,
   enclaveTotal: z.int().nonnegative(),
   relayTotal: z.int().nonnegative(),
-  /** Null where an older version did not write it down. */
+  /** The number of bytes received. Null if an older version did not record it. */
   received: z.int().nonnegative().nullable(),
   firstAt: z.string(),
   lastAt: z.string(),
-  /** Entries where the two counts differed. */
+  /** The number of log entries in which the enclave's and the relay's counts differed. */
   mismatches: z.int().nonnegative(),
 });
 export type StudyEgress = z.infer<typeof studyEgressSchema>;
@@ -109,7 +112,7 @@ export const auditVerdictSchema = z.discriminatedUnion('kind', [
     unsigned: count,
   }),
   z.object({ kind: z.literal('broken'), index: count, reason: z.string(), intactBefore: count }),
-  /** Nothing was logged yet. */
+  /** The log has no entries yet. */
   z.object({ kind: z.literal('empty') }),
 ]);
 export type AuditVerdict = z.infer<typeof auditVerdictSchema>;

@@ -1,5 +1,5 @@
-// A registered dataset as everyone may know it: its card. Names, counts, hashes and decisions; never a value of a row.
-// Counts of groups under ten rows are not told (null): see `smallestCell`.
+// Schemas for a registered dataset. Its card holds names, counts, hashes and decisions, but never the content of a row. Counts of groups
+// with fewer than ten rows are suppressed as null (see `smallestCell`).
 
 import { z } from 'zod';
 import { dataNoteSchema } from '../words/note-words.ts';
@@ -10,23 +10,23 @@ const count = z.int().nonnegative();
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(300);
 
-/** Groups smaller than this are never counted out. */
+/** The threshold for small-cell suppression: the count of a smaller group is never reported. */
 export const smallestCell = 10;
 
-/** Goes up when the readers give something else for the same file; registry/misreadings.ts says what was wrong before. */
+/** Increase this when the file readers' output changes for the same file. registry/misreadings.ts lists the faults of earlier versions. */
 export const readersVersion = 2;
 
-/** Also the name of its folder, and what commands call it. */
+/** A dataset's id, which is also the name of its folder and its name in commands. */
 export const datasetIdSchema = z
   .string()
   .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and -');
 
-/** What a column of the source is for. Whatever is not said is left out. */
+/** The roles that a source column can have. A column without a role is left out. */
 export const columnUses = ['text', 'pair', 'answer', 'person', 'date', 'group', 'leave-out'] as const;
 export const columnUseSchema = z.enum(columnUses);
 export type ColumnUse = z.infer<typeof columnUseSchema>;
 
-/** The Data Use Ontology's terms that Cloister knows, by the names a person reads (https://github.com/EBISPOT/DUO). */
+/** The Data Use Ontology terms that Cloister supports, with their display names (https://github.com/EBISPOT/DUO). */
 export const duoTerms = {
   'DUO:0000004': 'no restriction',
   'DUO:0000042': 'general research use',
@@ -52,7 +52,7 @@ export const duoTerms = {
 } as const;
 const duoCodeSchema = z.string().refine((code) => code in duoTerms, 'must be a DUO code such as DUO:0000042');
 
-/** What a dataset may be used for. `value` is the disease, place, time, project or institution of terms that need one. */
+/** The permitted uses of a dataset. `value` is the disease, place, time, project or institution for terms that need one. */
 export const permittedUseSchema = z
   .array(z.strictObject({ code: duoCodeSchema, value: line.nullable().default(null) }))
   .max(20);
@@ -68,22 +68,22 @@ export const singlyDecidedSchema = z.strictObject({
 });
 export type SinglyDecided = z.infer<typeof singlyDecidedSchema>;
 
-/** A row of the stored content, one JSON line each. Stays in the enclave and its sealed files. */
+/** One row of a dataset, stored as one JSON line. Rows stay inside the enclave and its encrypted files. */
 export const datasetRowSchema = z.strictObject({
   part: z.enum(['train', 'validation', 'test']),
-  /** The text; the question of `context` and `generation`. */
+  /** The main text. For the `context` and `generation` tasks it is the question. */
   first: z.string(),
-  /** The other text of `pair`, the context of `context`; else null. */
+  /** The second text of a `pair` task, or the context of a `context` task. Null for other tasks. */
   second: z.string().nullable(),
-  /** The label, or the wanted answer of `generation`; blank in a version that is to be labelled. */
+  /** The label, or the target text for `generation`. Empty in a version that has yet to be labelled. */
   outcome: z.string(),
-  /** Keyed hash of the person's key, 64 hexadecimal digits; null where the source has none. */
+  /** The keyed hash of the patient key, as 64 hexadecimal digits. Null if the source has no patient key. */
   person: hash.nullable(),
-  /** The same of the number that a cell of a workbook stores, where it shows another key: 4821 for 00004821. */
+  /** The keyed hash of the number stored in a workbook cell, if the cell displays the key differently (4821 shown as 00004821). */
   stored: hash.optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
-  /** Who gave the label, where that was done here. */
+  /** The person who labelled the row, if it was labelled in Cloister. */
   by: z.string().optional(),
 });
 export type DatasetRow = z.infer<typeof datasetRowSchema>;
@@ -95,7 +95,7 @@ export const signatureSchema = z.strictObject({
 });
 export type Signature = z.infer<typeof signatureSchema>;
 
-/** What may be kept of an identifiers check: the report of `registry/identifier-report-of.ts`. */
+/** The part of an identifiers check that may be stored. `registry/identifier-report-of.ts` produces it. */
 const identifierReportSchema = z.strictObject({
   version: z.string(),
   texts: count,
@@ -111,9 +111,12 @@ const identifierReportSchema = z.strictObject({
     }),
   ),
   detectors: z.record(z.string(), count),
-  /** Findings that were not decided as their class was. */
+  /** Counts the findings whose individual decision differs from the decision for their class. */
   singly: singlyDecidedSchema.prefault({}),
-  /** Masked texts that a steward read, those in which something was left, and how often that was found again and masked. */
+  /**
+   * The steward's review of a sample: how many redacted texts were read, how many still had an identifier, and how many occurrences of
+   * those identifiers were then redacted.
+   */
   sample: z.strictObject({ read: count, textsLeft: count, maskedAgain: count }).nullable().default(null),
   verdict: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('pass') }),
@@ -133,29 +136,29 @@ const identifierReportSchema = z.strictObject({
 const cell = count.nullable();
 
 const statisticsSchema = z.strictObject({
-  /** Rows of each label, in the order of `labels`; empty where the task has none. */
+  /** The number of rows with each label, in the order of the card's `labels`. Empty if the task has no labels. */
   labels: z.array(z.strictObject({ label: z.string(), rows: cell })),
   groups: z.array(z.strictObject({ group: z.string(), rows: cell })),
   people: cell,
   years: z.strictObject({ from: z.int(), to: z.int() }).nullable(),
-  /** Characters of the first text. */
+  /** The length of the first text, in characters. */
   lengths: z.strictObject({ median: count, p95: count, longest: count }),
 });
 export type DatasetStatistics = z.infer<typeof statisticsSchema>;
 
-/** One version of a dataset: written once, at sign-off. What changes later (withdrawals, permissions) is kept beside it. */
+/** The card of one dataset version, written once at sign-off. Later changes, such as withdrawals and permissions, are stored separately. */
 export const datasetCardSchema = z.strictObject({
   schema: z.literal(1),
   dataset: datasetIdSchema,
   version: z.int().positive(),
   title: line,
-  /** What a row is called: "letter", "note", "question". */
+  /** The noun for one row, such as "letter", "note" or "question". */
   noun: z.string().trim().min(1).max(40),
   description: z.string().max(2000),
   licence: z.string().max(300),
   task: taskSchema,
   labels: z.array(z.string()).max(1000),
-  /** SHA-256 of the canonical content: the rows as canonical JSON lines, in their order. */
+  /** The SHA-256 of the rows, serialised in order as canonical JSON lines. */
   contentSha256: hash,
   contentBytes: count,
   createdAtMs: z.number(),
@@ -166,7 +169,7 @@ export const datasetCardSchema = z.strictObject({
     sizeBytes: count,
     rows: count,
     rowErrors: count,
-    /** `readersVersion` of the import; absent for the first one. */
+    /** The `readersVersion` at the time of the import. Absent for version 1. */
     readers: z.int().positive().optional(),
   }),
   columns: z.array(z.strictObject({ name: z.string(), use: columnUseSchema })),
@@ -174,37 +177,37 @@ export const datasetCardSchema = z.strictObject({
   leftOut: z.strictObject({
     withoutText: count,
     withoutLabel: count,
-    /** Decision `drop` of the identifiers check. */
+    /** The number of rows dropped by a `drop` decision in the identifiers check. */
     identifiers: count,
-    /** Said the same as another row. */
+    /** The number of rows that duplicated another row. */
     duplicates: count,
-    /** Outside the window of rows or years, or longer than allowed. */
+    /** The number of rows beyond the row limit, outside the range of years, or longer than allowed. */
     outsideWindow: count,
   }),
   split: z.strictObject({
     kind: z.enum(['ratio', 'file']),
     seed: count,
-    /** False: the source has no person key, so the same person may be on both sides. */
+    /** False if the source has no patient key, so the same person may appear in more than one part of the split. */
     isByPerson: z.boolean(),
   }),
   statistics: statisticsSchema,
   identifiers: identifierReportSchema,
   permittedUse: permittedUseSchema,
   signatures: z.array(signatureSchema).min(1),
-  /** Its rows have no answers: people label them here. Nothing learns from this version. */
+  /** Present if the rows have no labels and are to be labelled in Cloister. No model can be trained on such a version. */
   toLabel: toLabelSchema.optional(),
   labelled: labelledSchema.optional(),
-  /** A model gave its answers, as the steward has said. */
+  /** True if the steward declared that a model produced the labels. */
   isModelLabelled: z.literal(true).optional(),
 });
 export type DatasetCard = z.infer<typeof datasetCardSchema>;
 
-/** Proposals chose among its training rows: they are no random sample, and nothing may be measured on them. */
+/** True if active learning chose some of the training rows. They are then not a random sample and must not be used for evaluation. */
 export function isSelected({ labelled }: Pick<DatasetCard, 'labelled'>): boolean {
   return (labelled?.proposed ?? 0) > 0;
 }
 
-/** A consent is for one version, and for those that only add labels to the same texts. */
+/** True if the consent covers this version. A consent covers its own version and later ones that only add labels to the same texts. */
 export function coversVersion(
   consent: { readonly version: number },
   { version, labelled }: Pick<DatasetCard, 'version' | 'labelled'>,
@@ -213,11 +216,12 @@ export function coversVersion(
 }
 
 /**
- * Lets a process read the rows of one version. Holds a key: between two enclaves it is only ever sealed (storage/key-grant).
+ * Lets a process read the rows of one dataset version. It contains a key, so it is always encrypted when it passes between enclaves (see
+ * storage/key-grant.ts).
  */
 export const datasetGrantSchema = z.strictObject({
   path: z.string(),
-  /** Of that file alone, in base64. */
+  /** The key that decrypts this file only, in base64. */
   fileKey: z.base64(),
   card: datasetCardSchema.pick({
     dataset: true,
@@ -231,31 +235,31 @@ export const datasetGrantSchema = z.strictObject({
     labelled: true,
     isModelLabelled: true,
   }),
-  /** Keyed hashes of the people whose rows are not read. */
+  /** The keyed hashes of the people whose rows must be skipped. */
   leftOut: z.array(hash),
 });
 export type DatasetGrant = z.infer<typeof datasetGrantSchema>;
 
-/** A dataset as options and plans name it: `letters` for the newest version, `letters@2` for one. */
+/** A dataset reference in options and plans: `letters` for the newest version, or `letters@2` for a specific one. */
 export const datasetNameSchema = z
   .string()
   .regex(/^[a-z0-9][a-z0-9-]{0,62}(@[1-9]\d{0,5})?$/, 'must be the name of a dataset, such as letters or letters@2');
 
 /**
- * `awaiting-signature`: a second steward has to sign. `damaged`: the stored copy does not match its hash. `removed`: its
- * rows are erased, the card stays.
+ * `awaiting-signature`: a second steward has to sign. `damaged`: the stored copy does not match its hash. `removed`: the rows have been
+ * erased and only the card remains.
  */
 export const datasetStateSchema = z.enum(['ready', 'awaiting-signature', 'damaged', 'removed']);
 
 export const datasetUseSchema = z.strictObject({
-  /** Id of the run, or of the study at this hospital. */
+  /** The id of the run, or of the study at this hospital. */
   run: z.string(),
   kind: z.enum(['simulate', 'train', 'join']),
-  /** Of the records, see records.ts. */
+  /** The id of the study record that permits this use (see records.ts). */
   study: z.string(),
   version: z.int().positive(),
   startedAtMs: z.number(),
-  /** Rounds in which it was trained on, counted from 1; null before the first has ended. */
+  /** The first and last rounds that trained on the dataset, counted from 1. Null until the first round has ended. */
   firstRound: z.int().positive().nullable(),
   lastRound: z.int().positive().nullable(),
   models: z.array(z.strictObject({ round: z.int().positive(), sha256: hash })),
@@ -263,16 +267,16 @@ export const datasetUseSchema = z.strictObject({
 });
 export type DatasetUse = z.infer<typeof datasetUseSchema>;
 
-/** A dataset in lists: its newest version, and what stands beside it. */
+/** A dataset as it appears in lists: the card of its newest version, with its state, withdrawals and uses. */
 export const datasetViewSchema = z.object({
   card: datasetCardSchema,
   state: datasetStateSchema,
-  /** People of this version whose rows are left out of every load. */
+  /** The number of withdrawn people in this version. Their rows are skipped whenever it is loaded. */
   withdrawn: count,
-  /** Those of the card without them. */
+  /** The card's row counts, minus the rows of withdrawn people. */
   rowsLeft: datasetCardSchema.shape.rows,
   uses: z.array(datasetUseSchema),
-  /** What may be wrong in it, since the readers that read it had faults. */
+  /** Warnings about possible errors in the data, caused by known faults in the file readers that imported it. */
   misread: z.array(dataNoteSchema),
 });
 export type DatasetView = z.infer<typeof datasetViewSchema>;

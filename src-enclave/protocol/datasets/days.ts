@@ -1,6 +1,6 @@
-// Calendar days, as records name them.
+// Formats calendar dates in the form that governance records use.
 
-/** 2026-12-31, in the time of this computer. */
+/** Returns the date of a timestamp in this computer's time zone, such as 2026-12-31. */
 export function dayOf(atMs: number): string {
   const date = new Date(atMs);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -1,6 +1,6 @@
-// Whether a study's purpose fits what a dataset is permitted for, term by term of the Data Use Ontology (Lawson et al., Cell
-// Genomics 2021; definitions at https://github.com/EBISPOT/DUO). Pure. What a computer cannot know (whether results will be
-// published) is left to the steward and never taken for a yes.
+// Checks a study's purpose against each Data Use Ontology term of a dataset's permitted use (Lawson et al., Cell Genomics 2021; definitions
+// at https://github.com/EBISPOT/DUO). The functions are pure. A term that cannot be checked automatically, such as whether results will be
+// published, is left to the steward and never counted as satisfied.
 
 import { duoTerms, type PermittedUse } from './dataset.ts';
 import type { StudyEntry } from './records.ts';
@@ -10,7 +10,7 @@ type DuoCode = keyof typeof duoTerms;
 type DuoFinding = {
   readonly code: DuoCode;
   readonly verdict: 'fits' | 'conflicts' | 'undecided';
-  /** A whole English sentence without names of people. */
+  /** The reason for the verdict, as a whole English sentence that names no person. */
   readonly reason: string;
 };
 
@@ -21,7 +21,7 @@ const fits = (reason: string) => ['fits', reason] as const;
 const conflicts = (reason: string) => ['conflicts', reason] as const;
 const undecided = (reason: string) => ['undecided', reason] as const;
 
-/** Kinds of research that are biomedical (DUO:0000006 includes disease, genetic and ancestry research about health). */
+/** The kinds of research that count as biomedical under DUO:0000006. */
 const biomedical: ReadonlySet<string> = new Set(['health', 'disease', 'genetic']);
 
 const onlyKinds =
@@ -101,8 +101,8 @@ const judges: Readonly<Record<DuoCode, Judge>> = {
 };
 
 /**
- * One finding a term, in the order of the dataset's. No terms: nothing is permitted, which is one conflict.
- * @param on The day, as 2026-12-31.
+ * Returns one finding for each of the dataset's terms, in order. A dataset without terms permits nothing, which gives one conflict.
+ * @param on The date to check against, such as 2026-12-31.
  */
 export function matchUse(uses: Uses, permitted: PermittedUse, on: string): readonly DuoFinding[] {
   if (permitted.length === 0)

@@ -1,5 +1,5 @@
-// What is known of an import: of its source before it is read, of its rows afterwards, of its split. Names of files and
-// columns, counts, shares; never a value of a row. Labels are names of classes, and are shown to the steward who imports them.
+// The facts that an import gathers about its source, its rows and its split. They hold file and column names, counts and fractions, but
+// never the content of a row. Labels are included as class names, and are shown to the steward who imports them.
 
 import { z } from 'zod';
 import { singlyDecidedSchema } from './dataset.ts';
@@ -13,9 +13,9 @@ export const sourceFactsSchema = z.object({
   encoding: z.string().nullable(),
   delimiter: z.string().nullable(),
   hasHeader: z.boolean().nullable(),
-  /** Of a workbook, the one that is read first. */
+  /** The sheet names of a workbook, starting with the sheet that is read. */
   sheets: z.array(z.string()).default([]),
-  /** Some have the same columns, and can be read as one table. */
+  /** True if several sheets have the same columns and can be read as one table. */
   hasAlikeSheets: z.boolean().default(false),
   sizeBytes: count,
   rowsEstimate: count,
@@ -26,16 +26,16 @@ export const sourceFactsSchema = z.object({
     z.object({
       name: z.string(),
       type: z.enum(['text', 'number', 'date', 'boolean', 'list', 'empty']),
-      /** Sampled rows that hold something. */
+      /** The number of sampled rows with a value in this column. */
       filled: count,
-      /** Different values among them. */
+      /** The number of distinct values in the sampled rows. */
       distinct: count,
-      /** Of the values in the sample. */
+      /** The mean length of the sampled values. */
       averageCharacters: z.number().nonnegative(),
-      /** Where its cells are lists of labels: how many different ones those have. */
+      /** The number of distinct labels, if the column's cells are lists of labels. */
       listed: count.optional(),
       hasSpans: z.literal(true).optional(),
-      /** The class of identifier that most of its sampled values hold. */
+      /** The class of identifier that most of the column's sampled values contain. Null if there is none. */
       identifier: z.object({ class: z.string(), share: z.number() }).nullable().default(null),
     }),
   ),
@@ -43,9 +43,9 @@ export const sourceFactsSchema = z.object({
 export type SourceFacts = z.infer<typeof sourceFactsSchema>;
 
 const readingFactsSchema = z.object({
-  /** As on the card. */
+  /** The `readersVersion` that read the source, as on the dataset card. */
   readers: z.int().positive().optional(),
-  /** Rows with what the task needs, before identifiers and repeats are taken out. */
+  /** The number of rows that have everything the task needs, before rows are dropped for identifiers or as duplicates. */
   rows: count,
   rowErrors: count,
   firstRowErrors: z.array(z.object({ file: z.string(), line: count, kind: z.string(), message: z.string() })),
@@ -56,11 +56,11 @@ const readingFactsSchema = z.object({
   identifiers: z.array(z.object({ class: z.string(), letter: z.string(), findings: count, texts: count })),
   detectors: z.record(z.string(), count),
   textsWithFindings: count,
-  /** ISO 639-3; null: too short to tell. Shares of the sampled texts. */
+  /** The fraction of the sampled texts in each language (ISO 639-3). A null language means that the text was too short to detect it. */
   languages: z.array(z.object({ language: z.string().nullable(), share: z.number() })),
-  /** By falling count; null: more than a thousand different ones. Empty where the task has none. */
+  /** The labels, most frequent first. Null if there are more than 1,000 distinct labels, and empty if the task has none. */
   labels: z.array(z.object({ label: z.string(), rows: count })).nullable(),
-  /** Null: the source has no person key. */
+  /** The number of distinct people. Null if the source has no patient key. */
   people: count.nullable(),
   years: z.object({ from: z.int(), to: z.int() }).nullable(),
   lengths: z.object({ median: count, p95: count, longest: count }),
@@ -71,22 +71,22 @@ const splitFactsSchema = z.object({
   rows: z.object({ train: count, validation: count, test: count }),
   people: z.object({ train: count, validation: count, test: count }).nullable(),
   isByPerson: z.boolean(),
-  /** Said the same as another row with the same answer: one of each is kept. */
+  /** The number of rows dropped because another row has the same text and label. One copy of each is kept. */
   repeated: count,
   singly: singlyDecidedSchema.prefault({}),
-  /** Left out by the decision `drop`. */
+  /** The number of rows dropped by a `drop` decision in the identifiers check. */
   dropped: count,
   exactPairsAcross: count,
   nearPairsAcross: count,
-  /** Groups of near-alike rows that were put on one side. */
+  /** The number of groups of near-duplicate rows that were placed in the same part of the split. */
   groupsKeptTogether: count,
   contentBytes: count,
 });
 export type SplitFacts = z.infer<typeof splitFactsSchema>;
 
 /**
- * What a few steps of training on the dataset's own texts took on this computer; `trainingCostOf` reckons a round from it.
- * Measured when `imports.estimate` asks for it, and kept until the rows are read again.
+ * The measured cost of a few training steps on the dataset's texts, from which `trainingCostOf` estimates a round on this computer.
+ * `imports.estimate` measures it, and it is kept until the rows are read again.
  */
 const trainingProbeSchema = z.object({
   model: z.string(),
@@ -94,12 +94,12 @@ const trainingProbeSchema = z.object({
   steps: z.int().positive(),
   batch: z.int().positive(),
   secondsPerStep: z.number().positive(),
-  /** Longer texts are cut; the share of those tried that were. */
+  /** The token limit above which texts are truncated. `cutShare` is the fraction of the measured texts that were truncated. */
   maxTokens: z.int().positive(),
   cutShare: z.number().min(0).max(1),
-  /** Of the whole process that trained, when it was largest. */
+  /** The peak memory of the whole training process. */
   memoryBytes: count,
-  /** Of the adapter: what a hospital sends in a round, before encryption. */
+  /** The size of the adapter, which is what a hospital sends in a round, before encryption. */
   adapterBytes: count,
 });
 export type TrainingProbe = z.infer<typeof trainingProbeSchema>;
@@ -107,7 +107,7 @@ export type TrainingProbe = z.infer<typeof trainingProbeSchema>;
 const recordDatesSchema = z.object({
   approvalEnds: z.string().nullable(),
   studyEnds: z.string().nullable(),
-  /** When they were looked up. */
+  /** The date on which the records were looked up. */
   today: z.string().nullable().default(null),
 });
 export type RecordDates = z.infer<typeof recordDatesSchema>;
@@ -115,14 +115,14 @@ export type RecordDates = z.infer<typeof recordDatesSchema>;
 export const importFactsSchema = z.object({
   source: sourceFactsSchema.nullable(),
   reading: readingFactsSchema.nullable(),
-  /** Of the rows as they were read last: what names them, and how many there are to draw a sample from. */
+  /** Describes the latest reading of the rows: `of` identifies it, and `texts` is the number of texts that can be sampled. */
   sample: z.object({ of: z.string(), texts: count }).nullable().default(null),
-  /** By class, findings that were decided by themselves. */
+  /** The number of individually decided findings in each identifier class. */
   singly: z.record(z.string(), count).default({}),
   split: splitFactsSchema.nullable(),
-  /** Null: not tried yet. */
+  /** Null until the cost of training has been measured. */
   training: trainingProbeSchema.nullable().default(null),
-  /** Of the records that the permission step names. */
+  /** The end dates of the governance records that the permission step refers to. */
   records: recordDatesSchema.nullable(),
 });
 export type ImportFacts = z.infer<typeof importFactsSchema>;
@@ -137,7 +137,7 @@ export const noFacts: ImportFacts = {
   records: null,
 };
 
-/** What one round costs at this hospital: once over its training rows. Null until both are known. */
+/** Estimates the cost of one round, which is one pass over the training rows. Returns null until the split and the probe are known. */
 export function trainingCostOf({ split, training }: ImportFacts): {
   readonly seconds: number;
   readonly memoryBytes: number;

@@ -1,5 +1,5 @@
-// An import as it is being filled in, key press by key press: what is no answer yet, because something is missing in it, is kept all
-// the same, so that a reload, a closed window or a way back loses nothing.
+// The draft contents of the import wizard's forms. They are saved on every key press, even if incomplete, so that reloading, closing the
+// window or going back loses nothing.
 
 import { z } from 'zod';
 import { permittedUseSchema } from './dataset.ts';
@@ -9,7 +9,7 @@ import { lawfulBases } from './records.ts';
 const text = z.string().max(20_000);
 const { task, identifiers } = importAnswerSchemas;
 
-/** Permission as it is filled in: a study and an approval may not be chosen yet. */
+/** A draft of the permission step, in which the study and the approval may not have been chosen yet. */
 const permissionFormSchema = z.object({
   when: z.enum(['now', 'later']).nullable(),
   hospital: text,
@@ -32,7 +32,7 @@ export const importFormsSchema = z.object({
   permission: permissionFormSchema,
   split: importAnswerSchemas.split,
   'sign-off': importAnswerSchemas['sign-off'].extend({ name: text, secondName: text.nullable() }),
-  /** What stands in fields that are no part of an answer yet: a new study, a new pattern. */
+  /** The contents of fields that do not belong to an answer yet, such as a new study or a new pattern. */
   typed: z.record(z.string().max(60), text).default({}),
 });
 export type ImportForms = z.infer<typeof importFormsSchema>;

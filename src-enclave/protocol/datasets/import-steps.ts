@@ -1,5 +1,5 @@
-// The import of a dataset as data: its steps, what each asks, and the rules that say what is still wrong. The terminal and the
-// app's wizard are two renderings of this. Platform-free and pure; facts come from the enclave, and hold no value of a row.
+// Defines the steps of a dataset import, their questions and their validation rules, which the terminal and the app's wizard share. The
+// code is pure and platform-independent. The facts that it checks come from the enclave and hold no row content.
 
 import { z } from 'zod';
 import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUseSchema } from './dataset.ts';
@@ -22,9 +22,9 @@ const sourceAnswers = z.strictObject({
   kind: z.enum(sourceKinds).nullable().default(null),
   encoding: z.enum(encodings).nullable().default(null),
   delimiter: z.string().length(1).nullable().default(null),
-  /** Of a workbook; null is the first that holds a table. */
+  /** The workbook sheet to read. Null selects the first sheet that contains a table. */
   sheet: z.string().min(1).max(300).nullable().default(null),
-  /** Of a workbook. Left out: a person is asked where there are such rows; without one they are left out, and counted. */
+  /** How to treat a workbook's hidden rows. If absent, the user is asked; without a user they are skipped and counted. */
   hiddenRows: z.enum(hiddenRowsChoices).optional(),
   hasHeader: z.boolean().nullable().default(null),
   onRowError: z.enum(['skip', 'stop']).default('skip'),
@@ -34,29 +34,29 @@ const taskAnswers = z.strictObject({
   task: taskSchema,
   dataset: datasetIdSchema,
   title: line,
-  /** What a row is called. */
+  /** The noun for one row, such as "letter". */
   noun: z.string().trim().min(1).max(40).default('row'),
   description: z.string().trim().max(2000).default(''),
   licence: z.string().trim().max(300).default(''),
 });
 
 const fieldsAnswers = z.strictObject({
-  /** Use by column; what is not named is left out. */
+  /** The role of each column. Columns that are not listed are left out. */
   columns: z.record(z.string().max(300), columnUseSchema),
-  /** Of several labels for each row, as --label-table, --label and --join have it. On the terminal only. */
+  /** A second table with several labels per row, as with --label-table, --label and --join. Only the terminal offers it. */
   labelTable: z.strictObject({ path: z.string().min(1), label: line, join: line }).optional(),
-  /** No column has the answer: people label the rows in the app. */
+  /** Present if no column has labels and people will label the rows in the app. */
   toLabel: toLabelSchema.optional(),
-  /** A model gave the answers. */
+  /** True if a model produced the labels. */
   isModelLabelled: z.boolean().optional(),
 });
 
 const minimiseAnswers = z.strictObject({
   mostRows: z.int().positive().nullable().default(null),
-  /** Only rows whose date lies in these years. */
+  /** Keeps only the rows whose date falls within these years. */
   years: z.strictObject({ from: z.int(), to: z.int() }).nullable().default(null),
   longestText: z.int().positive().nullable().default(null),
-  /** Answers that differ in case only are one, spelt as in the first row. Left out: a person is asked. */
+  /** True to merge labels that differ only in case, using the first spelling. If absent, the user is asked. */
   ignoreCase: z.boolean().optional(),
 });
 
@@ -70,22 +70,22 @@ const mostSingly = 5000;
 
 const identifiersAnswers = z.strictObject({
   sitePatterns: z.array(sitePatternSchema).max(50).default([]),
-  /** By class. What is not decided, and was found, stops the import. */
+  /** The decision for each identifier class. A class that was found but not decided blocks the import. */
   decisions: z.record(z.string(), identifierDecisionSchema).default({}),
-  /** Of single findings, by the ids that `imports.findings` gives: each goes before the decision for its class. */
+  /** Decisions on individual findings, by the ids from `imports.findings`. Each overrides the decision for its class. */
   findings: z
     .record(findingIdSchema, identifierDecisionSchema)
     .refine((singly) => Object.keys(singly).length <= mostSingly, `must hold at most ${mostSingly}`)
     .default({}),
   sample: readSampleSchema.nullable().default(null),
-  /** A model of this computer that labels words (token classification): its findings are added to those of the rules. */
+  /** A token classification model on this computer, whose findings are added to those of the rules. */
   model: z.string().min(1).max(200).nullable().default(null),
-  /** For `keep`, of a class or of one finding: why, and the two people. */
+  /** The reason and the two responsible people, which are required to `keep` a class of identifiers or a single finding. */
   override: z.strictObject({ reason: line, decidedBy: line, confirmedBy: line }).nullable().default(null),
 });
 
 const permissionAnswers = z.discriminatedUnion('when', [
-  /** The dataset is registered and cannot be used before a consent is recorded. */
+  /** The dataset is registered now, but cannot be used until a consent is recorded. */
   z.strictObject({ when: z.literal('later') }),
   z.strictObject({
     when: z.literal('now'),
@@ -112,7 +112,7 @@ const splitAnswers = z.strictObject({
       z.strictObject({ kind: z.literal('file'), path: z.string().min(1).max(4096) }),
     ])
     .default({ kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1, seed: 1 }),
-  /** Rows that say nearly the same on both sides of the split: refuse, or put them on one side. */
+  /** How to treat near-duplicate rows in different parts of the split: refuse the import, or put them in the same part. */
   duplicates: z.enum(['refuse', 'one-side']).default('refuse'),
 });
 
@@ -122,7 +122,7 @@ const signOffAnswers = z.strictObject({
   secondName: line.nullable().default(null),
 });
 
-/** In the order of the steps. */
+/** The schema of each step's answers, in the order of the steps. */
 export const importAnswerSchemas = {
   source: sourceAnswers,
   task: taskAnswers,
@@ -141,7 +141,7 @@ export const importStepIds = importStepIdSchema.options;
 export type ImportStepId = z.infer<typeof importStepIdSchema>;
 export type ImportAnswer<Id extends ImportStepId> = NonNullable<ImportAnswers[Id]>;
 
-/** What a rule found. Words are written by whoever shows it; `args` are names and counts. */
+/** A problem that a validation rule found. The code that displays it supplies the wording; `args` are names and counts. */
 export const importProblemSchema = z.object({
   step: importStepIdSchema,
   code: z.enum([
@@ -187,7 +187,7 @@ export const importProblemSchema = z.object({
     'second-signature-same',
   ]),
   args: z.record(z.string(), z.union([z.string(), z.number()])),
-  /** False: told, and the import goes on. */
+  /** False for a warning, which is shown but does not stop the import. */
   isBlocking: z.boolean(),
 });
 export type ImportProblem = z.infer<typeof importProblemSchema>;
@@ -197,7 +197,7 @@ type ImportState = { readonly answers: ImportAnswers; readonly facts: ImportFact
 type ImportStep = {
   readonly id: ImportStepId;
   readonly page: ImportPage;
-  /** What is wrong with this step as far as it is known. */
+  /** Returns this step's problems, based on the facts known so far. */
   readonly rules: (state: ImportState) => readonly ImportProblem[];
 };
 
@@ -215,7 +215,7 @@ function problems(step: ImportStepId) {
 const mostLabels = 1000;
 const fewestPeople = 10;
 
-/** As far as the source was read: its beginning, or all of it. */
+/** True if hidden rows were found in the part of the source that has been read so far. */
 export function hasHiddenRows({ source, reading }: ImportFacts): boolean {
   return [...(source?.notes ?? []), ...(reading?.notes ?? [])].some(({ code }) => code.startsWith('hidden-rows'));
 }
@@ -302,7 +302,7 @@ function identifiersRules({ answers, facts }: ImportState): readonly ImportProbl
   return found;
 }
 
-/** Kinds of identifiers that were found and are decided neither as a kind nor each by itself. */
+/** Returns the identifier classes with findings that have been decided neither by class nor individually. */
 export function undecidedClasses({ answers, facts }: ImportState): readonly string[] {
   const decisions = answers.identifiers?.decisions ?? {};
   return (facts.reading?.identifiers ?? [])
@@ -310,7 +310,7 @@ export function undecidedClasses({ answers, facts }: ImportState): readonly stri
     .map((entry) => entry.class);
 }
 
-/** ISO 639-3, of the languages whose formats, names and places the identifiers check knows. */
+/** The languages (ISO 639-3) whose formats, names and places the identifiers check recognises. */
 const coveredLanguages: ReadonlySet<string> = new Set(['eng', 'fra', 'deu', 'spa', 'cmn']);
 
 export function isSamePerson(first: string, second: string): boolean {
@@ -318,7 +318,7 @@ export function isSamePerson(first: string, second: string): boolean {
   return plain(first) === plain(second);
 }
 
-/** As the record would be refused where it is kept (registry/records.ts): said before anybody signs. */
+/** Returns the date problems for which registry/records.ts would reject the record, so they can be shown before signing. */
 export function dateProblems(validUntil: string, { approvalEnds, today }: RecordDates): readonly ImportProblem[] {
   const { found, block } = problems('permission');
   if (approvalEnds !== null && validUntil > approvalEnds) block('outlives-approval', { approval: approvalEnds });
@@ -363,7 +363,7 @@ function signOffRules(state: ImportState): readonly ImportProblem[] {
   return found;
 }
 
-/** Where identifiers are kept: a whole class, or single findings. */
+/** True if any identifiers are kept unredacted, whether a whole class or single findings. */
 export function needsSecondSignature({ answers, facts }: ImportState): boolean {
   const { decisions = {}, findings = {} } = answers.identifiers ?? {};
   return (
@@ -385,7 +385,7 @@ export const importSteps: readonly ImportStep[] = [
   { id: 'sign-off', page: 'sign-off', rules: signOffRules },
 ];
 
-/** All that is wrong or worth telling, in the order of the steps; unanswered steps too. */
+/** Returns all problems and warnings in step order, including one for each unanswered step. */
 export function importProblems(state: ImportState): readonly ImportProblem[] {
   return importSteps.flatMap(({ id, rules }) =>
     state.answers[id] === undefined
@@ -394,7 +394,7 @@ export function importProblems(state: ImportState): readonly ImportProblem[] {
   );
 }
 
-/** The first step that is not answered, or answered and blocked; null when all are done. */
+/** Returns the first step that is unanswered or has a blocking problem, or null if all steps are complete. */
 export function currentStep(state: ImportState): ImportStepId | null {
   return importProblems(state).find(({ isBlocking }) => isBlocking)?.step ?? null;
 }

@@ -1,4 +1,4 @@
-// An import as a screen or a terminal shows it.
+// The state of an import, and the previews of its rows, as the app and the terminal display them.
 
 import { z } from 'zod';
 import { importFactsSchema } from './import-facts.ts';
@@ -22,11 +22,11 @@ export type ImportProgress = z.infer<typeof importProgressSchema>;
 
 export const importViewSchema = z.object({
   id: importIdSchema,
-  /** Of two views of an import, the one with the higher number is newer. */
+  /** Orders the views of one import: a higher revision is newer. */
   revision: count,
   fileName: z.string(),
   createdAtMs: z.number(),
-  /** `working`: see `progress`. `waiting`: for an answer. */
+  /** `working` means that `progress` describes the current work. `waiting` means that the import needs an answer from the user. */
   state: z.enum(['working', 'waiting', 'ready-to-sign', 'signed']),
   step: importStepIdSchema.nullable(),
   answers: importAnswersSchema,
@@ -34,33 +34,36 @@ export const importViewSchema = z.object({
   facts: importFactsSchema,
   problems: z.array(importProblemSchema),
   progress: importProgressSchema.nullable(),
-  /** The last thing that went wrong; the answers are kept. */
+  /** The most recent failure, if any. The answers are kept after a failure. */
   failure: failureSchema.nullable(),
-  /** The trial that it goes on from: deleted when this is signed. */
+  /** The test run that this import was started from, which is deleted when the import is signed. */
   trial: runIdSchema.nullable().default(null),
-  /** Once signed. */
+  /** The resulting dataset. Null until the import is signed. */
   dataset: z.object({ id: z.string(), version: z.int().positive() }).nullable(),
 });
 export type ImportView = z.infer<typeof importViewSchema>;
 
-/** Rows that a steward asked to see, masked as decided so far. */
+/** The rows that a steward asked to preview, redacted according to the decisions so far. */
 export const previewRowsSchema = z.object({
   rows: z.array(z.object({ first: z.string(), second: z.string().nullable(), outcome: z.string() })).max(3),
 });
 export type PreviewRows = z.infer<typeof previewRowsSchema>;
 
-/** The first rows of a source as it is read now, before anything else is asked: all columns, identifiers masked, texts cut. */
+/** The first rows of a source as currently parsed, before any other step. They have all columns, redacted and truncated. */
 export const firstRowsSchema = z.object({
   columns: z.array(z.string()),
   rows: z.array(z.array(z.string())).max(3),
 });
 export type FirstRows = z.infer<typeof firstRowsSchema>;
 
-/** Findings that a steward looks at one by one: each in clear, in a few words around it in which all others are masked. */
+/**
+ * Requests findings for a steward to review one by one. Each is shown unredacted, within a few words of context in which all other findings
+ * are redacted.
+ */
 export const findingsRequestSchema = z.strictObject({
-  /** Null: of every class. */
+  /** The identifier class to show. Null shows all classes. */
   class: z.string().max(40).nullable(),
-  /** The last one that was shown; null: from the first. */
+  /** The last finding that was already shown. Null starts at the first finding. */
   after: findingIdSchema.nullable(),
   most: z.int().min(1).max(50),
 });
@@ -69,14 +72,14 @@ export type FindingsRequest = z.infer<typeof findingsRequestSchema>;
 export const findingsPageSchema = z.object({
   findings: z.array(
     z.object({
-      /** Key of `answers.identifiers.findings`. */
+      /** The finding's key in `answers.identifiers.findings`. */
       id: findingIdSchema,
       class: z.string(),
       field: z.enum(['first', 'second', 'outcome']),
       before: z.string(),
       found: z.string(),
       after: z.string(),
-      /** As it is decided now, by itself or by its class; null: not yet. */
+      /** The current decision, made individually or for its class. Null if it is undecided. */
       decision: identifierDecisionSchema.nullable(),
       isSingle: z.boolean(),
     }),
@@ -85,7 +88,7 @@ export const findingsPageSchema = z.object({
 });
 export type FindingsPage = z.infer<typeof findingsPageSchema>;
 
-/** Masked texts of a random sample, from a place in it on. */
+/** Requests redacted texts from a random sample, starting at position `after`. */
 export const sampleRequestSchema = z.strictObject({ after: count, most: z.int().min(1).max(60) });
 export type SampleRequest = z.infer<typeof sampleRequestSchema>;
 
@@ -93,22 +96,25 @@ export const samplePageSchema = z.object({
   texts: z.array(
     z.object({
       field: z.enum(['first', 'second', 'outcome']),
-      /** Which of the sampled rows it belongs to, from 0. */
+      /** The 0-based index of the sampled row that this text belongs to. */
       number: count,
-      /** As it is kept. */
+      /** The redacted text, as it will be stored. */
       text: z.string(),
-      /** Where it goes on behind each mask: here, and in the text that was read. With `row` and `hash`, for `leftIdOf`. */
+      /**
+       * For each redaction, the offset at which the text continues after it, in the redacted text and in the original. `leftIdOf` uses
+       * these with `row` and `hash`.
+       */
       resumes: z.array(z.tuple([count, count])),
       row: z.string(),
       hash: z.string(),
     }),
   ),
-  /** Rows of the whole sample; more can be read where more are wanted. */
+  /** The number of rows in the whole sample. A steward can request more. */
   size: count,
 });
 export type SamplePage = z.infer<typeof samplePageSchema>;
 
-/** What the identifiers check masks of what is marked in public sets, in texts that it was not written with. */
+/** The recall of the identifiers check on public annotated datasets, measured on texts that were not used to develop it. */
 export const recallSchema = z.object({
   version: z.string(),
   sets: z.array(
@@ -116,9 +122,9 @@ export const recallSchema = z.object({
       set: z.enum(['meddocan', 'asq-phi']),
       texts: count,
       marked: count,
-      /** Wholly. */
+      /** The number of annotated identifiers that were fully redacted. */
       masked: count,
-      /** In which a patient's name or id was not touched. */
+      /** The number of texts in which a patient's name or id was missed entirely. */
       textsWithPatient: count,
       otherWords: count,
       otherMasked: count,

@@ -1,5 +1,6 @@
-// What a hospital's records need before a dataset may learn in a federation: a study, an approval, and a consent that is signed for
-// exactly its terms. The invitation and the records that are there fill them in. Pure: for the app and the command line alike.
+// Builds the governance records that a hospital needs before a dataset may be used in a federated study: a study, an approval, and a
+// consent signed for exactly that study's terms. They are filled in from the invitation and the existing records. The functions are pure,
+// and shared by the app and the command line.
 
 import type { DatasetCard } from './dataset.ts';
 import { dayOf } from './days.ts';
@@ -17,13 +18,13 @@ export type Joining = {
 export type ApprovalFacts = Pick<Approval, 'number' | 'committee' | 'validUntil'>;
 
 export type JoiningAnswers = Pick<Consent, 'hospital' | 'lawfulBasis'> & {
-  /** Among the records; null: it is added. */
+  /** The existing study record to use. Null creates a new one. */
   readonly study: StudyEntry | null;
-  /** Of a study that is added. */
+  /** The intended uses, needed only when a new study record is created. */
   readonly uses: StudyEntry['uses'];
-  /** One among the records, also of another study; or what a person has typed of a new one. */
+  /** An existing approval, which may belong to another study, or the details that the user entered for a new one. */
   readonly approval: Approval | ApprovalFacts;
-  /** Of who signs; a second where `needsTwo` says so. */
+  /** The names of the signers. There are two if `needsTwo` is true. */
   readonly names: readonly string[];
 };
 
@@ -37,7 +38,7 @@ const spelt = (title: string): string =>
 const consentsIn = (records: Joining['records']): readonly Consent[] =>
   records.filter((record) => record.kind === 'consent');
 
-/** The study among the records that an invitation is about: the one with its terms, else the one with its title. */
+/** Finds the current study record that an invitation refers to, by its terms hash or else by its title. Returns null if there is none. */
 export function studyOfTerms({ terms, termsHash, records, atMs }: Omit<Joining, 'card'>): StudyEntry | null {
   const open = records.filter((record) => record.kind === 'study').filter(({ endsOn }) => endsOn >= dayOf(atMs));
   const signed = new Set(consentsIn(records).flatMap((one) => (one.termsHash === termsHash ? [one.study] : [])));
@@ -48,14 +49,14 @@ export function studyOfTerms({ terms, termsHash, records, atMs }: Omit<Joining, 
   );
 }
 
-/** Those of this dataset for these terms. Whether they are in force is for registry/permission.ts to say. */
+/** Returns this dataset's consents for these terms. registry/permission.ts decides whether they are in force. */
 export function consentsForTerms({ card, termsHash, records }: Joining, study: StudyEntry): readonly Consent[] {
   return consentsIn(records).filter(
     (one) => one.dataset === card.dataset && one.study === study.id && isForTerms(one, study, termsHash),
   );
 }
 
-/** What was signed last for this dataset and still stands: in this study, else in any. */
+/** Returns the dataset's latest consent that has not been withdrawn, preferring one for this study. Null if there is none. */
 export function earlierConsent({ card, records }: Joining, study: StudyEntry | null): Consent | null {
   const own = consentsIn(records).filter((one) => one.dataset === card.dataset && one.withdrawnAtMs === null);
   return own.findLast((one) => one.study === study?.id) ?? own.at(-1) ?? null;
@@ -64,7 +65,7 @@ export function earlierConsent({ card, records }: Joining, study: StudyEntry | n
 export const needsTwo = (joining: Joining, study: StudyEntry | null): boolean =>
   joining.card.identifiers.verdict.kind === 'override' || earlierConsent(joining, study)?.needsSecondSignature === true;
 
-/** Those that are missing, in the order in which they can be added; the consent is the last. */
+/** Returns the records that are still missing, in an order in which they can be added. The consent comes last. */
 export function recordsToJoin(joining: Joining, answers: JoiningAnswers): readonly GovernanceRecord[] {
   const { terms, termsHash, card, records, atMs } = joining;
   const today = dayOf(atMs);

@@ -1,13 +1,13 @@
-// Labels that are the same word in another case, or in letters of another width: typed by hand, they come about by themselves.
+// Merges labels that differ only in case, character width or number format, as hand-typed labels often do.
 
-/** A label as a cell of a table has it: signs that nobody sees, and blanks of another kind or number, make no other one. */
+/** Normalises a label from a table cell by removing invisible characters and collapsing white space. */
 export const labelOf = (cell: string): string =>
   cell
     .replaceAll(/[\u00ad\u200b\u200e\u200f\u2060]/gu, '')
     .replaceAll(/\s+/gu, ' ')
     .trim();
 
-/** Programs write 1 as 1.0 where its column has gaps, and Excel as 1. */
+/** Normalises `1.0` to `1`. Some programs write whole numbers that way if a column has empty cells, whereas Excel writes `1`. */
 export const numberSpelling = (label: string): string => label.replace(/^(-?\d{1,15})[.,]0+$/, '$1');
 
 const plain = (label: string): string => numberSpelling(labelOf(label)).normalize('NFKC').toLowerCase();
@@ -18,14 +18,14 @@ export class LabelSpelling {
 
   readonly #plain: (label: string) => string;
 
-  /** `known` are meant as they are. Labels are alike whose `plainOf` is the same. */
+  /** Labels in `known` are kept exactly as spelt. Two labels count as the same if `plainOf` gives the same result for both. */
   constructor(known: readonly string[] = [], plainOf = plain) {
     this.#known = new Set(known);
     this.#plain = plainOf;
     for (const label of known) this.#first.set(plainOf(label), label);
   }
 
-  /** The first label that was alike. */
+  /** Returns the canonical spelling of a label, which is the first equivalent label that was seen. */
   of(label: string): string {
     if (this.#known.has(label)) return label;
     const first = this.#first.get(this.#plain(label)) ?? label;

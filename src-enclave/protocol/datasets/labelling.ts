@@ -1,12 +1,12 @@
-// Labelling the rows of a dataset that came without answers: what is asked at its import, and what the screen is told. See
-// docs/labelling.md.
+// Schemas for labelling a dataset that was imported without labels: the settings asked for at import, and the data that the labelling
+// screen shows. See docs/labelling.md.
 
 import { z } from 'zod';
 import { hasLabelSets, hasTarget, supports, type Task } from '../tasks/index.ts';
 
 const count = z.int().nonnegative();
 
-/** Of the people, whose rows are only ever drawn at random, to measure on. */
+/** The fraction of people set aside as the test set. Their rows are only ever drawn at random, never proposed by a model. */
 export const asideShare = 0.25;
 
 export const labellingSplit = {
@@ -17,14 +17,14 @@ export const labellingSplit = {
   seed: 1,
 } as const;
 
-/** Each has a key of its own. */
+/** The keyboard shortcuts for the labels, one key per label. */
 export const labelKeys = '1234567890abcdefghijklmnopqrstuvwxyz';
 
-/** What a person is asked of each row, and the labels in the order of their keys. */
+/** The question that the annotator answers for each row, and the labels in the order of their shortcut keys. */
 export const toLabelSchema = z.strictObject({
   question: z.string().trim().max(300).default(''),
   labels: z.array(z.string().trim().min(1).max(2000)).max(1000),
-  /** False: every row comes at random. */
+  /** True if a model proposes which rows to label next (active learning). If false, every row is drawn at random. */
   proposes: z.boolean().default(true),
 });
 export type ToLabel = z.infer<typeof toLabelSchema>;
@@ -34,7 +34,7 @@ type AnswerProblem = readonly [
   args?: { readonly most: number },
 ];
 
-/** What is wrong with where the answers of an import come from. @param hasAnswer A column is chosen for them. */
+/** Validates where an import's labels come from, and returns null if that is valid. @param hasAnswer True if a label column is chosen. */
 export function answerProblem(task: Task, hasAnswer: boolean, toLabel: ToLabel | undefined): AnswerProblem | null {
   if (toLabel === undefined) return hasAnswer || !hasTarget(task) ? null : ['no-answer'];
   if (!supports(task, 'labelling')) return ['cannot-label'];
@@ -44,7 +44,7 @@ export function answerProblem(task: Task, hasAnswer: boolean, toLabel: ToLabel |
   return areRight ? null : ['labels-wrong', { most: labelKeys.length }];
 }
 
-/** Labels as a person types them into one line. */
+/** Parses a list of labels typed on one line. They are separated by semicolons if there are any, otherwise by commas. */
 export function typedLabels(line: string): string[] {
   const labels = line.split(line.includes(';') ? ';' : ',').map((label) => label.trim());
   return labels.filter((label) => label !== '');
@@ -52,21 +52,21 @@ export function typedLabels(line: string): string[] {
 
 export const labellerSchema = z.string().trim().min(1).max(300);
 
-/** Of a version whose labels were given here. */
+/** Describes a dataset version whose rows were labelled in Cloister. */
 export const labelledSchema = z.strictObject({
-  /** The version that has all rows, without labels. */
+  /** The unlabelled source version, which has all the rows. */
   of: z.int().positive(),
-  /** Of who gave which row which labels. */
+  /** The hash of the labelling: who gave which labels to which row. */
   sha256: z.string().length(64),
   by: z.array(z.strictObject({ name: labellerSchema, rows: count })),
-  /** Training rows that a model chose; none once no training row is left to choose. */
+  /** The number of training rows that a model proposed. It is 0 once all training rows are done, because no selection remains. */
   proposed: count,
   skipped: count,
-  /** Rows of `of` that are not in this version. */
+  /** The number of rows of the source version that are not in this version. */
   without: count,
 });
 
-/** AUROC on the rows put aside: with all labels, and `before` with the first half of them. */
+/** Shows whether more labels still help: the test set's AUROC when trained on all labels, and (`before`) on the first half of them. */
 const labelGainSchema = z.object({
   verdict: z.enum(['helping', 'level', 'not-learning']),
   auroc: z.number(),
@@ -78,32 +78,35 @@ export type LabelGain = z.infer<typeof labelGainSchema>;
 export const labellingProgressSchema = z.object({
   given: count,
   skipped: count,
-  /** Without those of people who were taken out. */
+  /** The total number of rows, excluding those of withdrawn people. */
   rows: count,
-  /** Rows with each label, in the order of the keys. */
+  /** The number of rows with each label, in the order of the shortcut keys. */
   byLabel: z.array(count),
-  /** There are enough for a version. */
+  /** True if there are enough labels to create a dataset version. */
   isEnough: z.boolean(),
-  /** Null until enough rows are put aside. */
+  /** Null until enough test rows have been labelled. */
   gain: labelGainSchema.nullable(),
-  /** The model could not read the texts: they come at random. */
+  /** True if the model failed to process the texts, so rows are drawn at random. */
   hasModelFailed: z.boolean(),
 });
 export type LabellingProgress = z.infer<typeof labellingProgressSchema>;
 
-/** Holds a masked text. It does not say whether that was proposed or put aside, nor what the model would answer. */
+/**
+ * The state of the labelling screen, including one redacted text. It does not reveal whether that row was proposed or is a test row, or
+ * what the model would predict.
+ */
 export const labellingViewSchema = z.object({
   toLabel: toLabelSchema,
   progress: labellingProgressSchema,
-  /** Who labelled last; else who signed the import. */
+  /** The most recent annotator or, if there is none, the person who signed the import. */
   by: labellerSchema,
   canUndo: z.boolean(),
-  /** Null when all are read. `labels`: ticked so far, by their place among the keys. */
+  /** The current row, or null when all rows are done. `labels` holds the indices of the labels ticked so far. */
   shown: z.object({ row: count, first: z.string(), second: z.string().nullable(), labels: z.array(count) }).nullable(),
 });
 export type LabellingView = z.infer<typeof labellingViewSchema>;
 
-/** `open`: some labels are ticked, and the row stays. */
+/** `open` means that some labels are ticked but the row is not finished, so it stays on the screen. */
 export const labelStateSchema = z.enum(['open', 'given', 'skipped']);
 
 export const labelAnswerSchema = z.strictObject({

@@ -1,21 +1,24 @@
-// How the identifiers in the texts of a training were masked. A model is asked with texts that are masked in the same way, so a
-// dataset, a run, a hospital's study and an adapter each know theirs.
+// Records how identifiers were redacted in the training texts. A model's input must be redacted the same way at inference, so every
+// dataset, run, hospital study and adapter stores these settings.
 
 import { z } from 'zod';
 
-/** `words`: `[NAME]`, `[DATE 2025]`. `padded`: `[name____]`, as long as what it hides; of what began before version 3 of the check. */
+/**
+ * The placeholder style. `words` gives `[NAME]` or `[DATE 2025]`. `padded` gives `[name____]`, as long as the redacted text, and is used
+ * for work that began before version 3 of the identifiers check.
+ */
 export const maskStyleSchema = z.enum(['words', 'padded']);
 export type MaskStyle = z.infer<typeof maskStyleSchema>;
 
-/** `generalise`: dates keep their year, ages become 90+, everything else is masked. `keep` needs a second person. */
+/** `generalise` keeps the year of a date, turns an age into 90+, and redacts everything else. `keep` needs a second person's approval. */
 const maskActionSchema = z.enum(['mask', 'generalise', 'keep']);
 export type MaskAction = z.infer<typeof maskActionSchema>;
 
 export const maskingSchema = z.object({
   style: maskStyleSchema,
-  /** Of the identifiers check that found them; left out where that was not kept. */
+  /** The version of the identifiers check. Absent if it was not recorded. */
   version: z.string().max(32).optional(),
-  /** What a steward decided, by class. Of the others, dates and ages are generalised and the rest is masked. */
+  /** The steward's decision for each identifier class. Without a decision, dates and ages are generalised and the rest is redacted. */
   actions: z.record(z.string().max(32), maskActionSchema).optional(),
 });
 export type Masking = z.infer<typeof maskingSchema>;
@@ -25,7 +28,7 @@ type CheckReport = {
   readonly classes: readonly { readonly class: string; readonly decision: MaskAction | 'drop' | null }[];
 };
 
-/** Of a registered dataset, by what its card keeps of the check. */
+/** Derives a registered dataset's redaction settings from the identifiers report on its card. */
 export function maskingOfReport({ version, classes }: CheckReport): Masking {
   const actions = classes.flatMap(({ class: name, decision }) =>
     decision === null || decision === 'drop' ? [] : [[name, decision] as const],
@@ -39,7 +42,10 @@ export function maskingOfReport({ version, classes }: CheckReport): Masking {
 
 const earlierOptionsSchema = z.looseObject({ maskIdentifiers: z.boolean().optional(), dataset: z.string().nullish() });
 
-/** Of a run that did not write its masking down, by its options: a registered dataset is always masked. */
+/**
+ * Infers the redaction settings of an older run that did not record them, or returns null if it redacted nothing. A registered dataset is
+ * always redacted.
+ */
 export function maskingOfEarlierRun(options: unknown): Masking | null {
   const { maskIdentifiers, dataset } = earlierOptionsSchema.safeParse(options).data ?? {};
   return maskIdentifiers === true || typeof dataset === 'string' ? { style: 'padded' } : null;

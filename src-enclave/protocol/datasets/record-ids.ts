@@ -1,6 +1,6 @@
-// A short name for commands and records, made of a title: lower-case letters, digits and hyphens.
+// Derives short ids for governance records from their titles, using lower-case letters, digits and hyphens.
 
-/** `nrec-26-0417` of "NREC 26/0417"; empty where nothing of the title is left. */
+/** Converts a title to a slug: "NREC 26/0417" becomes `nrec-26-0417`. The result is empty if the title has no usable character. */
 export function slugOf(title: string): string {
   return title
     .normalize('NFKD')
@@ -11,7 +11,7 @@ export function slugOf(title: string): string {
     .replaceAll(/^-+|-+$/g, '');
 }
 
-/** The same with a number behind it where a record has that already. */
+/** Returns the title's slug, with a number appended if a record already has that id. */
 export function recordId(title: string, records: readonly { readonly id: string }[]): string {
   const id = slugOf(title) || 'record';
   const isTaken = (one: string): boolean => records.some((record) => record.id === one);

@@ -1,5 +1,5 @@
-// What permits a dataset to be used: studies, ethics approvals, data-use agreements, consents, withdrawals. Names, numbers,
-// dates and counts; no patient is named anywhere. Exported as JSON and as FHIR R5.
+// The governance records that control the use of a dataset: studies, ethics approvals, data-use agreements, consents and withdrawals. They
+// hold names, numbers, dates and counts, but never name a patient. They can be exported as JSON and as FHIR R5.
 
 import { z } from 'zod';
 import { datasetIdSchema, permittedUseSchema, signatureSchema } from './dataset.ts';
@@ -8,25 +8,25 @@ const count = z.int().nonnegative();
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(300);
 const long = z.string().trim().max(4000);
-/** A calendar date, 2026-12-31: valid to the end of that day, in the time of this computer. */
+/** A calendar date such as 2026-12-31. A record is valid until the end of that day in this computer's time zone. */
 const date = z.iso.date();
 
-/** Lower-case, chosen or made from the title: `nrec-26-0417`. */
+/** A record's id in lower case, such as `nrec-26-0417`. It is chosen by the user or derived from the title. */
 export const recordIdSchema = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and -');
 
-/** A file that stands behind a record. The file itself stays where it is. */
+/** The name and hash of a record's supporting document. The file itself is not copied. */
 const documentSchema = z.strictObject({ fileName: z.string().max(300), sha256: hash }).nullable();
 
 export const researchKinds = ['methods', 'general', 'health', 'disease', 'genetic', 'ancestry'] as const;
 
-/** A study for which datasets may be used: a federation, or simulations on this computer. */
+/** A study that datasets may be used in: either a federated study, or runs on this computer. */
 const studyEntrySchema = z.strictObject({
   kind: z.literal('study'),
   id: recordIdSchema,
   title: line,
   sponsor: line,
   purpose: long.min(1),
-  /** What the Data Use Ontology asks about: see registry/duo. `disease` where `research` has 'disease'. */
+  /** The facts that duo.ts checks against Data Use Ontology terms. `disease` is set if `research` includes 'disease'. */
   uses: z.strictObject({
     research: z.array(z.enum(researchKinds)).min(1),
     disease: line.nullable(),
@@ -37,7 +37,7 @@ const studyEntrySchema = z.strictObject({
   }),
   startsOn: date,
   endsOn: date,
-  /** The terms of a federation that this study is; null: simulations and training on this computer alone. */
+  /** The hash of the federated study's terms. Null if the study only simulates and trains on this computer. */
   termsHash: hash.nullable(),
   onWithdrawal: z.enum(['stop', 'continue']),
 });
@@ -46,7 +46,7 @@ export type StudyEntry = z.infer<typeof studyEntrySchema>;
 const approvalSchema = z.strictObject({
   kind: z.literal('approval'),
   id: recordIdSchema,
-  /** As the committee writes it: "NREC 26/0417". */
+  /** The approval number as the committee writes it, such as "NREC 26/0417". */
   number: line,
   committee: line,
   validFrom: date,
@@ -68,7 +68,7 @@ const agreementRecordSchema = z.strictObject({
 });
 export type DataUseAgreement = z.infer<typeof agreementRecordSchema>;
 
-/** GDPR Art. 6(1) with Art. 9(2), and HIPAA's ways. */
+/** The lawful bases for using data, under GDPR Art. 6(1) with Art. 9(2) and under HIPAA. */
 export const lawfulBases = [
   'gdpr-consent',
   'gdpr-public-interest',
@@ -81,7 +81,7 @@ export const lawfulBases = [
   'public-data',
 ] as const;
 
-/** A hospital's permission to use one dataset in one study. A new import of the dataset needs a new one. */
+/** A hospital's permission to use one dataset in one study. Importing the dataset again requires a new consent. */
 const consentSchema = z.strictObject({
   kind: z.literal('consent'),
   id: recordIdSchema,
@@ -91,22 +91,22 @@ const consentSchema = z.strictObject({
   study: recordIdSchema,
   approval: recordIdSchema,
   agreement: recordIdSchema.nullable(),
-  /** The terms of a federation that it was signed for. Absent: those of its study, if that names any. */
+  /** The hash of the federated study's terms that this was signed for. If absent, the study record's hash applies, if it has one. */
   termsHash: hash.exactOptional(),
   lawfulBasis: z.enum(lawfulBases),
   validFrom: date,
   validUntil: date,
   permittedUse: permittedUseSchema,
-  /** The two statements that must be ticked, see ux "Consent statement". */
+  /** The two statements that the signer must tick. */
   statements: z.strictObject({ noOtherIdentifiers: z.literal(true), mayWithdraw: z.literal(true) }),
-  /** One, or two where identifiers were kept or the hospital asks for two: different people. */
+  /** One signature, or two from different people if identifiers were kept or the hospital requires two. */
   signatures: z.array(signatureSchema).min(1).max(2),
   needsSecondSignature: z.boolean(),
   withdrawnAtMs: z.number().nullable(),
 });
 export type Consent = z.infer<typeof consentSchema>;
 
-/** A consent for work on this computer is none for sending to others. */
+/** True if the consent was signed for these terms. A consent for work on this computer does not permit sending anything to others. */
 export const isForTerms = (consent: Consent, study: StudyEntry, termsHash: string): boolean =>
   (consent.termsHash ?? study.termsHash) === termsHash;
 
@@ -118,7 +118,7 @@ export const recordSchema = z.discriminatedUnion('kind', [
 ]);
 export type GovernanceRecord = z.infer<typeof recordSchema>;
 
-/** Why a dataset may not be used; each has words of its own. The first that fails is told. */
+/** The reasons why a dataset may not be used, each with its own message. Only the first failing check is reported. */
 const permissionRefusals = [
   'dataset-unknown',
   'dataset-removed',
@@ -144,15 +144,15 @@ export const permissionSchema = z.discriminatedUnion('kind', [
     kind: z.literal('permitted'),
     consent: recordIdSchema,
     approval: recordIdSchema,
-    /** The earliest end of everything that it rests on. */
+    /** When the permission ends, which is the earliest expiry of the records that it depends on. */
     untilMs: z.number(),
-    /** Whether that is within 30 days. */
+    /** True if the permission ends within 30 days. */
     endsSoon: z.boolean(),
   }),
   z.object({
     kind: z.literal('refused'),
     reason: z.enum(permissionRefusals),
-    /** The record at fault, where there is one; the DUO code of a conflict. */
+    /** The id of the record at fault, or the DUO code of a use conflict. Null if there is neither. */
     record: z.string().nullable(),
     untilMs: z.number().nullable(),
   }),
@@ -161,48 +161,48 @@ export type Permission = z.infer<typeof permissionSchema>;
 
 const withdrawalScopes = ['person', 'list', 'dataset', 'hospital'] as const;
 
-/** WC-0001, counting up. */
+/** The id of a withdrawal certificate, numbered consecutively from WC-0001. */
 export const certificateIdSchema = z.string().regex(/^WC-\d{4,}$/);
 
-/** A run that is trained again from its beginning, without the rows that a withdrawal took out. */
+/** Identifies a run that is retrained from the start without the rows that a withdrawal removed. */
 export const retrainingSchema = z.strictObject({
   certificate: certificateIdSchema,
-  /** As `notUndone` of the certificate names it. */
+  /** The run's name in the certificate's `notUndone` list. */
   run: z.string().min(1).max(150),
 });
 export type Retraining = z.infer<typeof retrainingSchema>;
 
-/** Signed by this computer's device key. Says how many, never who. */
+/** A withdrawal certificate, which this computer's device key signs. It states how many people were withdrawn, but never who. */
 export const certificateSchema = z.strictObject({
   schema: z.literal(1),
   id: certificateIdSchema,
   /**
-   * Keys that matched nobody, where there were such: how many, and of the first ones their place in the list, from 1, and how many
-   * keys of people are near them.
+   * Present if some patient keys matched nobody. It holds their number and, for the first few, the 1-based position in the list and the
+   * number of similar existing keys.
    */
   unmatched: z
     .strictObject({ keys: count, first: z.array(z.strictObject({ place: count, nearKeys: count })) })
     .exactOptional(),
-  /** Datasets without a column of people, where there were such: nobody was taken out of them. */
+  /** The datasets without a person column, from which nobody could be withdrawn. Absent if there were none. */
   notSearched: z.array(datasetIdSchema).exactOptional(),
   hospital: line,
   scope: z.enum(withdrawalScopes),
   dataset: datasetIdSchema.nullable(),
-  /** Of whole datasets: null. Under ten people: told as it is, it is the hospital's own paper. */
+  /** The number of people, or null for whole datasets. Counts under ten are not suppressed, as this is the hospital's own document. */
   people: count.nullable(),
   rows: count,
   atMs: z.number(),
   fromNowOn: z.strictObject({
     leftOutOfLoads: z.boolean(),
     contentErased: z.boolean(),
-    /** Confirmed: no program is at them, and no server has their hidden states. */
+    /** The runs confirmed as stopped: no process is working on them, and no server holds their hidden states. */
     runsStopped: z.array(z.string()),
-    /** Told to stop, and not confirmed yet. The certificate is signed again when they are. */
+    /** The runs that were asked to stop but have not confirmed it yet. The certificate is signed again when they do. */
     runsStopping: z.array(z.string()).exactOptional(),
-    /** Split studies whose server had hidden states of the rows; `isDeleted` once it has said so. */
+    /** The split studies whose server held hidden states of the rows. `isDeleted` is true once the server has confirmed deletion. */
     hiddenStates: z.array(z.strictObject({ run: z.string(), isDeleted: z.boolean() })).exactOptional(),
   }),
-  /** Runs and model versions that had used the rows: what they learned is not undone. */
+  /** The runs and model versions that had already used the rows. The withdrawal does not undo what they learned. */
   notUndone: z.array(
     z.strictObject({
       run: z.string(),
@@ -210,22 +210,25 @@ export const certificateSchema = z.strictObject({
       firstRound: z.int().positive().nullable(),
       lastRound: z.int().positive().nullable(),
       models: z.array(hash),
-      /** A study that had not ended: all its later models build on these. `models` has those that this computer has heard of. */
+      /** True if the study had not ended, so all its later models build on these. `models` lists only those known to this computer. */
       hasLaterModels: z.literal(true).exactOptional(),
       /** The run did not read the rows itself, but started from the adapter of this affected run or of one of its descendants. */
       buildsOn: z.string().exactOptional(),
     }),
   ),
   /**
-   * Runs that were trained again without the rows, from the checkpoint before their first use: a run on this computer uses its
-   * rows from its first round on, so that is what round 1 began with. The adapters named above stay as they were.
+   * The runs that were retrained without the rows, from the checkpoint before their first use. A run on this computer uses its rows from
+   * the first round, so that checkpoint is the initial state. The adapters listed in `notUndone` are unchanged.
    */
   retrained: z.array(z.strictObject({ run: z.string(), by: z.string(), atMs: z.number() })),
   audit: z.strictObject({ chain: z.string(), index: count, hash }),
 });
 export type Certificate = z.infer<typeof certificateSchema>;
 
-/** Runs of which a certificate does not say yet that they have stopped, or that their server has deleted hidden states. */
+/**
+ * Returns the runs for which confirmation is still missing: that they have stopped (`atWork`), or that their server has deleted the hidden
+ * states (`atServer`).
+ */
 export function unconfirmedOf({ fromNowOn }: Certificate): Readonly<Record<'atWork' | 'atServer', readonly string[]>> {
   const { runsStopping = [], hiddenStates = [] } = fromNowOn;
   const atServer = hiddenStates.flatMap(({ run, isDeleted }) => (isDeleted ? [] : [run]));
@@ -237,7 +240,7 @@ export const isConfirmed = (certificate: Certificate): boolean =>
 
 export const signedCertificateSchema = z.strictObject({
   certificate: certificateSchema,
-  /** Ed25519 over the canonical JSON of the certificate. */
+  /** The Ed25519 signature of the certificate's canonical JSON. */
   signature: z.strictObject({ key: z.string(), value: z.string() }),
 });
 export type SignedCertificate = z.infer<typeof signedCertificateSchema>;

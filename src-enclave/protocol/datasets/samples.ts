@@ -1,4 +1,4 @@
-// The made-up data that comes with Cloister (assets/samples): one sample for each task that has one.
+// The synthetic sample datasets that ship with Cloister (assets/samples), at most one per task.
 
 export const sampleNames = ['letters', 'pairs', 'answers'] as const;
 export type SampleName = (typeof sampleNames)[number];
@@ -24,17 +24,17 @@ export const samples = {
   },
 } as const;
 
-/** Those who wrote the letters; the virtual hospitals have their names. */
+/** The number of hospitals that wrote the sample letters. The virtual hospitals are named after them. */
 export const hospitalsOfLetters = 4;
 
-/** The sample of earlier versions, rows of RQE with the columns of `pairs`. Their runs name it; the file is not shipped. */
+/** The sample file of earlier versions: RQE rows with the same columns as `pairs`. Old runs refer to it, but it is no longer shipped. */
 export const formerSampleFile = 'rqe.csv';
 
 export function sampleOfTask(task: string): SampleName | null {
   return sampleNames.find((name) => samples[name].task === task) ?? null;
 }
 
-/** @param file The name of a run's data. */
+/** Returns the sample that a run's data file name refers to, or null if the file is not a sample. */
 export function sampleOfFile(file: string | null): SampleName | null {
   return file === formerSampleFile ? 'pairs' : (sampleNames.find((name) => samples[name].file === file) ?? null);
 }

@@ -1,5 +1,5 @@
-// What a hospital's data can come in: kinds of files and folders, and the encodings of text. Platforms, programs and decades had
-// their own; only the first four encodings say so in the file.
+// The file formats, folder layouts and text encodings that hospital data can be imported from. Only the first four encodings can be
+// recognised reliably from the file; the rest are legacy encodings of various platforms and programs.
 
 import { wordsOf } from '../words/sentence.ts';
 
@@ -16,10 +16,12 @@ export const sourceKinds = [
 ] as const;
 export type SourceKind = (typeof sourceKinds)[number];
 
-/** In the place of a sheet's name: all sheets of a workbook that have the same columns, one after the other. A sheet that is called so is meant first. */
+/**
+ * A special sheet name that reads all of a workbook's sheets with the same columns, in order. A real sheet of this name takes precedence.
+ */
 export const allSheets = 'all';
 
-/** What happens with rows of a sheet that a filter or a person hid. */
+/** The ways to treat sheet rows that a filter or a user has hidden. */
 export const hiddenRowsChoices = ['leave-out', 'read'] as const;
 export type HiddenRows = (typeof hiddenRowsChoices)[number];
 
@@ -43,12 +45,12 @@ export const encodings = [
   'shift-jis',
   'euc-kr',
 ] as const;
-/** Windows-1252 is Latin-1 with letters where Latin-1 has control characters. */
+/** A supported text encoding. Windows-1252 is Latin-1 with printable characters in place of some control characters. */
 export type Encoding = (typeof encodings)[number];
 
 const namesIn = wordsOf('encodings');
 export const encodingNames: Readonly<Record<Encoding, string>> = namesIn.en;
 
-/** To choose from, in the language of the window. */
+/** Returns the encodings with their display names in the given language, for a selection list. */
 export const encodingOptions = (language: 'en' | 'de'): readonly { readonly id: Encoding; readonly label: string }[] =>
   encodings.map((id) => ({ id, label: namesIn[language][id] }));

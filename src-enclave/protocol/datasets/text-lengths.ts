@@ -1,34 +1,34 @@
-// How long texts are for a model, so that a person knows before a run what a limit leaves unread, and whether there are enough
-// cases to test on. One rule wherever the app trains: texts are read whole unless a person sets a limit.
+// Summarises the token lengths of a dataset's texts, so that the user can see before a run how much a length limit would cut off and
+// whether there are enough positives to test on. The app always reads texts in full unless the user sets a limit.
 
 import { z } from 'zod';
 import { fewCases } from '../results/case-figures.ts';
 import { rareBelow } from '../results/decision.ts';
 
-/** In tokens. */
+/** The allowed range of the length limit, in tokens. */
 export const lengthLimits = { min: 16, max: 8192 } as const;
 
-/** Longer texts are cut; null: every text is read whole. */
+/** The token limit above which texts are truncated. Null reads every text in full. */
 export const lengthLimitSchema = z.int().min(lengthLimits.min).max(lengthLimits.max).nullable().default(null);
 
 export const textLengthsSchema = z.object({
-  /** Whose tokens are counted. */
+  /** The model whose tokenizer counted the tokens. */
   model: z.string(),
-  /** Tokens of some rows, with second text and written answer. */
+  /** The token count of each measured row, including any second text and target text. */
   tokens: z.array(z.int().nonnegative()),
-  /** The rows have labels, and the model is an encoder: they can be cross-validated. */
+  /** True if the rows have labels and the model is an encoder, which makes cross-validation possible. */
   canFitHead: z.boolean(),
-  /** Of these rows, those with the rarer of two labels; null where there are not two. */
+  /** The fraction of the measured rows that have the rarer of two labels. Null unless there are exactly two labels. */
   rarerShare: z.number().min(0).max(0.5).nullable(),
 });
 export type TextLengths = z.infer<typeof textLengthsSchema>;
 
-/** Of a row, on average. */
+/** Returns the mean number of tokens read per row under a length limit. */
 export function tokensRead({ tokens }: Pick<TextLengths, 'tokens'>, maxTokens: number | null): number {
   return tokens.reduce((sum, length) => sum + Math.min(length, maxTokens ?? length), 0) / Math.max(1, tokens.length);
 }
 
-/** What a limit costs: the share of the texts that lose their end, and of all tokens that are not read. */
+/** Returns the fraction of texts that a length limit truncates, and the fraction of all tokens that it cuts off. */
 export function cutBy(
   lengths: Pick<TextLengths, 'tokens'>,
   maxTokens: number | null,
@@ -38,7 +38,7 @@ export function cutBy(
   return { texts: cut / lengths.tokens.length, tokens: 1 - tokensRead(lengths, maxTokens) / tokensRead(lengths, null) };
 }
 
-/** About how many cases of a rare finding so many test rows would hold, where that is too few for a verdict; else null. */
+/** Returns the expected number of positives of a rare label in `testRows` rows if that is too few to judge a model, and null otherwise. */
 export function fewCasesAmong({ rarerShare }: Pick<TextLengths, 'rarerShare'>, testRows: number): number | null {
   if (rarerShare === null || rarerShare >= rareBelow) return null;
   const cases = Math.round(rarerShare * testRows);

@@ -1,5 +1,5 @@
-// Whether masking left something is known by reading: a steward reads a random sample of masked texts. How large it is, what was read
-// and what that says of all texts. Pure.
+// To find identifiers that redaction missed, a steward reads a random sample of redacted texts. These pure functions define the sample's
+// size, track what was read, and bound the miss rate over all texts.
 
 import { z } from 'zod';
 import { largestShareOf } from '../results/certainty.ts';
@@ -7,15 +7,15 @@ import type { ImportFacts } from './import-facts.ts';
 
 const count = z.int().nonnegative();
 
-/** Names a finding: its place, and a keyed hash of its text, so that it names nothing once the text is another. */
+/** A finding's id: its position plus a keyed hash of its text, so that the id no longer matches if the text changes. */
 export const findingIdSchema = z.string().regex(/^\d{1,10}\.[0-2]\.\d{1,9}-\d{1,9}\.[0-9a-f]{12}$/);
-/** Masked texts of a random sample that a steward has read, and what was left in them. */
+/** A steward's review of the sample: how many redacted texts were read, and which identifiers remained in them. */
 export const readSampleSchema = z.strictObject({
-  /** `facts.sample.of`: once other texts are read from the source, nothing of them was looked at. */
+  /** The value of `facts.sample.of` at the time of the review. If the source is read differently later, the review no longer counts. */
   of: z.string().max(64),
-  /** So many of the sample, from its first on. */
+  /** The number of texts read, counted from the start of the sample. */
   read: count.max(10_000),
-  /** What was left, named as a finding is: the place of the words, never the words. They are masked everywhere. */
+  /** The missed identifiers as finding ids, which hold their position but never their text. They are then redacted in all texts. */
   left: z.array(findingIdSchema).max(2000).default([]),
 });
 export type ReadSample = z.infer<typeof readSampleSchema>;
@@ -27,14 +27,14 @@ type SampledText = {
   readonly hash: string;
 };
 
-/** Names words of a masked text by their place in the text that was read; null where they do not stand in it. */
+/** Returns a finding id for `words` in a redacted text, based on their position in the original. Null if the text does not contain them. */
 export function leftIdOf({ text, resumes, row, hash }: SampledText, words: string): string | null {
   const start = words === '' ? -1 : text.indexOf(words);
   if (start === -1) return null;
   const origin = (offset: number): number => {
     const next = resumes.findLastIndex(([at]) => at <= offset) + 1;
     const [at, from] = resumes[next - 1] ?? [0, 0];
-    // Inside a mask that is longer than what it hides.
+    // The clamp handles an offset inside a placeholder that is longer than the text that it replaced.
     return Math.min(from + offset - at, resumes[next]?.[1] ?? Infinity);
   };
   return `${row}.${origin(start)}-${origin(start + words.length)}.${hash}`;
@@ -45,18 +45,18 @@ type SampledImport = {
   readonly facts: Pick<ImportFacts, 'sample'>;
 };
 
-/** No miss in so many texts: with a certainty of 95 % fewer than 5 in 100 have one. */
+/** The size of the sample. If this many texts have no missed identifier, fewer than 5% of all texts have one, with 95% confidence. */
 export const sampleSize = 60;
 
 type SampleState = {
   readonly wanted: number;
   readonly read: number;
   readonly textsLeft: number;
-  /** With a certainty of 95 %, no more of the texts than this share had something left. */
+  /** The 95% upper confidence bound on the fraction of texts with a missed identifier. */
   readonly mostShare: number;
 };
 
-/** What a steward has read of the masked texts; null before the source is read. */
+/** Returns the state of the steward's review of the sample, or null if the source has not been read yet. */
 export function sampleState({ answers, facts }: SampledImport): SampleState | null {
   if (facts.sample === null) return null;
   const given = answers.identifiers?.sample ?? null;

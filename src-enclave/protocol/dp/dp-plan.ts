@@ -1,58 +1,60 @@
-// How much a trained model may say about single people, as plans and terms have it (differential privacy). Numbers as in
-// src-enclave/privacy: smaller ε and δ say less.
+// Schemas for the differential privacy parameters in plans, study terms and privacy accounts. ε and δ are defined as in
+// src-enclave/privacy: smaller values give stronger privacy.
 
 import { z } from 'zod';
 
 const share = z.number().positive().max(1);
 
-/** How rarely the bound may fail, where nobody says otherwise and it is not known how many people there are. */
+/** The default δ, used if the user chooses none and the number of people is not known. */
 export const usualDelta = 1e-5;
 
-/** As a person chooses it; smaller hides more. */
+/** An ε as the user chooses it. A smaller value gives stronger privacy. */
 export const hidingEpsilonSchema = z.number().min(0.01).max(1000);
 
 export const wantedPrivacySchema = z.strictObject({ epsilon: z.number().positive(), delta: share });
 export type WantedPrivacy = z.infer<typeof wantedPrivacySchema>;
 
-/** Of DP-SGD; with ε and δ it gives the noise. */
+/** The DP-SGD schedule. Together with ε and δ it determines the noise multiplier. */
 export const dpScheduleSchema = z.strictObject({
-  /** The chance of each person to be in a step. */
+  /** The probability that each person is sampled in a step. */
   sampleRate: share,
-  /** Over the whole training; every round has as many. */
+  /** The total number of steps. Every round has an equal share of them. */
   steps: z.int().min(1).max(1e8),
   clipNorm: z.number().positive(),
 });
 export type DpSchedule = z.infer<typeof dpScheduleSchema>;
 
-/** What one party's training does for it. */
+/** The DP-SGD parameters of one party's training. */
 const noisyTrainingSchema = z.strictObject({
-  /** Whose texts are kept together; each row is a person where nothing says whose it is. */
+  /** The number of people, each of whose rows are treated as one unit. Without a person column, each row counts as one person. */
   people: z.int().positive(),
-  /** Deviation of the noise as a multiple of the longest gradient of one person. */
+  /** The standard deviation of the noise, as a multiple of the clipping norm of one person's gradient. */
   noiseMultiplier: z.number().positive(),
   sampleRate: share,
-  /** Over the whole training. */
+  /** The total number of steps in the training. */
   steps: z.int().positive(),
 });
 export type NoisyTraining = z.infer<typeof noisyTrainingSchema>;
 
 export const plannedPrivacySchema = z.strictObject({
   ...wantedPrivacySchema.shape,
-  /** False: each row counts as a person of its own, and a person with several rows is hidden less. */
+  /** True if ε applies per person. If false it applies per row, and a person with several rows is protected less. */
   isByPerson: z.boolean(),
-  /** The clipping norm. */
+  /** The clipping norm of one person's gradient. */
   mostLength: z.number().positive(),
   /**
-   * How often, of all guesses whether a given person was in the data, the best is right: from 0.5, which is a coin's, to 1. Of
-   * somebody who sees the model and knows everything else.
+   * The accuracy of the best possible membership inference attack, from 0.5 (chance) to 1. The attacker sees the model and knows all the
+   * other data.
    */
   rightGuesses: z.number().min(0.5).max(1),
-  /** By name of a hospital; `train` where all rows are in one place, `server` behind the cut of a split model. */
+  /**
+   * The parameters of each party, by hospital name. The key is `train` for centralised training and `server` for a split model's server.
+   */
   parties: z.record(z.string(), noisyTrainingSchema),
 });
 export type PlannedPrivacy = z.infer<typeof plannedPrivacySchema>;
 
-/** What a result says of it. */
+/** The summary of the privacy guarantee that a result reports. */
 export const hidingSchema = plannedPrivacySchema.pick({ epsilon: true, isByPerson: true, rightGuesses: true });
 export const hidingOf = ({ epsilon, isByPerson, rightGuesses }: PlannedPrivacy): z.infer<typeof hidingSchema> => ({
   epsilon,
@@ -60,38 +62,41 @@ export const hidingOf = ({ epsilon, isByPerson, rightGuesses }: PlannedPrivacy):
   rightGuesses,
 });
 
-/** Without noise a mean training loss would tell of single people: those who hide them tell none, and write 0. */
+/**
+ * Returns a reported training loss, or null if it was withheld. Parties that use DP-SGD report 0, because a mean loss without noise would
+ * reveal information about individuals.
+ */
 export const toldLoss = (loss: number): number | null => (loss === 0 ? null : loss);
 
-/** Of 100 guesses; never better than it is. */
+/** Returns the membership attack's accuracy as a percentage. It is rounded up, so that privacy is never overstated. */
 export const rightOfHundred = ({ rightGuesses }: Pick<PlannedPrivacy, 'rightGuesses'>): number =>
   Math.min(100, Math.ceil(100 * rightGuesses - 1e-9));
 
-/** What all trainings with noise together have told of single people of a dataset. */
+/** A dataset's privacy account: the total privacy loss of all runs that trained on it with differential privacy. */
 export const privacyAccountSchema = z.object({
-  /** The most that ε may become; null: nobody said. */
+  /** The maximum total ε. Null if no budget has been set. */
   budget: z.number().positive().nullable(),
   delta: share,
   epsilon: z.number().nonnegative(),
-  /** As for a plan, of somebody who sees what all these runs gave. */
+  /** The best membership attack's accuracy, as in a plan, for an attacker who sees the outputs of all these runs. */
   rightGuesses: z.number().min(0.5).max(1),
   runs: z.array(z.object({ run: z.string(), steps: z.int().positive(), epsilon: z.number().nonnegative() })),
-  /** Runs that learned from it without noise: of them the account knows nothing. */
+  /** The number of runs that trained on the dataset without differential privacy. The account does not cover them. */
   withoutNoise: z.int().nonnegative(),
-  /** Datasets about the same people: their runs and budgets count here too. */
+  /** Other datasets about the same people. Their runs and budgets count here too. */
   sharedWith: z.array(z.string()).optional(),
 });
 export type PrivacyAccount = z.infer<typeof privacyAccountSchema>;
 
-/** What is about to be learned of people: so many steps with this noise, all that this party took before among them. */
+/** The DP-SGD steps that a party is about to charge to the privacy budget. `steps` is cumulative: it includes the party's earlier steps. */
 export const learningSchema = noisyTrainingSchema.omit({ people: true }).extend({
   /** Zero before training begins: the budget is then checked for `planned`, and nothing is spent. */
   steps: z.int().nonnegative(),
-  /** Of several that learn from different rows of a dataset in one run. */
+  /** Identifies the party, since several can train on different rows of a dataset in one run. */
   party: z.string().min(1).max(150),
-  /** A person may be in the rows of several of them. */
+  /** True if one person may be in the rows of several parties. */
   sharesPeople: z.boolean(),
-  /** Steps of the whole training, where that is known. */
+  /** The total number of steps planned for the training. Absent if it is not known. */
   planned: z.int().positive().optional(),
 });
 export type Learning = z.infer<typeof learningSchema>;

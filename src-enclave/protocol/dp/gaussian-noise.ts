@@ -1,26 +1,35 @@
-// The exact ε of Gaussian noise on sums in which everybody takes part (Balle and Wang, arXiv 1805.06530, theorem 8).
+// The exact privacy of the Gaussian mechanism on sums without subsampling (Balle and Wang, arXiv 1805.06530, theorem 8).
 
 import { noiseFor } from './noise-for.ts';
 import { logNormalTail, normalTail } from './normal-tail.ts';
 
-/** @param signal Most that one person changes the sum by, in deviations of the noise. */
+/**
+ * Returns the Gaussian mechanism's δ at this ε.
+ * @param signal The sensitivity (the most that one person can change the sum) divided by the noise's standard deviation.
+ */
 export function gaussianDelta(epsilon: number, signal: number): number {
   const place = epsilon / signal;
   return normalTail(place - signal / 2) - Math.exp(epsilon + logNormalTail(place + signal / 2));
 }
 
-/** The noise multiplier of one sum over everybody that has this ε. */
+/** Returns the noise multiplier that gives this (ε, δ) for a single sum over everybody. */
 export function gaussianNoise(epsilon: number, delta: number): number {
   return noiseFor(epsilon, (deviation) => gaussianEpsilon(1 / deviation, delta));
 }
 
-/** As rightGuesses (privacy-loss.ts), of one noisy sum over everybody; many steps over some of them come near it. */
+/**
+ * Returns the best membership attack's accuracy, like `rightGuesses` in privacy/privacy-loss.ts, for a single Gaussian mechanism with this
+ * (ε, δ). It approximates the value for many subsampled steps.
+ */
 export function usualGuesses(epsilon: number, delta: number): number {
   const noise = gaussianNoise(epsilon, delta);
   return (1 + gaussianDelta(0, 1 / noise)) / 2;
 }
 
-/** Steps add up like one whose `signal` is the root of the sum of their squares. */
+/**
+ * Returns the Gaussian mechanism's ε at this δ. Several steps compose like one step whose `signal` is the root of the sum of their squared
+ * signals.
+ */
 export function gaussianEpsilon(signal: number, delta: number): number {
   if (gaussianDelta(0, signal) <= delta) return 0;
   let [low, high] = [0, 1];
@@ -34,8 +43,9 @@ export function gaussianEpsilon(signal: number, delta: number): number {
 }
 
 /**
- * About the ε of somebody whom two hospitals take for two people.
- * @param isOneSum Both parts are under one noise, and add up; else each has its own, as two steps have.
+ * Returns the approximate ε for a person who is in the data of two hospitals and so counts as two people.
+ * @param isOneSum True if both contributions go into one noisy sum, which doubles the sensitivity. If false, each has its own noise and
+ * they compose like two steps.
  */
 export function epsilonInTwo(epsilon: number, delta: number, isOneSum: boolean): number {
   const noise = gaussianNoise(epsilon, delta);

@@ -1,6 +1,7 @@
-// What noise is going to cost in accuracy, said before a run starts or a study is agreed to. It is read off runs of the recipe under
-// noise beside `train` without any (tests/bench/private-accuracy.ts; docs/privacy.md has the table), by their signal: the people in a
-// sum, over the deviation of one Gaussian noise with the same ε. Twice the people so bear twice the noise.
+// Estimates the accuracy that differential privacy will cost, before a run starts or a study is agreed to. It interpolates between measured
+// runs with and without DP-SGD (tests/bench/private-accuracy.ts; the table is in docs/privacy.md). Runs are compared by their signal: the
+// number of people in a sum divided by the noise multiplier of one Gaussian mechanism with the same ε, so twice as many people tolerate
+// twice the noise.
 
 import type { RunPlan } from '../results/run-events.ts';
 import { smallestCount } from '../study/count-terms.ts';
@@ -11,7 +12,7 @@ import { gaussianNoise } from './gaussian-noise.ts';
 
 const measuredEpsilons = [1, 3, 8];
 
-/** Accuracy in %; `noisy` at each of the ε above. */
+/** The measured accuracies in per cent: `plain` without differential privacy, and `noisy` at each of `measuredEpsilons`. */
 const measured = [
   { isPair: false, labels: 2, people: 1000, commonest: 60, plain: 81.1, noisy: [68.8, 73.3, 74.7] },
   { isPair: false, labels: 2, people: 500, commonest: 73.8, plain: 90, noisy: [75.5, 82.7, 82.7] },
@@ -19,9 +20,9 @@ const measured = [
   { isPair: true, labels: 2, people: 800, commonest: 54.1, plain: 98.2, noisy: [73, 80.3, 82.1] },
 ] as const;
 
-/** Below it, runs ended near the commonest answer, or lost half of their accuracy. */
+/** The minimum useful signal. Below it, runs ended near the majority-class baseline or lost half of their accuracy. */
 const leastSignal = 200;
-/** The same limit for the people who have one label. Below it, the binary tasks of docs/privacy.md found few cases or none. */
+/** The minimum signal from the people who have one label. Below it, the binary tasks in docs/privacy.md found few or no positives. */
 const minPositiveSignal = 50;
 
 export type NoisyRun = {
@@ -29,19 +30,22 @@ export type NoisyRun = {
   readonly task: Task;
   readonly labels: number;
   readonly adapter: string;
-  /** Who adds the noise: one for all, each hospital a share of it, or each all of it. */
+  /** How the noise is added: `once` by a single party, in `shares` by all hospitals, or in full by `each` hospital. */
   readonly noise: 'once' | 'shares' | 'each';
   readonly hospitals: number;
 };
 
-/** Of one person. */
+/** Returns the signal that one person contributes. */
 function signalOf({ epsilon, noise, hospitals }: NoisyRun): number {
-  // In rounds the root of the hospitals is the noise's; the rest is what unlike hospitals lose there.
+  // For `each` (rounds), the noise accounts for a factor of hospitals ** 0.5. The rest is the loss from non-IID hospitals.
   const factors = { once: 1, shares: Math.sqrt(hospitals / Math.max(1, hospitals - 1)), each: hospitals ** 0.85 };
   return 1 / (gaussianNoise(epsilon, usualDelta) * factors[noise]);
 }
 
-/** In points, between the measured ones along the logarithm of the signal; no less than with the most that was measured. */
+/**
+ * Returns the accuracy loss in percentage points, interpolated in the logarithm of the signal. Above the largest measured signal, the loss
+ * stays at the value measured there.
+ */
 function costOn({ people, commonest, plain, noisy }: (typeof measured)[number], signal: number): number {
   const places = measuredEpsilons.map((epsilon) => Math.log(people / gaussianNoise(epsilon, usualDelta)));
   const from = Math.log(signal) < (places[1] ?? 0) ? 0 : 1;
@@ -51,7 +55,10 @@ function costOn({ people, commonest, plain, noisy }: (typeof measured)[number], 
   return plain - Math.max(commonest, low + share * (high - low));
 }
 
-/** Points of accuracy, by the measured sets that are most alike; null for a task or an adapter that was not measured. */
+/**
+ * Estimates the accuracy loss in percentage points from the most similar measured datasets. Returns null for a task or an adapter that was
+ * not measured.
+ */
 export function noiseCost(run: NoisyRun, people: number): number | null {
   if (run.adapter !== 'head' || specOf(run.task).target.kind !== 'class') return null;
   const alike = measured.filter(({ isPair }) => isPair === hasPair(run.task));
@@ -62,7 +69,7 @@ export function noiseCost(run: NoisyRun, people: number): number | null {
   return Math.round(nearest.reduce((sum, set) => sum + costOn(set, signal), 0) / nearest.length);
 }
 
-/** In all hospitals together, to two digits. */
+/** Returns the minimum number of people needed across all hospitals, to two significant digits. */
 export function fewestPeople(run: NoisyRun): number {
   return Number((leastSignal / signalOf(run)).toPrecision(2));
 }
@@ -94,7 +101,7 @@ export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[], desc
   const rare = counts
     .filter(({ positives }) => (positives ?? 0) < needed)
     .toSorted((a, b) => (a.positives ?? 0) - (b.positives ?? 0));
-  // Of two classes, a description of either one separates both.
+  // With two classes, a description of either one is enough to separate them.
   const isBinary = !hasLabelSets(run.task) && counts.length === 2;
   const isDescribed = ({ label }: LabelCount): boolean =>
     isBinary ? describedLabels.length > 0 : describedLabels.includes(label);
@@ -105,7 +112,10 @@ export function rareLabelNote(run: NoisyRun, counts: readonly LabelCount[], desc
   return { code: acceptsDescriptions(run) ? 'positives-few-undescribed' : 'positives-few', args } as const;
 }
 
-/** @param people Null where nobody knows yet: it is then said of two sizes that can learn. */
+/**
+ * Returns a sentence on the expected accuracy loss.
+ * @param people The number of people, or null if it is unknown. The sentence then gives the loss for two sizes that are large enough.
+ */
 export function costSentence(run: NoisyRun, people: number | null): Sentence {
   const few = people ?? 2 * fewestPeople(run);
   const [points, fewer] = [noiseCost(run, few), noiseCost(run, 5 * few)];
@@ -115,7 +125,7 @@ export function costSentence(run: NoisyRun, people: number | null): Sentence {
     : sentence('noise.cost', { people, points });
 }
 
-/** Null where the people are known, and enough. */
+/** Returns a sentence on how many people are needed, or null if their number is known and large enough. */
 export function sizeSentence(run: NoisyRun, people: number | null): Sentence | null {
   const args = { fewest: fewestPeople(run), epsilon: run.epsilon, people };
   if (people === null) {
@@ -125,7 +135,7 @@ export function sizeSentence(run: NoisyRun, people: number | null): Sentence | n
   return people < args.fewest ? sentence('noise.tooFew', args) : null;
 }
 
-/** Null for a run without noise. */
+/** Returns a plan's noise settings and its total number of people, or null if it does not use differential privacy. */
 export function plannedNoise({ privacy, data, adapter, federation }: RunPlan): [run: NoisyRun, people: number] | null {
   if (privacy === undefined) return null;
   const parties = Object.values(privacy.parties);

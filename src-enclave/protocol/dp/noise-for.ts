@@ -1,16 +1,16 @@
-// How much noise a wanted ε takes.
+// Finds the noise multiplier that achieves a target ε.
 
 const [leastNoise, mostNoise] = [0.05, 1e5];
 const precision = 1e-6;
 
 /**
- * The least noise multiplier whose ε is not above `wanted`, to a millionth.
- * @param epsilonOf Falls as the noise grows.
- * @throws RangeError when no noise gives so little.
+ * Returns the smallest noise multiplier whose ε does not exceed `wanted`, to a relative precision of 1e-6.
+ * @param epsilonOf Returns the ε of a noise multiplier. It must decrease as the noise grows.
+ * @throws RangeError if no noise multiplier in the search range achieves so small an ε.
  */
 export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) => number): number {
   if (!(wanted > 0)) throw new RangeError(`the wanted epsilon must be positive, got ${wanted}`);
-  /** Positive where there is too little noise. */
+  /** The log ratio of the achieved ε to the target, which is positive if there is too little noise. */
   const excess = (logNoise: number): number => Math.log(Math.max(1e-12, epsilonOf(Math.exp(logNoise))) / wanted);
   let [low, high] = [0, 0];
   let [above, below] = [excess(0), excess(0)];
@@ -26,7 +26,7 @@ export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) =>
     high += 0.5;
     below = excess(high);
   }
-  // Regula falsi, with the Illinois correction so that both ends move.
+  // Find the root by regula falsi, with the Illinois correction so that both ends of the bracket move.
   for (let last = 0; high - low > precision;) {
     const cut = (high * above - low * below) / (above - below);
     const middle = Math.min(high - precision / 2, Math.max(low + precision / 2, cut));

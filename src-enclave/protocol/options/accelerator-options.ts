@@ -1,4 +1,4 @@
-// Where the accelerators of a shielded run are, as a person gives it.
+// Parses and validates the accelerator addresses that the user gives for a shielded run.
 
 import { z } from 'zod';
 import { parseHostPort } from '../../base/host-port.ts';
@@ -11,7 +11,7 @@ export const acceleratorsSchema = z.string().transform((text, context): readonly
   return refuse(context, 'must be HOST:PORT, or two of them separated by a comma');
 });
 
-/** An accelerator elsewhere is for shielded runs, and as many are needed as see something. */
+/** Returns what is wrong with `--accelerator`, or null. It needs a shielded run, and as many addresses as the `--masks` mode uses. */
 export function acceleratorProblem(
   isShielded: boolean,
   { accelerator = [], masks }: { readonly accelerator?: readonly string[]; readonly masks?: MaskMode },
@@ -21,7 +21,8 @@ export function acceleratorProblem(
   const needed = masks === 'book' ? 1 : 2;
   if (accelerator.length !== needed)
     return `must name ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
-  // One sees the masks and one what they cover, on wires that are not sealed: who listens to both, or is both, knows everything.
+  // One accelerator gets the one-time pads and the other the padded values, over unencrypted connections. Anyone who observes or runs both
+  // can recover the values, so at most one of them may be remote.
   return accelerator.filter((address) => !isThisComputer(address)).length > 1
     ? 'may name one other computer, since what goes there is not sealed. Reach a second one by a tunnel that ends here, such as ssh -L'
     : null;

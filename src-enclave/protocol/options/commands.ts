@@ -1,4 +1,5 @@
-// Which options of the table each command takes, under the headings of its help, and those that one command alone has.
+// Lists the options that each command takes, grouped by the headings of its help. Shared options come from table.ts, and those that only
+// one command takes are defined here.
 
 import { choice, parsed, text, toggle, whole } from './option.ts';
 import {
@@ -37,7 +38,7 @@ const runFolder = {
   }),
 };
 
-/** A model that was trained. Without an adapter it is the classifier that came with the model. */
+/** The options that select a trained model. Without an adapter, the classifier that was published with the model is used. */
 const trained = {
   adapter: text('<dir>', 'adapter folder that a run left, or one saved by PEFT'),
   model: text('<name|path>', 'the base model', { otherwise: 'the one the adapter names' }),

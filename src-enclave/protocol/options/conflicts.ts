@@ -1,4 +1,4 @@
-// What does not go together, for train, simulate and study alike. It is told before anything is read.
+// Detects options that cannot be combined in `train`, `simulate` and `study`. Conflicts are reported before any data is read.
 
 import type { z } from 'zod';
 import { aggregationProblem, defaultAggregation, needsRounds, type AggregationRule } from '../wire/aggregation-rule.ts';
@@ -15,14 +15,14 @@ type Study = ChosenIn<Commands['study']>;
 type Choices = (Simulate | Train | Study) &
   Partial<Omit<Simulate & Train & Omit<Study, 'hospitals'>, 'hospitals' | 'task'>>;
 
-/** How the model is trained, and the flag that asked for it. */
+/** Returns the training method and the flag that selected it. */
 function methodOf(choices: Choices): readonly [method: Simulate['method'], flag: string] {
   if (choices.method !== undefined) return [choices.method, `--method ${choices.method}`];
   if (choices.shielded === true) return ['shielded', '--shielded'];
   return 'title' in choices && choices.cut !== null ? ['split', '--cut'] : ['federated', ''];
 }
 
-/** The option at fault, and what is said of it; false or null where all is well. */
+/** The name of an option and the message about its conflict. The message is false or null if there is no conflict. */
 type Conflict = readonly [option: string, says: string | false | null];
 
 function frozenLayersProblem(choices: Choices, frozenLayers: number): string | null {
@@ -71,7 +71,7 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     ['weights', isSplit && (choices.weights ?? 'stored') !== 'stored' && 'needs --method federated'],
     ['engine', !isPlain && engine === 'tfjs' && `cannot be tfjs with ${flag}`],
     ['accelerator', acceleratorProblem(method === 'shielded', choices)],
-    // A study's is told of its terms, which hospitals check too.
+    // Only simulations are checked here. A study's aggregation rule is validated with its terms, which hospitals check too.
     [
       'aggregate',
       'hospitals' in choices &&
@@ -144,8 +144,8 @@ export function checkConflicts(choices: Choices, context: z.RefinementCtx): void
 }
 
 /**
- * Where `--together` is left open: whoever names rounds, what hospitals do in them or how long one may take, means them. Steps would
- * soon use up a pad book.
+ * True if the other options imply training in rounds when `--together` is not given, for example by setting the number of rounds, the
+ * epochs in them, or a deadline. One-time pads also imply rounds, because synchronous training would soon use up a pad book.
  */
 export function meansRounds(choices: Choices, given: readonly string[]): boolean {
   const { aggregate = null, epsilon, channel } = choices;
@@ -158,7 +158,10 @@ export function meansRounds(choices: Choices, given: readonly string[]): boolean
   );
 }
 
-/** What `--aggregate` says. In steps, noise is shared under masks, and Flower carries nothing else. */
+/**
+ * Returns the rule from `--aggregate`. Synchronous training forces secure aggregation with differential privacy, because each hospital adds
+ * only a share of the noise, and on Flower, which supports nothing else.
+ */
 export function ruleOf({ aggregate = null, together, epsilon, flower = null }: Choices): AggregationRule | null {
   const needsMasks = together === 'steps' && (epsilon !== null || flower !== null);
   return needsMasks ? { ...(aggregate ?? defaultAggregation), secure: true } : aggregate;

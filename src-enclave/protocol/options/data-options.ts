@@ -1,5 +1,5 @@
-// What a person may say about the rows of a run: a file and its columns, or a registered dataset. What does not go together is told
-// before anything is read.
+// Validates and completes the options that select a run's data: a file and its columns, or a registered dataset. Conflicts are reported
+// before any data is read.
 
 import type { Chosen } from './option-schemas.ts';
 import type { dataOptions, registeredOptions } from './table.ts';
@@ -25,7 +25,7 @@ const rowFields = [
   'mostRows',
 ] as const;
 
-/** Columns without a file, or a file without its columns, are told before anything is read. */
+/** Reports inconsistent data options, such as columns without a file or a file without its required columns. */
 export function checkData(
   options: DataChoice & { readonly resume?: { readonly kind: string } },
   context: z.RefinementCtx,
@@ -47,7 +47,7 @@ export function checkData(
       if (options[field] !== null) complain(field, 'needs --data: it describes a file of your own');
     return;
   }
-  // A run that is continued knows its columns.
+  // A resumed run takes its columns from its saved options.
   if (options.resume !== undefined && options.resume.kind !== 'no') return;
   if (options.task === null) {
     complain('task', `is needed with --data: one of ${taskSchema.options.join(', ')}`);
@@ -64,7 +64,10 @@ export function checkData(
       complain(field, `is needed for the task ${options.task}: the name of that column`);
 }
 
-/** The sample letters stay with the hospitals that wrote them, unless another partition or number is asked for. */
+/**
+ * Returns the partition for a simulation. The sample letters stay with the hospitals that wrote them, unless the user chooses another
+ * partition or number of hospitals.
+ */
 export function partitionOf(
   {
     data,
@@ -80,7 +83,10 @@ export function partitionOf(
     : partition;
 }
 
-/** With those that a task has where nobody names them. Who names the list of a conversation's messages means its turns. */
+/**
+ * Returns the text and answer columns, filling in the task's defaults. For a conversation, a text column named `messages` or
+ * `conversations` also selects the default, which reads the conversation's turns.
+ */
 export function columnsOf({ data, task, text, answer }: DataChoice): Pick<DataChoice, 'text' | 'answer'> {
   if (data === null || task === null) return { text, answer };
   const { usualColumns: usual, input } = specOf(task);

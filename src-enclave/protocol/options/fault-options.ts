@@ -1,4 +1,4 @@
-// What can be done to a simulation, to see what happens.
+// The faults that `--faults` can inject into a simulation, and the parser for that option.
 
 import { z } from 'zod';
 import { refuse } from './option-values.ts';

@@ -1,5 +1,5 @@
-// Schemas from entries of the table. Values may arrive as text (command line) or as numbers (app). Issues are sentences without a
-// subject ("must be …"); the caller names the flag.
+// Builds zod schemas from entries of the option table. Values may be text (from the command line) or numbers (from the app). Error messages
+// have no subject ("must be …"), because the caller puts the flag's name in front.
 
 import { z } from 'zod';
 import type { Option, OptionGroups, ParserName, PlainValue, Shape } from './option.ts';

@@ -1,14 +1,15 @@
-// How single values of options are read: numbers in a range, names, lists, shares of data. Issues are sentences without a subject.
+// Parsers for single option values, such as bounded numbers, names, lists and data splits. Their error messages have no subject ("must be
+// …"), because the caller puts the flag's name in front.
 
 import { z } from 'zod';
 
-/** Says what is wrong with a value. */
+/** Reports a validation error for the value being parsed. */
 export function refuse(context: z.RefinementCtx, message: string): never {
   context.addIssue({ code: 'custom', message });
   return z.NEVER;
 }
 
-/** Says what is wrong with options by the name of one of them. */
+/** Returns a function that reports a validation error for a named option. */
 export const complainTo =
   (context: z.RefinementCtx) =>
   (path: string, message: string): void =>
@@ -37,24 +38,24 @@ export const name = () => z.string().trim().min(1, 'must not be empty');
 export const oneOf = <const Values extends readonly string[]>(values: Values) =>
   z.enum(values, { error: `must be one of ${values.join(', ')}` });
 
-/** A split is a file of zero-based rows or fractions of all rows that add up to 1. */
+/** A data split: either a file of zero-based row numbers, or fractions of all rows that add up to 1. */
 export type DataSplit =
   | { readonly kind: 'file'; readonly path: string }
   | { readonly kind: 'ratio'; readonly train: number; readonly validation: number; readonly test: number };
 
 /**
- * How rows are dealt to virtual hospitals: IID, or non-IID with label shares drawn from a Dirichlet distribution. `hospital`: as the
- * rows of the sample letters name them.
+ * How rows are distributed among virtual hospitals: IID, or non-IID with label shares drawn from a Dirichlet distribution. `hospital`
+ * assigns each sample letter to the hospital that its row names.
  */
 export type PartitionChoice =
   { readonly kind: 'iid' | 'hospital' } | { readonly kind: 'dirichlet'; readonly alpha: number };
 
-/** Which earlier run to continue: none, the newest one under ./runs, or the one in this folder. */
+/** The run to resume: none, the newest one under ./runs, or the one in a given folder. */
 type ResumeChoice =
   | { readonly kind: 'no' }
   | { readonly kind: 'latest' }
   | { readonly kind: 'folder'; readonly path: string }
-  /** None, but with the options of the run in this folder. */
+  /** Starts a new run with the options of the run in this folder, instead of resuming it. */
   | { readonly kind: 'again'; readonly path: string };
 
 const ratioSentence =
@@ -107,7 +108,7 @@ export const resume = z.union([z.boolean(), name()]).transform((value): ResumeCh
   return value ? { kind: 'latest' } : { kind: 'no' };
 });
 
-/** Seconds, at most a year. */
+/** Parses a deadline: a number of seconds up to one year, or `none`. */
 export const deadline = z.string().transform((text, context): number | 'none' => {
   if (text === 'none') return text;
   const seconds = Number(text);

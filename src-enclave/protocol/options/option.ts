@@ -1,4 +1,5 @@
-// What an entry of the table of options is. Plain data without zod, since `--help` prints it and loads nothing else.
+// The types and constructors for entries of the option table. They are plain data without zod, so that `--help` can print them without
+// loading anything else.
 
 import type { z } from 'zod';
 
@@ -20,23 +21,24 @@ export type ParserName =
   | 'task';
 
 type Details = {
-  /** Null where left out: not chosen, or following from other choices. */
+  /** The default value. Without one, an omitted option is null: either unset, or derived from other options later. */
   readonly default?: unknown;
-  /** What help gives as the default, where the value does not say it. */
+  /** The text that the help shows as the default, if the default value alone does not explain it. */
   readonly otherwise?: string;
-  /** What help calls its value, such as `<file>`. */
+  /** The placeholder for the value in the help, such as `<file>`. */
   readonly value?: string;
   readonly isNeeded?: true;
   /**
-   * It decides what is trained, so plan, terms and report have it (recorded.ts). A new option is `if-chosen`: at its default it is
-   * left out, so that earlier plans stay equal and earlier terms keep their hash. `apart`: they have it in a field of another shape.
+   * Set if the option affects what is trained, so that plans, terms and reports record it (see recorded.ts). New options must use
+   * `if-chosen`, which omits the default value, so that earlier plans stay equal and earlier terms keep their hash. `apart` means that the
+   * option is recorded in a field of a different shape.
    */
   readonly recorded?: 'always' | 'if-chosen' | 'apart';
-  /** The adapters that it means something for; all where left out. */
+  /** The adapter kinds that the option applies to. If absent, it applies to all. */
   readonly adapters?: readonly string[];
-  /** Shown as a percentage. */
+  /** True if the value is a fraction that is displayed as a percentage. */
   readonly isShare?: true;
-  /** The narrower range of the app's form. */
+  /** The narrower range that the app's form allows. */
   readonly form?: { readonly min: number; readonly max: number };
 };
 
@@ -47,12 +49,12 @@ export type Option = Details & { readonly help: string } & (
     | { readonly kind: 'text' | 'toggle' }
   );
 
-/** By name: `learningRate` is the flag `--learning-rate`. */
+/** Options by their camel-case name: `learningRate` is the flag `--learning-rate`. */
 export type Options = Readonly<Record<string, Option>>;
-/** Of one command, by the headings of its help. */
+/** The options of one command, grouped by the headings of its help. */
 export type OptionGroups = Readonly<Record<string, Options>>;
 
-/** The value of an entry; `Parsed` where a parser makes it. */
+/** The value type of an option entry. It is `Parsed` for an entry that has a parser. */
 export type PlainValue<Entry, Parsed> = Entry extends { kind: 'whole' | 'real' }
   ? number
   : Entry extends { kind: 'toggle' }
@@ -64,7 +66,7 @@ export type PlainValue<Entry, Parsed> = Entry extends { kind: 'whole' | 'real' }
         : Parsed;
 export type Shape<Values> = { [Name in keyof Values]: z.ZodType<Values[Name]> };
 
-/** `more` is an argument that may be left out, and keeps its literal type. */
+/** Merges an entry with its optional details, preserving the literal type of `more`. */
 const entry = <const Base, More extends Details>(base: Base, more: More | undefined): Omit<Base, 'value'> & More =>
   Object.assign({}, base, more);
 
@@ -84,7 +86,7 @@ export const choice = <const Values extends readonly string[], const More extend
 export const text = <const More extends Details>(value: string, help: string, more?: More) =>
   entry({ kind: 'text', value, help }, more);
 
-/** Read by a parser of option-schemas.ts. */
+/** Defines an option whose value is read by a named parser in option-schemas.ts. */
 export const parsed = <const Parser extends ParserName, const More extends Details>(
   value: string,
   parser: Parser,
@@ -92,7 +94,7 @@ export const parsed = <const Parser extends ParserName, const More extends Detai
   more?: More,
 ) => entry({ kind: 'parsed', value, parser, help }, more);
 
-/** Off unless given; with `default: true` its flag is `--no-…`. */
+/** Defines a boolean flag, which is off unless given. With `default: true` the flag is `--no-…` instead. */
 export const toggle = <const More extends Details>(help: string, more?: More) => entry({ kind: 'toggle', help }, more);
 
 export const flagOf = (name: string): string =>

@@ -1,25 +1,28 @@
-// How the texts of a model are read. Plans, terms and the folders of adapters all carry these fields, so that a model is always asked
-// as it was trained: without `whole` and `window`, a text is one sequence that is cut at `maxTokens`.
+// The settings for how a model reads its input texts. Plans, terms and adapter folders all store them, so that inference always matches
+// training. Without `whole` and `window`, a text is one sequence that is truncated at `maxTokens`.
 
 import { z } from 'zod';
 import { trainingOptions } from './table.ts';
 
-/** Of one text that is read whole, some hundred pages. A longer one is refused. */
+/** The maximum number of tokens in a text that is read in full, which is roughly a hundred pages. Longer texts are rejected. */
 export const mostTextTokens = trainingOptions.maxTokens.max;
 
 export const readingFields = {
-  /** Of one text, with the model's special tokens. */
+  /** The maximum number of tokens in one text, including the model's special tokens. */
   maxTokens: z.int().min(1).max(mostTextTokens),
-  /** Labels: a text past `maxTokens` is refused, not cut. Written answers: the question may take what the answer does not need. */
+  /**
+   * When labelling, a text over `maxTokens` is rejected rather than truncated. When generating, the prompt may use the tokens that the
+   * response does not need.
+   */
   whole: z.literal(true).optional(),
-  /** A text of more tokens than this is read in windows, whose logits are pooled. */
+  /** A text with more tokens than this is read in windows, whose logits are pooled. */
   window: z.int().min(8).max(8192).optional(),
-  /** System prompt of a question, and of a conversation that has none of its own. */
+  /** The system prompt for questions, and for conversations that have none of their own. */
   system: z.string().min(1).max(20_000).optional(),
 };
 export type Reading = z.infer<z.ZodObject<typeof readingFields>>;
 
-/** The reading alone, of anything that has one. */
+/** Extracts only the reading settings from an object that includes them. */
 export function readingOf({ maxTokens, whole, window, system }: Reading): Reading {
   return {
     maxTokens,
@@ -29,8 +32,8 @@ export function readingOf({ maxTokens, whole, window, system }: Reading): Readin
   };
 }
 
-/** Where an adapter or a published classifier does not say. */
+/** The default for an adapter or a published classifier that has no reading settings. */
 export const plainReading: Reading = { maxTokens: 128 };
 
-/** Texts that get a label, of which none is cut. */
+/** True if the texts to be labelled are read in full, in windows, so that none is truncated. */
 export const isReadWhole = ({ whole, window }: Reading): boolean => whole === true && window !== undefined;

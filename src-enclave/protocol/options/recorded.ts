@@ -1,5 +1,5 @@
-// The options that decide what is trained, as plans and terms keep them and as report and terms show them: all from `recorded` in
-// the table.
+// Derives how plans and terms store the options that affect training, and how reports and terms display them. Everything follows from the
+// `recorded` property of the entries in table.ts.
 
 import { z } from 'zod';
 import { sentence, type Sentence, clauses } from '../words/sentence.ts';
@@ -17,7 +17,7 @@ type ZodMaybe<Some> = { [Name in keyof Some]: z.ZodOptional<z.ZodType<Some[Name]
 export type RecordedName = Named<Table, { recorded: string }>;
 type Always = Values<Table, { recorded: 'always' }>;
 type IfChosen = Values<Table, { recorded: 'if-chosen' }>;
-/** Those that a plan has no older field for. */
+/** The recorded options that have no dedicated field of their own in a plan. */
 type Planned<Of extends Group> = Values<
   (typeof groups)[Of],
   { recorded: 'if-chosen' } | { recorded: 'always'; kind: 'toggle' }
@@ -31,14 +31,14 @@ const agreed = [...entriesOf('adapter'), ...entriesOf('training')].filter(([, { 
 const planned = (group: Group) =>
   entriesOf(group).filter(([, { recorded, kind }]) => recorded === 'if-chosen' || kind === 'toggle');
 
-/** An object by the names of some entries, whose type the caller derives from the same entries. */
+/** Builds an object with one property per entry. The caller derives the type `Made` from the same entries. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters
 function byName<Made>(entries: readonly Entry[], make: (option: Option, name: RecordedName) => unknown): Made {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return Object.fromEntries(entries.map(([name, option]) => [name, make(option, name)])) as Made;
 }
 
-/** As JSON has it: nothing is read from text. */
+/** Returns the schema of an option's value as stored in JSON. Unlike the command line's schemas, it does not parse text. */
 function stored(option: Option): z.ZodType {
   if (option.kind === 'toggle') return z.boolean();
   if (option.kind === 'choice') return z.enum(option.values);
@@ -76,18 +76,18 @@ type NamedAdapter = {
   readonly dora?: boolean | undefined;
 };
 
-/** An adapter in a few words. */
+/** Returns a short description of an adapter. */
 export const adapterSentence = ({ adapter, rank, virtualTokens: count, dora }: NamedAdapter): Sentence =>
   sentence(`adapters.${adapter}`, { name: dora ? 'DoRA' : 'LoRA', rank, count });
 
-/** The name of the adapter says the first four; the sentence on how long it is trained, the last. */
+/** The options that get no row: the adapter's description covers the first four, and the sentence on training length covers `epochs`. */
 const saidElsewhere = ['adapter', 'rank', 'virtualTokens', 'dora', 'epochs'] as const;
 export type ShownName = Exclude<RecordedName, (typeof saidElsewhere)[number]>;
 const isShown = (name: RecordedName): name is ShownName => !saidElsewhere.some((said) => said === name);
 
 type Shown = Given & { readonly sparse?: { readonly ratio: number; readonly ranking: string } | undefined };
 
-/** A row for each option of a group that has a value and means something for this adapter. A toggle has no value beside its name. */
+/** Returns a display row for each option of a group that has a value and applies to this adapter. A toggle's row has only a name. */
 export function optionRows(
   group: Group,
   { sparse, ...given }: Shown,
@@ -104,7 +104,7 @@ export function optionRows(
   });
 }
 
-/** The same in one line; false where there is nothing to say. */
+/** Returns the rows of `optionRows` joined into one line, or false if there are none. */
 export function optionClauses(group: Group, values: Shown): Sentence | false {
   const rows = optionRows(group, values);
   return (

@@ -1,5 +1,5 @@
-// The options of each command as they are run: the schemas that derive from the table, and the defaults that depend on other choices,
-// which are null in a schema and filled in by resolveRunOptions.
+// The schemas and resolved options of each command. The schemas are derived from the option table. Defaults that depend on other options
+// are null in a schema, and resolveRunOptions fills them in.
 
 import type { SentencePooling } from './pooling.ts';
 import type { z } from 'zod';
@@ -43,13 +43,13 @@ type EvaluateChoices = z.output<typeof evaluateSchema>;
 type Resolved<Choices, Fields extends keyof Choices> = Readonly<
   Omit<Choices, Fields> & { [Field in Fields]: NonNullable<Choices[Field]> } & {
     storeRoot: string;
-    /** Names of the options the person gave; on resume the others come from the run's own plan. */
+    /** The names of the options that the user gave. When a run resumes, the others come from its plan. */
     given: readonly string[];
-    /** What records of a registered dataset call the run; kept with it. Left out: made of its folder. */
+    /** The run's id in a registered dataset's records, saved with the run. If absent, one is derived from the run's folder. */
     run?: string;
-    /** The run that this one is trained instead of, after a withdrawal. */
+    /** The run that this one replaces, if it is a retraining after a withdrawal. */
     again?: Retraining;
-    /** Began on the sample of an earlier version. */
+    /** True if the run began on the sample dataset of an earlier version. */
     isOfFormerSample?: true;
   }
 >;
@@ -57,36 +57,39 @@ export const usualThreads = (cores: number): number => Math.max(1, Math.min(core
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 
-/** Each time, the rates are a third of what they were. */
+/** The maximum number of restarts. Each restart divides the learning rates by three. */
 const mostRestarts = 2;
 
 type OfTraining = {
-  /** Null for a run without an accelerator. */
+  /** The shielding mode. Null for a run without an accelerator. */
   readonly shielding: MaskMode | null;
-  /** Those that nobody chose: they may follow the data (training/recipe.ts). */
+  /** The hyperparameters that the user left unset, which may be adapted to the data (see training/recipe.ts). */
   readonly open: readonly TrainingNumber[];
   /**
-   * Times that a training may begin again, more gently, when it learns nothing; with it goes that the best state is kept. Null for
-   * runs of versions that did neither, which go on as they began.
+   * How often training may restart with lower learning rates when it learns nothing. Any number also means that the best checkpoint is
+   * kept. Null for runs from versions that did neither, which resume with their original behaviour.
    */
   readonly restarts: number | null;
-  /** An encoder that was published to give a text one vector is read as it learned to. False for runs of versions that did not. */
+  /** True if an encoder that was published as a sentence embedding model uses its mean pooling. False for runs from earlier versions. */
   readonly readsMean: boolean;
   /** A new run has `auto` and records what that resolved to. Null means the default pooling, which runs of earlier releases keep. */
   readonly pooling: SentencePooling | 'auto' | null;
-  /** False for runs of versions that cut every text to one sequence. */
+  /** True if long texts are read in full. False for runs from versions that truncated every text to one sequence. */
   readonly readsWhole: boolean;
-  /** The head is fitted before the adapter is trained. False where somebody chose a learning rate, and for runs of versions that did not. */
+  /**
+   * True if the head is fitted before the adapter is trained. False if the user chose a learning rate or `--from`, and for runs from
+   * earlier versions.
+   */
   readonly headFirst: boolean;
-  /** False for runs of versions that fitted the head and the words in another way (training/head-first/earlier). */
+  /** False for runs from versions that fitted the head and the word counts differently (see training/head-first/earlier). */
   readonly linearStage: boolean;
-  /** All rows of a person are trained on, or none. False for runs of versions that drew row by row. */
+  /** True if a person's rows are either all trained on or all left out. False for runs from versions that sampled row by row. */
   readonly keepsPeople: boolean;
-  /** Under DP-SGD (data/by-hash.ts). Absent in runs of versions that shuffled. */
+  /** True if a DP-SGD run assigns people to the split by hash (see data/by-hash.ts). Absent in runs from versions that shuffled. */
   readonly splitsByHash?: true;
   /** The DP-SGD schedule that recipe/resolve.ts chose. */
   readonly dpSgd?: DpSchedule;
-  /** Of `maskIdentifiers`. */
+  /** The placeholder style that `maskIdentifiers` uses. */
   readonly maskStyle: MaskStyle;
 };
 
@@ -102,14 +105,14 @@ export type RunSurroundings = {
   readonly cores: number;
   readonly storeRoot: string;
   readonly given: readonly string[];
-  /** Of the dataset that is chosen. */
+  /** The task of the chosen registered dataset, if there is one. */
   readonly datasetTask?: Task | undefined;
 };
 
 /**
- * Fills every default that depends on another choice: alpha = 2 · rank; 1 epoch a round and 3 epochs alone (5 for the
- * head); rates by adapter and task; batches of 16 (8 for generation); at most 8 threads; 80/10/10 of a file without split.
- * With few rows, the recipe changes those of them that are open.
+ * Fills in every default that depends on another option: alpha = 2 · rank; 1 epoch per round or 3 epochs in `train` (5 for a head adapter);
+ * learning rates by adapter and task; a batch size of 16 (8 for generation); at most 8 threads; and an 80/10/10 split of a file. With few
+ * rows, the recipe later adjusts the hyperparameters listed in `open`.
  */
 export function resolveRunOptions(
   kind: 'simulate',
@@ -124,12 +127,12 @@ export function resolveRunOptions(
 ): SimulateOptions | TrainOptions {
   const isHead = choices.adapter === 'head';
   const shared = resolveShared(choices, surroundings);
-  // Whoever chose one of the rates knows both, and gets those.
+  // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
   const isShielded = 'method' in choices ? choices.method === 'shielded' : choices.shielded;
   const usual = usualNumbers({ ...choices, ...shared });
   const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
-  // As SPF's paper has it: LoRA on the linear after attention beside trained heads.
+  // As in the SPF paper, LoRA goes on the attention output projection when attention heads are trained directly.
   const usualTargets = choices.spf === null ? specOf(shared.task).defaults.targets : ['o'];
   const resolved = {
     ...shared,
@@ -142,18 +145,18 @@ export function resolveRunOptions(
     readsMean: true,
     pooling: 'auto' as const,
     readsWhole: true,
-    // A head that is fitted first reads the model as it was published.
+    // Fitting the head first uses the model as published, so it cannot start from an earlier adapter.
     headFirst: !hasRates && choices.from === null,
     linearStage: true,
     keepsPeople: true,
     maskStyle: 'words' as const,
-    // An accelerator multiplies integers.
+    // Shielding needs int8 weights, because an accelerator multiplies integers.
     weights: isShielded ? 'int8' : choices.weights,
     alpha: choices.alpha ?? 2 * choices.rank,
     epochs: choices.epochs ?? (kind === 'simulate' && !isHead ? 1 : usual.epochs),
     learningRate: isHead ? headLearningRate : (choices.learningRate ?? usual.learningRate),
     headLearningRate,
-    // --out beside a bare --resume names the run to continue.
+    // If --resume has no value, --out names the run to resume.
     resume:
       choices.resume.kind === 'latest' && choices.out !== null
         ? { kind: 'folder' as const, path: choices.out }
@@ -174,7 +177,7 @@ function waysOf(choices: SimulateChoices, given: readonly string[]): Ways {
   };
 }
 
-/** As resolveRunOptions, for evaluate. */
+/** Fills in the dependent defaults for `evaluate`, as resolveRunOptions does for training. */
 export function resolveEvaluateOptions(choices: EvaluateChoices, surroundings: RunSurroundings): EvaluateOptions {
   return { ...choices, ...resolveShared(choices, surroundings) };
 }

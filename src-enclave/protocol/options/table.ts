@@ -1,5 +1,5 @@
-// The options of training, each written once. Flags and help (cli/flags.ts), schemas (option-schemas.ts), the recipe of the terms, the
-// plan's record and the rows of report and terms (recorded.ts) derive from it. commands.ts says which command takes which.
+// The single table of training options. Flags and help (cli/flags.ts), schemas (option-schemas.ts), and the recorded options in terms,
+// plans and reports (recorded.ts) are all derived from it. commands.ts lists which command takes which option.
 
 import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import { taskList } from '../tasks/index.ts';
@@ -119,7 +119,7 @@ export const trainingOptions = {
   threads: whole(1, 256, 'CPU threads', { otherwise: 'all cores, at most 8' }),
 };
 
-/** Differential privacy for each person in the data. */
+/** The options for differential privacy, which protects each person in the data. */
 export const privacyOptions = {
   epsilon: real(
     0.01,
@@ -178,7 +178,7 @@ export const shieldingOptions = {
   ...acceleratorOptions,
 };
 
-/** Of simulations and studies alike. */
+/** The options that simulations and studies share. */
 export const federationOptions = {
   together: choice(
     '<how>',
@@ -288,7 +288,7 @@ export const writingOptions = {
   seed: { ...trainingOptions.seed, help: 'the same seed draws the same answer' },
 };
 
-/** Of the numbers in the app's form of a new run. */
+/** The allowed ranges of the numbers in the app's form for a new run. */
 export const formRanges = {
   hospitals: simulationOptions.hospitals.form,
   rounds: federationOptions.rounds.form,

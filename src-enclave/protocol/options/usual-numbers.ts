@@ -1,14 +1,15 @@
-// Batches, passes and learning rates for plenty of rows. A recipe fits those that nobody chose to the rows that there are.
+// The default batch sizes, epochs and learning rates for large datasets. A recipe adapts those that the user did not set to the actual
+// number of rows.
 
 import type { AdapterKind, Task } from '../results/run-events.ts';
 import { specOf } from '../tasks/index.ts';
 
-/** Rows in a step where there are plenty; the default rates are for batches of this size. */
+/** Returns the default batch size for a large dataset. The default learning rates assume this batch size. */
 export function usualBatch(task: Task): number {
   return specOf(task).defaults.batch;
 }
 
-/** What `train` begins from where nobody chose. */
+/** Returns the hyperparameters that `train` starts from if the user sets none. */
 export function usualNumbers({ adapter, task }: { readonly adapter: AdapterKind; readonly task: Task }) {
   const isHead = adapter === 'head';
   const headLearningRate = isHead ? 2e-2 : 5e-3;

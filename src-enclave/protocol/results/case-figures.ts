@@ -1,11 +1,11 @@
-// Which figure a classifier is judged by, and the figures of a finding from its four counts. Pure: the enclave, the report and the app
-// compute the same.
+// Chooses the main metric of a classifier, and computes binary metrics such as sensitivity and PPV from a confusion matrix. The functions
+// are pure, so the enclave, the report and the app get the same results.
 
 import { intervalOf } from './certainty.ts';
 import { findingLabel, rareBelow } from './decision.ts';
 import type { CaseFigures, Confusion, Measure, Metrics } from './metrics.ts';
 
-/** Fewer cases say too little for a verdict: of 20, half found, the interval is 20 points to either side. */
+/** The minimum number of positives for a verdict. With 20 positives and 50% sensitivity, the interval is ±20 percentage points. */
 export const fewCases = 20;
 
 type CaseCounts = Pick<CaseFigures, 'label' | 'cases' | 'others' | 'found' | 'falseAlarms'>;
@@ -32,7 +32,10 @@ export function caseFigures({ label, cases, others, found, falseAlarms }: CaseCo
   };
 }
 
-/** @param label Place of the finding among two labels; left out, it follows from the rows. */
+/**
+ * Computes the binary metrics of a 2×2 confusion matrix.
+ * @param label The index of the positive label. By default it is inferred from the labels and their counts.
+ */
 export function casesIn(
   { labels, counts }: Confusion,
   label: number = findingLabel(labels, counts.map(sum)),
@@ -47,7 +50,7 @@ export function casesIn(
   });
 }
 
-/** With all that follows from the confusion matrix, where it is missing: runs of older versions wrote down the matrix alone. */
+/** Fills in the metrics that can be derived from the confusion matrix, because runs from older versions stored only the matrix. */
 export function withConfusion(metrics: Metrics, confusion: Confusion | null | undefined): Metrics {
   if (confusion === null || confusion === undefined || metrics.mostGiven !== undefined) return metrics;
   const { labels, counts } = confusion;
@@ -65,27 +68,27 @@ export function withConfusion(metrics: Metrics, confusion: Confusion | null | un
 
 type Judged = Pick<Metrics, 'accuracy' | 'macroF1' | 'microF1' | 'commonest' | 'finding'>;
 
-/** The figures of the finding where it is rare: cases found and false alarms are the headline then. */
+/** Returns the binary metrics if the positive label is rare, and null otherwise. True and false positives are then the headline result. */
 export function rareFinding(metrics: Pick<Metrics, 'finding'> | null | undefined): CaseFigures | null {
   const finding = metrics?.finding;
   return finding !== undefined && finding.cases < rareBelow * (finding.cases + finding.others) ? finding : null;
 }
 
-/** Accuracy, but not where the commonest label alone would reach most of it. */
+/** Returns the main metric: micro-F1 if there is one, F1 or macro-F1 if the labels are imbalanced, and accuracy otherwise. */
 export function measureOf(metrics: Judged | null | undefined): Measure {
   if (metrics?.microF1 !== undefined) return 'microF1';
   if (rareFinding(metrics) !== null) return 'f1';
   return metrics?.macroF1 !== undefined && (metrics.commonest ?? 0) > 1 - rareBelow ? 'macroF1' : 'accuracy';
 }
 
-/** Null where these metrics do not have it. */
+/** Returns the value of a measure, or null if the metrics do not include it. */
 export function scoreBy(measure: Measure, metrics: Judged | null | undefined): number | null {
   return (measure === 'f1' ? metrics?.finding?.f1 : metrics?.[measure]) ?? null;
 }
 
 export const mainScore = (metrics: Judged | null): number | null => scoreBy(measureOf(metrics), metrics);
 
-/** With other words for its labels: those of a sample are said in the language of the page. */
+/** Returns the metrics with their labels renamed by `wordOf`, which translates a sample's labels into the language of the page. */
 export function withLabelWords(metrics: Metrics | null, wordOf: (label: string) => string): Metrics | null {
   if (metrics === null) return null;
   const { finding, mostGiven } = metrics;
@@ -96,7 +99,7 @@ export function withLabelWords(metrics: Metrics | null, wordOf: (label: string) 
   };
 }
 
-/** Without curves, thresholds and the table by label, which only the result of a run needs. */
+/** Returns the metrics without the curves, threshold choices and per-label table, which only a run's final result needs. */
 export function briefly({ byLabel: _byLabel, ...metrics }: Metrics): Metrics {
   if (metrics.finding === undefined) return metrics;
   const { curves: _curves, choices: _choices, ...finding } = metrics.finding;

@@ -1,42 +1,42 @@
-// How sure a number is that was measured on some rows: the one place where intervals are computed, for the app, the report and the
-// terminal. All are 95% intervals. No normal approximation around the measured share: it gives "± 0" where all rows were right.
-// Wilson's interval for a share; Newcombe's for differences (Statistics in Medicine 17, 1998: method 10 of pages 873-890 for two
-// shares, method 10 of pages 2635-2650 for pairs); Clopper and Pearson's exact one for what a paired sign test decides.
+// Computes the 95% confidence intervals that the app, the report and the terminal show. It avoids the normal (Wald) approximation, which
+// gives "± 0" when every prediction is right. It uses Wilson's interval for a proportion, Newcombe's for differences (Statistics in
+// Medicine 17, 1998: method 10 on pages 873-890 for independent proportions, and method 10 on pages 2635-2650 for paired ones), and the
+// exact Clopper-Pearson interval for the paired sign test.
 
 export type Interval = { readonly low: number; readonly high: number };
 
-/** A share of 1 that was measured on so many rows. */
+/** A proportion between 0 and 1, and the number of rows that it was measured on. */
 export type MeasuredShare = { readonly share: number; readonly examples: number };
 
-/** Of two shares, as a fraction of 1, with its interval. */
+/** The difference between two proportions, with its confidence interval. */
 export type Difference = Interval & { readonly difference: number };
 
-/** Rows that two models were both tried on, and of which only one was right. Means over several models may be fractions. */
+/** The discordant pairs of two models tested on the same rows: how often only one was right. Means over models may be fractional. */
 export type Pairs = { readonly onlyFirst: number; readonly onlySecond: number; readonly examples: number };
 
-/** 97.5% of a normal distribution lies below it. */
+/** The 97.5% quantile of the standard normal distribution. */
 const z = 1.959964;
 
-/** Fewer rows than this say too little for any verdict: of 50 right and wrong alike the interval is 14 points to either side. */
+/** The minimum number of test rows for a verdict. With 50 rows and 50% accuracy, the interval is ±14 percentage points. */
 export const fewTestRows = 50;
 export const areTooFewToTell = (testRows: number): boolean => testRows < fewTestRows;
 
-/** Answers from this probability on are called sure. */
+/** Predictions with at least this probability count as confident. */
 export const sureFrom = 0.9;
 
-/** Wilson's score interval. Without rows anything is possible. */
+/** Returns Wilson's score interval for a proportion. With no rows the interval is [0, 1]. */
 export function intervalOf({ share, examples }: MeasuredShare): Interval {
   if (examples <= 0) return { low: 0, high: 1 };
   const weight = z ** 2 / examples;
   const middle = (share + weight / 2) / (1 + weight);
   const half = (z * Math.sqrt((share * (1 - share)) / examples + weight / (4 * examples))) / (1 + weight);
-  // A share of 0 or 1 is in its interval, whatever rounding does.
+  // Make sure that a proportion of 0 or 1 lies within its interval despite rounding errors.
   return { low: Math.max(0, Math.min(share, middle - half)), high: Math.min(1, Math.max(share, middle + half)) };
 }
 
 /**
- * Whether an area under the ROC curve is clearly more than the half that guessing gives (Hanley and McNeil, Radiology 143, 1982).
- * @param positives Rows with what is looked for, of all `examples`.
+ * True if an AUROC is significantly above the chance level of 0.5 (Hanley and McNeil, Radiology 143, 1982).
+ * @param positives The number of positive rows among all `examples`.
  */
 export function isClearArea(area: number, positives: number, examples: number): boolean {
   const negatives = examples - positives;
@@ -46,12 +46,12 @@ export function isClearArea(area: number, positives: number, examples: number): 
   return area - z * Math.sqrt(spread / (positives * negatives)) > 0.5;
 }
 
-/** `first` minus `second`, measured on different rows, or on the same without knowing which were right. */
+/** Returns `first` minus `second` with an unpaired interval, for different rows or for the same rows without per-row results. */
 export function differenceOf(first: MeasuredShare, second: MeasuredShare): Difference {
   return withCorrelation(first, second, 0);
 }
 
-/** Both margins of a difference from those of its two shares, which move together by `correlation`. */
+/** Combines the intervals of two proportions with the given correlation into an interval for their difference. */
 function withCorrelation(first: MeasuredShare, second: MeasuredShare, correlation: number): Difference {
   const [a, b] = [intervalOf(first), intervalOf(second)];
   const margin = (x: number, y: number): number => Math.sqrt(Math.max(0, x ** 2 - 2 * correlation * x * y + y ** 2));
@@ -64,9 +64,9 @@ function withCorrelation(first: MeasuredShare, second: MeasuredShare, correlatio
 }
 
 /**
- * The first model's share minus the second's on the same rows. The interval leaves 0 out only where the exact sign test of the rows
- * on which they differ finds the same.
- * @param second Share of the rows on which the second was right.
+ * Returns the first model's accuracy minus the second's on the same rows. The interval excludes 0 only if the exact sign test on the
+ * discordant rows is significant too.
+ * @param second The fraction of rows on which the second model was right.
  */
 export function pairedDifference({ onlyFirst, onlySecond, examples }: Pairs, second: number): Difference {
   if (examples <= 0) return { difference: 0, low: -1, high: 1 };
@@ -76,7 +76,7 @@ export function pairedDifference({ onlyFirst, onlySecond, examples }: Pairs, sec
   const neither = Math.max(0, examples - both - onlyFirst - onlySecond);
   const spread = Math.sqrt(first * (1 - first) * second * (1 - second)) * examples ** 2;
   const product = both * neither - onlyFirst * onlySecond;
-  // Corrected for continuity where it is positive, as method 10 asks.
+  // Method 10 applies a continuity correction if the product is positive.
   const corrected = product > 0 ? Math.max(0, product - examples / 2) : product;
   const correlation = spread > 0 ? corrected / spread : 0;
   const score = withCorrelation({ share: first, examples }, { share: second, examples }, correlation);
@@ -91,10 +91,10 @@ export function pairedDifference({ onlyFirst, onlySecond, examples }: Pairs, sec
   };
 }
 
-/** Whether an interval of a difference leaves out that there is none. */
+/** True if the interval of a difference excludes 0, so that the difference is significant. */
 export const isClear = ({ low, high }: Interval): boolean => low > 0 || high < 0;
 
-/** Clopper and Pearson's interval of `right` of `all`. */
+/** Returns the exact Clopper-Pearson interval for `right` successes in `all` trials. */
 export function exactIntervalOf(right: number, all: number): Interval {
   return {
     low: right <= 0 ? 0 : quantileOfBeta(0.025, right, all - right + 1),
@@ -102,7 +102,7 @@ export function exactIntervalOf(right: number, all: number): Interval {
   };
 }
 
-/** The share at which so few of all would be seen once in twenty times (Clopper and Pearson, one-sided). */
+/** Returns the one-sided 95% Clopper-Pearson upper bound on a proportion, given `seen` occurrences in `all` trials. */
 export function largestShareOf(seen: number, all: number): number {
   return seen >= all ? 1 : quantileOfBeta(0.95, seen + 1, all - seen);
 }
@@ -117,11 +117,11 @@ function quantileOfBeta(probability: number, a: number, b: number): number {
   return (low + high) / 2;
 }
 
-/** The regularised incomplete beta function, by its continued fraction (DLMF 8.17.22) in Lentz's form. */
+/** Computes the regularised incomplete beta function from its continued fraction (DLMF 8.17.22) by Lentz's method. */
 function shareOfBeta(x: number, a: number, b: number): number {
   if (x <= 0) return 0;
   if (x >= 1) return 1;
-  // The fraction converges quickly on this side only.
+  // The continued fraction converges quickly only below this point, so use the symmetry relation above it.
   if (x > (a + 1) / (a + b + 2)) return 1 - shareOfBeta(1 - x, b, a);
   const front = Math.exp(
     logGamma(a + b) - logGamma(a) - logGamma(b) + a * Math.log(x) + b * Math.log1p(-x) - Math.log(a),
@@ -146,7 +146,7 @@ function shareOfBeta(x: number, a: number, b: number): number {
   return front * fraction;
 }
 
-/** Stirling's series (DLMF 5.11.1), after raising the argument to where it is exact to twelve digits. */
+/** Computes log Γ(x) by Stirling's series (DLMF 5.11.1), after shifting x up to where the series is accurate to twelve digits. */
 function logGamma(x: number): number {
   let [raised, shift] = [x, 0];
   while (raised < 12) {

@@ -1,23 +1,24 @@
-// How a classifier's logits become probabilities and a label: what was fitted on held-out rows after training. Plain data, saved as
-// decision.json beside the adapter (docs/adapter-format.md). A model without one gives the softmax of its logits, and the likeliest label.
+// The calibration and decision thresholds that turn a classifier's logits into probabilities and a label. They are fitted on held-out rows
+// after training, and saved as decision.json next to the adapter (see docs/adapter-format.md). A model without them uses the plain softmax
+// and predicts the most probable label.
 
 import { z } from 'zod';
 
 const count = z.int().nonnegative();
 const probability = z.number().min(0).max(1);
 
-/** What a threshold gives on some rows: cases at or above it, and other rows. */
+/** A threshold, with the numbers of true positives (`found`) and false positives (`falseAlarms`) at or above it. */
 export const operatingPointSchema = z.object({ threshold: probability, found: count, falseAlarms: count });
 export type OperatingPoint = z.infer<typeof operatingPointSchema>;
 
-/** A threshold can be moved to find so many of 100 cases. */
+/** The lowest target sensitivity, in per cent, that a user can move the threshold to. */
 export const fewestToFind = 50;
 export const toFindSchema = z.int().min(fewestToFind).max(100);
 export const usualToFind: readonly number[] = [50, 60, 70, 80, 90, 95, 99, 100];
 
 /**
- * Of points with falling thresholds, the lowest that finds so many of 100 cases with the fewest false alarms: a higher one would miss
- * cases and spare no alarm.
+ * Returns the operating point with the fewest false positives that reaches a sensitivity of `find` per cent. Ties go to the lowest
+ * threshold, since a higher one would miss positives for no gain. `points` must be sorted by descending threshold.
  */
 export function pointToFind<Point extends Pick<OperatingPoint, 'found' | 'falseAlarms'>>(
   points: readonly Point[],
@@ -30,42 +31,42 @@ export function pointToFind<Point extends Pick<OperatingPoint, 'found' | 'falseA
 
 export const decisionSchema = z.object({
   schema: z.literal(1),
-  /** Held-out rows that it was fitted on. */
+  /** The number of held-out rows that the decision was fitted on. */
   rows: count,
-  /** Logits are multiplied by it: the inverse of a temperature. */
+  /** The factor that the logits are multiplied by, which is the inverse of the temperature. */
   scale: z.number().positive(),
-  /** Of two labels, the one that is looked for. Null with more labels: the likeliest is given. */
+  /** The decision rule for the positive label of a binary task. Null with more labels, where the most probable one is predicted. */
   finding: z
     .object({
-      /** Its place among the labels. */
+      /** The index of the positive label. */
       label: z.int().min(0).max(1),
-      /** Added to its scaled logit (Platt scaling). */
+      /** The bias added to the positive label's scaled logit (Platt scaling). */
       shift: z.number(),
-      /** It is given where its probability is at least this. */
+      /** The positive label is predicted if its probability is at least this value. */
       threshold: probability,
       /** The threshold that training chose. */
       fitted: probability,
-      /** A person has moved it, to find so many of 100 cases. */
+      /** The target sensitivity in per cent, if a user has moved the threshold. */
       movedToFind: toFindSchema.optional(),
-      /** Among the held-out rows. */
+      /** The number of positives among the held-out rows. */
       cases: count,
-      /** Where the threshold can be moved to, on the held-out rows: the highest first. */
+      /** The selectable thresholds with their results on the held-out rows, highest threshold first. */
       points: z.array(operatingPointSchema).max(100),
     })
     .nullable(),
-  /** Where a text may have several labels: each is given where sigmoid(scale · logit + shift) is at least its threshold. */
+  /** For multi-label tasks: each label is predicted if sigmoid(scale · logit + shift) is at least its threshold. */
   labels: z.array(z.object({ scale: z.number(), shift: z.number(), threshold: probability })).optional(),
 });
 export type Decision = z.infer<typeof decisionSchema>;
 
-/** With the threshold that training chose, where a person has moved it. */
+/** Returns the decision with its threshold reset to the one that training chose. */
 export function asTrained(decision: Decision | null): Decision | null {
   if (decision === null || decision.finding === null) return decision;
   const { movedToFind: _moved, ...finding } = decision.finding;
   return { ...decision, finding: { ...finding, threshold: finding.fitted } };
 }
 
-/** Below this share of the rows a label is rare: always giving the other one would look like skill. */
+/** A label counts as rare below this fraction of the rows, because always predicting the other label would then score well. */
 export const rareBelow = 0.4;
 
 const yesWords = /^(?:1|1\.0|y|yes|true|pos|positive?|present|j|ja|wahr|positiv|vorhanden)$/i;
@@ -78,8 +79,9 @@ export function affirmativeLabel(labels: readonly string[]): 0 | 1 | null {
 }
 
 /**
- * Which of two labels is looked for: a clearly rarer one, else the one that says yes, else the rarer if it is rare, else the second.
- * @param counts Rows of each label.
+ * Returns the index of the positive label of two. In order of preference it is a label on less than a quarter of the rows, the label that
+ * means yes, a rare label, or the second label.
+ * @param counts The number of rows with each label.
  */
 export function findingLabel(labels: readonly string[], counts: readonly number[]): 0 | 1 {
   const [first = 0, second = 0] = counts;

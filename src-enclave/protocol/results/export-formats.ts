@@ -1,4 +1,4 @@
-// The forms in which a trained model can leave for other programs (docs/export.md).
+// The formats in which a trained model can be exported for other programs (see docs/export.md).
 
 import { z } from 'zod';
 
@@ -7,7 +7,7 @@ export type ExportFormat = z.infer<typeof exportFormatSchema>;
 
 export type Precision = 'f32' | 'f16' | 'bf16' | 'q8_0';
 
-/** The usual one first. */
+/** The precisions that each format supports, with the default first. */
 export const precisionsOf: Readonly<Record<ExportFormat, readonly [Precision, ...Precision[]]>> = {
   gguf: ['f16', 'q8_0', 'f32'],
   'gguf-lora': ['f32', 'f16'],
@@ -15,12 +15,12 @@ export const precisionsOf: Readonly<Record<ExportFormat, readonly [Precision, ..
   onnx: ['f32'],
 };
 
-/** Without a precision, the usual one of the format. */
+/** An export format and its precision. If the precision is absent, the format's default is used. */
 export const exportChoiceSchema = z.object({
   format: exportFormatSchema,
   precision: z.enum(['f32', 'f16', 'bf16', 'q8_0']).optional(),
 });
 export type ExportChoice = z.infer<typeof exportChoiceSchema>;
 
-/** Of the app's calls. Left out: the adapter as it is, in PEFT's layout. */
+/** The optional format field of the app's export calls. If it is absent, the adapter is exported unchanged in PEFT's layout. */
 export const exportedAs = { as: exportChoiceSchema.optional() };

@@ -1,17 +1,21 @@
-// What is measured of a model on some rows. Counts and figures only; keys are added, never changed: scripts and stored runs have them.
+// The schema of a model's evaluation metrics, which hold only counts and scores. Keys may be added but never changed, because scripts and
+// stored runs depend on them.
 
 import { z } from 'zod';
 import { operatingPointSchema, toFindSchema } from './decision.ts';
 import { unsupportedCountsSchema, writtenScoresSchema } from './written.ts';
 
 const count = z.int().nonnegative();
-/** Of a mean over hospitals a fraction. */
+/** A number of rows. It may be fractional in a mean over hospitals. */
 const rows = z.number().nonnegative();
 
-/** A share with Wilson's 95% interval; null where it is a share of nothing. */
+/** A proportion with its 95% Wilson interval. Null if the denominator is zero. */
 const estimateSchema = z.object({ value: z.number(), low: z.number(), high: z.number() }).nullable();
 
-/** Of two labels: how well the one that is looked for is found. Rows that have it are cases. */
+/**
+ * The metrics for the positive label of a binary task. `cases` counts the positive rows, `others` the negative rows, `found` the true
+ * positives and `falseAlarms` the false positives.
+ */
 const caseFiguresSchema = z.object({
   label: z.string(),
   cases: rows,
@@ -23,13 +27,13 @@ const caseFiguresSchema = z.object({
   ppv: estimateSchema,
   npv: estimateSchema,
   f1: z.number(),
-  /** What follows is absent where only a confusion matrix is known. */
+  /** The decision threshold. This field and those after it are absent if only a confusion matrix is known. */
   threshold: z.number().optional(),
   movedToFind: toFindSchema.optional(),
   averagePrecision: z.number().optional(),
-  /** Sensitivity at 0 to 100 false alarms in 100 other rows, and PPV at 0 to 100 cases found of 100. */
+  /** `roc` is the sensitivity at false positive rates of 0% to 100%. `precisionRecall` is the PPV at sensitivities of 0% to 100%. */
   curves: z.object({ roc: z.array(z.number()), precisionRecall: z.array(z.number()) }).optional(),
-  /** Thresholds that can be chosen, with what each gives here and on the held-out rows, of which `cases` and `others` are. */
+  /** The selectable thresholds, with their results on these rows and on the held-out rows. `cases` and `others` count the held-out rows. */
   choices: z
     .object({
       cases: count,
@@ -40,19 +44,19 @@ const caseFiguresSchema = z.object({
 });
 export type CaseFigures = z.infer<typeof caseFiguresSchema>;
 
-/** Of one label where a text may have several: how often it was wanted, given rightly and given wrongly. */
+/** The metrics for one label of a multi-label task: positives (`cases`), true positives (`found`) and false positives (`falseAlarms`). */
 const labelFiguresSchema = z.object({
   label: z.string(),
   cases: count,
   found: count,
   falseAlarms: count,
   f1: z.number(),
-  /** It is given from this probability on. */
+  /** The label is predicted if its probability is at least this value. */
   threshold: z.number().optional(),
 });
 export type LabelFigures = z.infer<typeof labelFiguresSchema>;
 
-/** What classifiers are compared by; `f1` is that of the finding. */
+/** The metrics that classifiers are compared by. `f1` is the F1 score of the positive label. */
 const measureSchema = z.enum(['accuracy', 'f1', 'macroF1', 'microF1']);
 export type Measure = z.infer<typeof measureSchema>;
 
@@ -65,7 +69,7 @@ export const epochScoreSchema = z.object({
 });
 export type EpochScore = z.infer<typeof epochScoreSchema>;
 
-/** Another model on the same rows: its `score`, and by how much the model of the result is better, with a 95% interval. */
+/** A paired comparison with another model on the same rows: that model's `score`, and the main model's advantage with a 95% interval. */
 const pairedSchema = z.object({
   measure: measureSchema,
   score: z.number(),
@@ -79,31 +83,34 @@ export const metricsSchema = z.object({
   examples: z.int().nonnegative(),
   loss: z.number(),
   accuracy: z.number().optional(),
-  /** Share of the commonest true answer among these rows: what always giving it would reach, in accuracy or micro-F1. Absent in runs of older versions. */
+  /**
+   * The majority-class baseline: the accuracy or micro-F1 of always predicting these rows' most common label. Absent in runs from older
+   * versions.
+   */
   commonest: z.number().optional(),
   macroF1: z.number().optional(),
-  /** Where a text may have several labels: over all that were wanted and given. The interval is of 95%. */
+  /** The micro-averaged F1 over all true and predicted labels, if a text can have several. Its interval is a 95% interval. */
   microF1: z.number().optional(),
   microF1Interval: z.object({ low: z.number(), high: z.number() }).optional(),
   microPrecision: z.number().optional(),
   microRecall: z.number().optional(),
   byLabel: z.array(labelFiguresSchema).optional(),
-  /** Of spans: F1 where one that overlaps the right one counts as found. */
+  /** For spans: the F1 score when a predicted span that overlaps the true one counts as correct. */
   overlapF1: z.number().optional(),
   matthews: z.number().optional(),
   auroc: z.number().nullable().optional(),
   expectedCalibrationError: z.number().optional(),
   brier: z.number().optional(),
-  /** Answers that the model was at least 90% sure of: how many, how many were right, and how sure it was of them on average. */
+  /** The predictions with at least 90% confidence: their number, how many were right, and their mean confidence. */
   sure: z.object({ examples: z.int().nonnegative(), right: z.int().nonnegative(), mean: z.number() }).optional(),
-  /** By group of the rows, where the data has one: groups of few rows are left out. */
+  /** The results for each group of rows, if the data has a group column. Small groups are left out. */
   groups: z
     .array(z.object({ group: z.string(), examples: z.int().positive(), right: z.int().nonnegative() }))
     .optional(),
-  /** The label that was given most, and to how many rows. */
+  /** The most frequently predicted label, and the number of rows that it was predicted for. */
   mostGiven: z.object({ label: z.string(), examples: count }).optional(),
   finding: caseFiguresSchema.optional(),
-  /** TF-IDF and logistic regression, trained and tested on the same rows. */
+  /** The word-count baseline (TF-IDF and logistic regression), trained and tested on the same rows as the model. */
   baseline: z
     .object({
       accuracy: z.number().optional(),
@@ -114,28 +121,28 @@ export const metricsSchema = z.object({
       paired: pairedSchema,
     })
     .optional(),
-  /** Cross-validation: the rows are those of all parts, each judged by the one of so many models that did not see it. */
+  /** The number of cross-validation folds. The metrics then cover all rows, each predicted by the model that did not train on it. */
   folds: z.int().min(2).optional(),
-  /** Share of these rows' tokens that were cut off and not read; absent where none was. */
+  /** The fraction of these rows' tokens that truncation cut off. Absent if nothing was truncated. */
   unread: z.number().min(0).max(1).optional(),
   perplexity: z.number().optional(),
   /**
-   * Of a model that was trained alone: on how many of these rows only it was right, and on how many only the shared model. Of a mean
-   * over hospitals, the means. `paired` is there where they are not compared by accuracy. Absent in runs of older versions.
+   * For a local-only model: the number of rows on which only this model was right, and on which only the federated model was. In a mean
+   * over hospitals these are means too. `paired` is present if the main metric is not accuracy. Absent in runs from older versions.
    */
   besideShared: z.object({ onlyThis: rows, onlyShared: rows, paired: pairedSchema.optional() }).optional(),
-  /** Perplexities on some of these rows: of this model, and of the one that training began with. Absent in runs of older versions. */
+  /** The perplexity of this model and of the initial model on a subset of these rows. Absent in runs from older versions. */
   besideUntrained: z.object({ trained: z.number(), untrained: z.number() }).optional(),
-  /** Answers that were written and compared with the expected ones. */
+  /** The number of responses that were generated and compared with the reference responses. */
   answers: z.int().nonnegative().optional(),
   ...writtenScoresSchema.partial().shape,
-  /** Of the model that training began with, on the same rows. */
+  /** The generation scores of the initial model on the same rows. */
   untrained: writtenScoresSchema.optional(),
   unsupportedInWanted: unsupportedCountsSchema.optional(),
 });
 export type Metrics = z.infer<typeof metricsSchema>;
 
-/** Rows are true labels, columns predicted ones, in the order of `labels`. */
+/** A confusion matrix. Rows are true labels and columns are predicted labels, in the order of `labels`. */
 export const confusionSchema = z.object({
   labels: z.array(z.string()),
   counts: z.array(z.array(z.int().nonnegative())),

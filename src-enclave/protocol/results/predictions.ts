@@ -1,4 +1,5 @@
-// A trained model put to use on a file of new texts: what is asked, how far it is, and what came of it. Names and counts; no text.
+// Schemas for running a trained model on a file of new texts: the request, the progress and the summary. They hold names and counts, but no
+// text.
 
 import { z } from 'zod';
 import { savedSchema } from '../contracts/app-records.ts';
@@ -11,19 +12,19 @@ const column = z.string().min(1).max(300);
 
 export const profileDimensions = 128;
 
-/** Of the texts that an adapter was trained on (runs/predict/text-profile.ts). */
+/** An aggregate profile of the texts that an adapter was trained on (see runs/predict/text-profile.ts). */
 export const textProfileSchema = z.object({
   texts: z.int().min(2),
-  /** Geometric mean. */
+  /** The geometric mean of the texts' lengths in tokens. */
   tokens: z.int().positive(),
-  /** In thousandths. */
+  /** The mean random projection of the texts' token sets, in thousandths. */
   words: z.array(z.int()).length(profileDimensions),
 });
 export type TextProfile = z.infer<typeof textProfileSchema>;
 
-/** New texts beside those that were trained on. */
+/** A comparison of new texts with the training texts, to detect covariate shift. */
 const shiftSchema = z.object({
-  /** From 0 to 1, the same words as often. */
+  /** The similarity of their vocabularies, from 0 to 1. It is 1 if the same words occur equally often. */
   similarity: z.number(),
   tokens: count,
   trainedTokens: count,
@@ -36,7 +37,7 @@ const predictedColumnsSchema = z.strictObject({
   text: column,
   pair: column.nullable(),
   id: column.nullable(),
-  /** The true one, where the file has it. */
+  /** The column with the true label. Null if the file has none. */
   label: column.nullable(),
 });
 export type PredictedColumns = z.infer<typeof predictedColumnsSchema>;
@@ -48,57 +49,57 @@ export const predictionRequestSchema = z.object({
   reading: trialReadingSchema,
   columns: predictedColumnsSchema,
   format: z.enum(tableFormats),
-  /** Of the table's heads and notes; a German CSV has semicolons and decimal commas. */
+  /** The language of the table's headers and notes. A German CSV uses semicolons and decimal commas. */
   language: z.enum(resultLanguages),
 });
 export type PredictionRequest = z.infer<typeof predictionRequestSchema>;
 
-/** The columns of a file, as a model would take them. */
+/** The columns of a file, with a suggested mapping to the model's inputs. */
 export const fileColumnsSchema = z.object({
   names: z.array(z.string()),
-  /** Those whose values are labels of the model. */
+  /** The columns whose values are labels of the model. */
   labelled: z.array(z.string()),
   suggested: predictedColumnsSchema.extend({ text: column.nullable() }),
-  /** Of a workbook. */
+  /** The sheet names, if the file is a workbook. */
   sheets: z.array(z.string()),
 });
 export type FileColumns = z.infer<typeof fileColumnsSchema>;
 
 export const predictionProgressSchema = z.object({
-  /** Rows that are in the table for good. */
+  /** The number of rows that have been durably written to the table. */
   done: count,
   of: count,
-  /** Null until the pace is known. */
+  /** Null until the speed is known. */
   secondsLeft: z.number().nullable(),
 });
 export type PredictionProgress = z.infer<typeof predictionProgressSchema>;
 
-/** An answer that is less likely than this is called unsure. */
+/** A prediction with a probability below this value is flagged as uncertain. */
 export const unsureBelow = 0.75;
 
 export const tallySchema = z.object({
-  /** Lines of the table: one for each row, answered or not. */
+  /** The number of lines in the table: one per input row, with or without a prediction. */
   rows: count,
   withoutText: count,
-  /** Refused: longer than the model can read. */
+  /** The number of rows rejected because they are longer than the model can read. */
   tooLong: count,
-  /** Answered from their beginning, by an adapter that was trained on cut texts. */
+  /** The number of rows predicted from their beginning only, because the adapter was trained on truncated texts. */
   truncated: count,
   unsure: count,
-  /** `truly` have it as their true label, and `right` of those got it. */
+  /** For each label, `truly` counts the rows that have it as their true label, and `right` those of them predicted correctly. */
   labels: z.array(z.object({ label: z.string(), predicted: count, truly: count, right: count })),
-  /** Rows whose true label the model does not know. */
+  /** The number of rows whose true label the model does not know. */
   unknownLabels: count,
 });
 export type Tally = z.infer<typeof tallySchema>;
 
 const predictionSummarySchema = tallySchema.extend({
-  /** Of one text, as the model reads it. */
+  /** The maximum number of tokens that the model reads of one text. */
   mostTokens: count,
   isMasked: z.boolean(),
-  /** Null: the adapter keeps no profile of its texts, or the new ones are too few. */
+  /** Null if the adapter has no profile of its training texts, or if there are too few new texts to compare. */
   shift: shiftSchema.nullable(),
-  /** What reading the file came upon. */
+  /** The warnings from reading the file. */
   notes: z.array(dataNoteSchema),
 });
 export type PredictionSummary = z.infer<typeof predictionSummarySchema>;

@@ -1,5 +1,6 @@
-// What a run says while it goes: one stream read by the command line, the run folder (metrics.jsonl), the report and,
-// later, the app. Counts, names of settings and metrics only; never record text or adapter values.
+// The plan of a run and the events that it emits. The command line, the run folder (metrics.jsonl), the report and the app all read this
+// one stream. Events hold only counts, settings and metrics, never adapter values; the only record text is the redacted `shown` responses
+// of `evaluate --show`.
 
 import { z } from 'zod';
 import { linearTermsSchema } from '../wire/linear-sums.ts';
@@ -17,7 +18,7 @@ import { taskNames, type Task } from '../tasks/index.ts';
 
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
 
-/** Which training a number belongs to. `localOnly` is one hospital alone, `federated` all of them through rounds. */
+/** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
 export type Setting = z.infer<typeof settingSchema>;
 
@@ -28,24 +29,24 @@ export const adapterKindSchema = z.enum(adapterOptions.adapter.values);
 export type AdapterKind = z.infer<typeof adapterKindSchema>;
 
 /**
- * How hospitals train together. `federated`: each trains, adapters are averaged. `shielded`: so too, with an accelerator that need
- * not be trusted. `split`: the server trains behind a cut through the model.
+ * The training method. `federated`: each hospital trains, and the updates are aggregated. `shielded`: the same, with the frozen layers
+ * computed by an untrusted accelerator. `split`: the server trains the layers above a cut in the model.
  */
 export const methodSchema = z.enum(simulationOptions.method.values);
 export type Method = z.infer<typeof methodSchema>;
 
 /**
- * `steps`: one optimiser where the gradients of all hospitals meet at each step. `rounds`: each hospital trains by itself, and their
- * adapters are averaged at the end of a round.
+ * `steps` is synchronous training (FedSGD): one optimiser takes the gradients of all hospitals at each step. `rounds` is FedAvg: each
+ * hospital trains locally, and the adapters are averaged at the end of each round.
  */
 const togetherSchema = z.enum(federationOptions.together.values);
 export type Together = z.infer<typeof togetherSchema>;
 
-/** What decides how long and how gently a model is trained. */
+/** The names of the hyperparameters that a recipe may adapt to the data. */
 export const trainingNumberSchema = z.enum(['batch', 'epochs', 'learningRate', 'headLearningRate']);
 export type TrainingNumber = z.infer<typeof trainingNumberSchema>;
 
-/** SPF: which share of heads and first-FFN rows is trained, and how heads are ranked. */
+/** The SPF settings: the fraction of attention heads and of first-FFN-layer rows that is trained, and how the heads are ranked. */
 export const sparseSchema = z.strictObject({
   ratio: z.number().positive().max(1),
   ranking: z.enum(adapterOptions.spfRanking.values),
@@ -53,40 +54,40 @@ export const sparseSchema = z.strictObject({
 export const splitSchema = z.strictObject({
   cut: z.int().min(1).max(1000),
   format: z.enum(federationOptions.states.values),
-  /** Deviation of Gaussian noise on them, as a share of their own. */
+  /** The standard deviation of the Gaussian noise added to the hidden states, relative to their own standard deviation. */
   noise: z.number().min(0).max(100),
-  /** The server keeps what it trained and answers hospitals' questions with it; absent where adapters go to hospitals. */
+  /** True if the server keeps the trained model and answers the hospitals' queries with it. Absent if the hospitals receive adapters. */
   keepsModel: z.literal(true).optional(),
 });
 export type Split = z.infer<typeof splitSchema>;
 /**
- * How frozen linears are shielded from the accelerator that computes them. `book`: the enclave multiplies the one-time masks
- * itself. `two-accelerators`: a second accelerator does, and must not share what it sees with the first.
+ * How frozen linear layers are shielded from the accelerator that computes them. With `book`, the enclave multiplies the one-time pads
+ * itself. With `two-accelerators`, a second accelerator does so, and it must not collude with the first.
  */
 const maskModeSchema = z.enum(acceleratorOptions.masks.values);
 export type MaskMode = z.infer<typeof maskModeSchema>;
 
-/** What goes through frozen matrices is rounded to 16 bits, or to 8 (7 where the CPU asks for it). */
+/** The integer type that the inputs of frozen matrices are quantised to: 16 bits, or 8 bits (7 on CPUs that require it). */
 export const integersSchema = z.enum(['int8', 'int16']);
 export type Integers = z.infer<typeof integersSchema>;
 export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16: 16 };
-/** How frozen matrices are multiplied. */
+/** The arithmetic used to multiply by frozen matrices. */
 export const arithmeticSchema = z.enum(['float32', ...integersSchema.options]);
 export type Arithmetic = z.infer<typeof arithmeticSchema>;
 
-/** Hospitals that train step by step begin with so many steps of these tensors alone, the head's, at this learning rate. */
+/** The first phase of synchronous training, which trains only the head's `tensors` for `steps` steps at the learning rate `rate`. */
 export const headStepsSchema = z.strictObject({
   steps: z.int().min(1).max(1000),
   rate: z.number().positive(),
-  /** On half the squares of its weights, beside a loss that is summed over all rows. */
+  /** The L2 coefficient. It multiplies half the sum of the head's squared weights, and is relative to a loss summed over all rows. */
   penalty: z.number().nonnegative(),
   tensors: z.array(z.string().max(400)).min(1).max(8),
-  /** No label weighs more than another, so hospitals need not tell how many rows have each. */
+  /** True if all labels have the same weight, so that hospitals need not disclose their label counts. */
   isUnweighed: z.literal(true).optional(),
 });
 export type HeadSteps = z.infer<typeof headStepsSchema>;
 
-/** Everything that decides a run's numbers, as approved before it starts. Written to plan.json. */
+/** Everything that determines a run's results, as approved before it starts. It is written to plan.json. */
 export const planSchema = z.object({
   schema: z.literal(1),
   command: z.enum(['simulate', 'train']),
@@ -109,9 +110,9 @@ export const planSchema = z.object({
     test: z.int(),
     truncated: z.int(),
     ...readingFields,
-    /** Left out where the texts were not masked, and by runs of versions that did not say. */
+    /** How identifiers were redacted. Absent if they were not, and in runs from versions that did not record it. */
     masking: maskingSchema.optional(),
-    /** Under DP-SGD: where a person is, in the split and among hospitals, follows from that person alone. */
+    /** True if, under DP-SGD, each person's part of the split and hospital depend on that person alone. */
     splitsByHash: z.literal(true).optional(),
   }),
   adapter: z.object({
@@ -124,9 +125,9 @@ export const planSchema = z.object({
     virtualTokens: z.int().nullable(),
     trainableParameters: z.int(),
     sparse: sparseSchema.optional(),
-    /** Of `train`: whether the classifier began anew or as the model came with it. Absent elsewhere. */
+    /** Whether `train` started from a new classifier head or the one published with the model. Absent for other commands. */
     classifier: z.enum(['new', 'published']).optional(),
-    /** The earlier adapter that it began from: its name and the beginning of its hash. */
+    /** The earlier adapter that training started from: its name and the beginning of its hash. */
     from: z.string().optional(),
     /** The labels whose descriptions (`--meanings`) the initial head was computed from. */
     describedLabels: z.array(z.string()).optional(),
@@ -141,52 +142,52 @@ export const planSchema = z.object({
     weightDecay: z.number(),
     maxGradientNorm: z.number(),
     /**
-     * Of `train`, and of hospitals that train step by step: it begins again, more gently, at most so many times when it learns nothing.
-     * `train` keeps the best state then. Absent in runs of older versions, which do neither.
+     * How often `train` or synchronous training may restart with lower learning rates when it learns nothing. With this field, `train` also
+     * keeps the best checkpoint. Absent in runs from older versions, which do neither.
      */
     restarts: z.int().nonnegative().optional(),
-    /** Hospitals that train step by step go on for longer while there is much to learn, and end sooner when there is not. */
+    /** True if synchronous training runs longer while there is much left to learn, and stops early when there is not. */
     isLengthOpen: z.literal(true).optional(),
-    /** Whoever trains in one place fits the head first (training/head-first); `words`: word counts are tried beside it. */
+    /** Present if training at a single site fits the head first (see training/head-first). `words` means that word counts are tried too. */
     headFirst: z
       .object({
         words: z.boolean(),
-        /** The texts are long, and get more passes than planned if the linear stage leaves much to learn. */
+        /** True if the texts are long and get more epochs than planned when the linear stage leaves much to learn. */
         canExtend: z.literal(true).optional(),
       })
       .optional(),
-    /** Of `train`: the result is that of cross-validation with so many folds. */
+    /** The number of cross-validation folds that the result of `train` is based on. */
     folds: z.int().min(2).optional(),
-    /** Of `train`: layers in front that stayed as they were. Absent where all were trained. */
+    /** The number of lower layers that `train` left frozen. Absent if all layers were adapted. */
     cut: z.int().positive().optional(),
   }),
-  /** Absent where everything is computed in float32. */
+  /** The integer arithmetic for frozen matrices. Absent if everything is computed in float32. */
   arithmetic: integersSchema.optional(),
-  /** Absent when no accelerator took part. */
+  /** The shielding mode. Absent if no accelerator was used. */
   shielding: maskModeSchema.optional(),
-  /** Absent where no noise hides single people. */
+  /** Absent if the run does not use differential privacy. */
   privacy: plannedPrivacySchema.optional(),
   federation: z
     .object({
       hospitals: z.array(z.object({ id: z.string(), examples: z.int(), labelCounts: z.array(z.int()) })),
       rounds: z.int(),
       partition: z.string(),
-      /** `fedavg` where the mean is taken as it is. */
+      /** The aggregation rule. `fedavg` is the plain weighted mean. */
       aggregation: aggregationSchema,
       compare: z.boolean(),
-      /** Hospitals train together step by step; absent where they meet at the end of a round. */
+      /** Present for synchronous training, and absent for training in rounds. */
       together: z.literal('steps').optional(),
       headSteps: headStepsSchema.optional(),
-      /** The linear stage, which takes the place of `headSteps`. */
+      /** The settings of the linear stage, which replaces `headSteps`. */
       linear: linearTermsSchema.optional(),
-      /** The server trains behind a cut; absent where hospitals train. */
+      /** Present if the server trains the upper layers of a split model. Absent if the hospitals train. */
       split: splitSchema.optional(),
     })
     .nullable(),
 });
 export type RunPlan = z.infer<typeof planSchema>;
 
-/** What a plan says of training under the names of the options, as the recipe of a study has it. */
+/** Returns a plan's training settings under the option names, as a study's recipe has them. */
 export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
   const { batchSize: batch, warmupFraction: warmup } = training;
   return { ...adapter, ...training, adapter: adapter.kind, system: data.system, seed, batch, warmup };
@@ -200,11 +201,11 @@ export const stepNumbers = {
   seconds: z.number(),
 };
 
-/** How far hidden states are computed or sent. */
+/** The progress of computing or sending hidden states. */
 export const statesSchema = z.object({ doneBytes: z.int().nonnegative(), totalBytes: z.int().nonnegative() });
 export type StatesProgress = z.infer<typeof statesSchema>;
 
-/** How far a cross-validation is. */
+/** The progress of a cross-validation, in folds. */
 export const foldSchema = z.object({ done: z.int().nonnegative(), of: z.int().positive() });
 
 const exchangedSchema = z.object({
@@ -217,9 +218,9 @@ export type Exchanged = z.infer<typeof exchangedSchema>;
 export const metricsWithConfusion = { metrics: metricsSchema, confusion: confusionSchema.nullable() };
 
 export const runEventSchema = z.discriminatedUnion('kind', [
-  /** First event. `startedAt` is ISO 8601 UTC. */
+  /** The first event of a run. `startedAt` is ISO 8601 UTC. */
   z.object({ kind: z.literal('started'), startedAt: z.string(), resumed: z.boolean(), plan: planSchema }),
-  /** One optimiser step. `step` counts from 1 to `steps` within this setting and hospital; `seconds` is this step's time. */
+  /** One optimiser step. `step` counts from 1 to `steps` within this setting and hospital, and `seconds` is the step's duration. */
   z.object({
     kind: z.literal('step'),
     setting: settingSchema,
@@ -227,12 +228,12 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     round: z.int().nullable(),
     step: z.int(),
     steps: z.int(),
-    /** Of `steps`, those in earlier and in later rounds, where rounds may differ in length. */
+    /** How many of `steps` belong to earlier rounds and to later rounds, if rounds can differ in length. */
     before: z.int().optional(),
     ahead: z.int().optional(),
     ...stepNumbers,
   }),
-  /** Metrics on held-out rows: `hospital` is null for a model that is shared by all; `round` 0 is before training. */
+  /** Metrics on the validation or test set. `hospital` is null for a model that all hospitals share, and `round` 0 is before training. */
   z.object({
     kind: z.literal('evaluation'),
     setting: settingSchema,
@@ -257,27 +258,27 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     hospitals: z.int(),
     loss: z.number(),
     seconds: z.number(),
-    /** Over all hospitals, with what the published adapter cost; absent in runs of older versions. */
+    /** The traffic of all hospitals, including the distribution of the aggregated adapter. Absent in runs from older versions. */
     bytesUp: z.int().nonnegative().optional(),
     bytesDown: z.int().nonnegative().optional(),
-    /** The same of each hospital; absent in runs of older versions. */
+    /** The traffic of each hospital. Absent in runs from older versions. */
     exchange: z.array(exchangedSchema).optional(),
   }),
   /**
-   * In a simulation that splits the model: a hospital computes and sends its hidden states. Bytes are over all hospitals. Without a
-   * hospital: the run reads its texts once. Told while it happens, and not kept.
+   * Reports that a hospital in a split simulation is computing and sending its hidden states; the bytes are totals over all hospitals. With
+   * a null hospital, the run is making its single pass over the texts. This event is not stored.
    */
   z.object({ kind: z.literal('states'), hospital: z.string().nullable(), ...statesSchema.shape }),
-  /** Whom we wait for, or what is being done: one truthful sentence. */
+  /** One sentence that says what the run is doing or whom it is waiting for. */
   z.object({ kind: z.literal('status'), message: z.string(), fold: foldSchema.optional() }),
-  /** `note`: of the data, for who has words of their own. */
+  /** A warning. For a warning about the data, `note` is a structured form that consumers can word themselves. */
   z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: toldNoteSchema.optional() }),
-  /** Last event of a run that finished: what `--json` prints last. */
+  /** The last event of a finished run, and the last thing that `--json` prints. */
   z.object({
     kind: z.literal('result'),
     command: z.enum(['simulate', 'train', 'evaluate']),
     task: taskSchema,
-    /** Of `evaluate --show`, which has no folder: for who asked. */
+    /** The generated responses that the user requested with `evaluate --show`, which has no run folder. */
     shown: z.array(shownAnswerSchema).readonly().optional(),
     federated: metricsSchema.optional(),
     localOnly: metricsSchema.optional(),
@@ -287,9 +288,9 @@ export const runEventSchema = z.discriminatedUnion('kind', [
     checkpoint: epochScoreSchema.optional(),
     seconds: z.number(),
     out: z.string().nullable(),
-    /** It was stopped and gone on with; absent where it was not. Only the first `started` event is kept. */
+    /** True if the run was stopped and resumed. It is recorded here because only the first `started` event is stored. */
     resumed: z.literal(true).optional(),
-    /** Noise that hid people while it learned, but not where hospitals trained alone; absent where there was none. */
+    /** The differential privacy guarantee, which does not apply to the local-only models. Absent without differential privacy. */
     hiding: hidingSchema.optional(),
     peakMemoryBytes: z.int(),
     environment: z.object({

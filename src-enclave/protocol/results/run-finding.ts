@@ -1,5 +1,5 @@
-// What the numbers of a run show, decided once for the terminal, the report and the app: whether there are enough test rows to say
-// anything, whether the model learned anything at all, and what joining brought. Pure; the words are in finding-words.ts.
+// Derives the verdict on a run from its metrics, once for the terminal, the report and the app: whether there are enough test rows, whether
+// the model learned anything, and whether federation helped. The functions are pure, and the wording is in words/finding-words.ts.
 
 import { fewCases, rareFinding, withConfusion } from './case-figures.ts';
 import {
@@ -14,9 +14,9 @@ import {
 } from './certainty.ts';
 import type { CaseFigures, Confusion, Measure, Metrics, Paired } from './metrics.ts';
 
-/** Smaller differences of perplexities are none. */
+/** Perplexities that differ by less than this fraction count as equal. */
 const clearShare = 0.01;
-/** Fewer rows may all get one label by chance. */
+/** With fewer rows than this, all of them may get the same predicted label by chance. */
 const fewestAlike = 10;
 
 type Measured = Pick<
@@ -24,20 +24,20 @@ type Measured = Pick<
   'accuracy' | 'microF1' | 'microF1Interval' | 'examples' | 'commonest' | 'besideShared' | 'finding'
 >;
 
-/** A share of some metrics, or null where they have no accuracy (generation). */
+/** Returns the accuracy with its number of rows, or null if the metrics have none, as for text generation. */
 export function accuracyOf(metrics: Measured | null | undefined): MeasuredShare | null {
   return metrics?.accuracy === undefined ? null : { share: metrics.accuracy, examples: metrics.examples };
 }
 
-/** Accuracy, or micro-F1 where a text may have several labels. */
+/** Returns the micro-F1 if a text can have several labels, and otherwise the accuracy. */
 export function shareOf(metrics: Measured | null | undefined): MeasuredShare | null {
   return metrics?.microF1 === undefined ? accuracyOf(metrics) : { share: metrics.microF1, examples: metrics.examples };
 }
 
 /**
- * Whether these metrics show no more than always giving the commonest answer of the same rows would; of a rare finding, whether its
- * cases raise the alarm no more often than other rows. False where that is not known:
- * text generation, and runs of versions that did not write it down.
+ * True if the metrics are not significantly better than always predicting the most common label. For a rare positive label, true if the
+ * sensitivity is not significantly above the false positive rate. False if this cannot be judged: for text generation, and for runs from
+ * versions that did not record the baseline.
  */
 export function isGuessing(metrics: Measured | null | undefined): boolean {
   const finding = rareFinding(metrics);
@@ -52,16 +52,16 @@ export function isGuessing(metrics: Measured | null | undefined): boolean {
   return intervalOf(measured).low <= metrics.commonest;
 }
 
-/** The shared model beside one that was trained alone, both on the same rows where that was written down. */
+/** A comparison of the federated model (`together`) with a local-only model (`alone`). It is paired if the run recorded that. */
 export type Comparison = {
-  /** What the shares are; absent: accuracy. */
+  /** The metric that is compared. If absent, it is accuracy. */
   readonly measure?: Measure;
   readonly together: MeasuredShare;
   readonly alone: MeasuredShare;
   readonly difference: Difference;
 };
 
-/** Null where one of them has no accuracy. */
+/** Compares the federated model with a local-only model. Returns null if either has neither accuracy nor micro-F1. */
 export function compareWithAlone(
   shared: Measured | null | undefined,
   local: Measured | null | undefined,
@@ -80,24 +80,24 @@ export function compareWithAlone(
   return { together: { share: alone.share + difference.difference, examples: alone.examples }, alone, difference };
 }
 
-/** What a comparison may be said to show. */
+/** Returns the conclusion that a comparison supports. `few` means too few test rows, and `same` means no significant difference. */
 export function verdictOn({ together, alone, difference }: Comparison): 'few' | 'better' | 'same' | 'worse' {
   if (areTooFewToTell(Math.min(together.examples, alone.examples))) return 'few';
   if (!isClear(difference)) return 'same';
   return difference.difference > 0 ? 'better' : 'worse';
 }
 
-/** It learned with noise that hides people; a model that was trained alone, beside it, never did. */
+/** Marks a model that was trained with differential privacy. The local-only model that it is compared with never is. */
 type Noisy = { readonly isNoisy?: true };
 
-/** What is said with any verdict, each where there is one. `cases`: of a rare finding, which they are the headline of. */
+/** Optional details that accompany any verdict. `cases` holds the metrics of a rare positive label, which are then the headline. */
 type Beside = Pick<Metrics, 'folds' | 'unread'> & {
   readonly cases?: CaseFigures;
   readonly baseline?: { readonly paired: Paired; readonly examples: number };
   readonly movedToFind?: number;
-  /** Where a text may have several labels: their F1 is the headline then. */
+  /** The metrics of a task with several labels per text, whose F1 score is then the headline. */
   readonly labelled?: Metrics;
-  /** Where answers were written, which are the headline then; `alone`: ROUGE-1 of a model that was trained alone. */
+  /** The metrics of generated text, which are then the headline. `alone` is the ROUGE-1 score of the local-only model. */
   readonly written?: { readonly metrics: Metrics; readonly alone: number | null };
 };
 
@@ -105,23 +105,23 @@ export type Finding = Verdict & Beside;
 
 type Verdict =
   | { readonly kind: 'none' }
-  /** Too few test rows, or cases, for any verdict. */
+  /** There are too few test rows, or too few positives, for any verdict. */
   | { readonly kind: 'few'; readonly measured: MeasuredShare }
   /**
-   * No better than always giving the commonest answer: whatever else the run shows, this is said first. `ranked`: of pairs of a row with
-   * an answer and one without it, the share that it tells apart all the same; null: no more than by chance.
+   * The model is no better than always predicting the most common label, which is reported before anything else. `ranked` is its AUROC if
+   * that is nevertheless significantly above chance, and null otherwise.
    */
   | ({
       readonly kind: 'guessing';
       readonly measured: MeasuredShare;
       readonly commonest: number;
       readonly ranked: number | null;
-      /** The label that it gave to every row. */
+      /** Present if the model predicted this one label for every row. */
       readonly only?: string;
     } & Noisy)
   | ({ readonly kind: 'gain' | 'noGain' | 'worse' } & Comparison & Noisy)
   | { readonly kind: 'measured'; readonly measured: MeasuredShare }
-  /** Of a model that writes, beside one that was trained alone where there was one, and beside what it was before training. */
+  /** A generative model's perplexity, compared with the local-only model (if there is one) and with the model before training. */
   | ({
       readonly kind: 'perplexity' | 'worsePerplexity';
       readonly perplexity: number;
@@ -129,7 +129,7 @@ type Verdict =
       readonly before: NonNullable<Metrics['besideUntrained']> | null;
       readonly examples: number;
     } & Noisy)
-  /** It writes no better than before it was trained. */
+  /** The generative model's perplexity is no better than before training. */
   | ({
       readonly kind: 'unlearned';
       readonly perplexity: number;
@@ -137,7 +137,7 @@ type Verdict =
       readonly examples: number;
     } & Noisy);
 
-/** Whatever else it shows, the model learned nothing. Right on more rows than the commonest answer, it may have learned something. */
+/** True if the model clearly learned nothing. One that beats the baseline, even insignificantly, may have learned something. */
 export function hasLearnedNothing(finding: Finding): boolean {
   if (finding.kind !== 'guessing') return finding.kind === 'unlearned';
   const { ranked, measured, commonest, cases } = finding;
@@ -145,30 +145,30 @@ export function hasLearnedNothing(finding: Finding): boolean {
   return ranked === null && cases.found * cases.others <= cases.falseAlarms * cases.cases;
 }
 
-/** There were enough rows to see that it learned something. */
+/** True if there were enough test rows to show that the model learned something. */
 export function showsLearning(finding: Finding): boolean {
   if (finding.kind === 'guessing') return finding.ranked !== null;
   if ('perplexity' in finding) return finding.kind !== 'unlearned' && !areTooFewToTell(finding.examples);
   return finding.kind !== 'few' && finding.kind !== 'none';
 }
 
-/** It came to its end, and is no success. */
+/** True if the run finished, but its model did not beat the trivial baseline or was worse than the local-only model. */
 export function isNoSuccess({ kind }: Pick<Finding, 'kind'>): boolean {
   return kind === 'guessing' || kind === 'unlearned' || kind === 'worse' || kind === 'worsePerplexity';
 }
 
-/** The metrics of a result, as its event and its summary have them. */
+/** The metrics of a run, in the form that both its result event and its summary have. */
 type RunMetrics = {
   readonly [Field in 'federated' | 'localOnly' | 'test']?:
     (Metrics & { readonly confusion?: Confusion | null }) | null | undefined;
 } & {
-  /** Share of the commonest answer among training rows: stands in where metrics of an older version lack that of their own. */
+  /** The fraction of training rows with the most common label. It is a fallback for older metrics that lack `commonest`. */
   readonly guessing?: number | null;
-  /** Noise that hid people while it learned; nothing: none did. */
+  /** The differential privacy guarantee. Null or absent if the run did not use differential privacy. */
   readonly hiding?: object | null | undefined;
 };
 
-/** The metrics on test rows of the model that the run is about. */
+/** Returns the test metrics of the run's main model, or null if there are none. */
 export function mainMetrics({ federated, test, guessing }: Omit<RunMetrics, 'localOnly'>): Metrics | null {
   const given = federated ?? test ?? null;
   const metrics = given && withConfusion(given, given.confusion);
@@ -186,7 +186,7 @@ function findingOfWriter({ perplexity, besideUntrained, examples }: Metrics, alo
   return { kind, perplexity, alone, before: besideUntrained ?? null, examples };
 }
 
-/** Whatever labels it gives, each may still be likelier where it belongs. */
+/** Returns the AUROC if it is significantly above chance, else null. A model may rank rows well even if its predicted labels are poor. */
 function rankedBy({ auroc, examples, microF1, commonest = 0 }: Metrics): number | null {
   if (auroc === undefined || auroc === null || microF1 !== undefined) return null;
   return isClearArea(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
@@ -207,7 +207,7 @@ function besideOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): Besi
   };
 }
 
-/** The label that it gave to all of some rows which have several; null where it gave more than one. */
+/** Returns the one label that the model predicted for every row even though their true labels differ, or null if that is not the case. */
 export function onlyLabelOf({ mostGiven, examples, commonest }: Metrics): string | null {
   return mostGiven?.examples === examples && examples >= fewestAlike && commonest !== 1 ? mostGiven.label : null;
 }
@@ -219,7 +219,7 @@ export function findingOf(run: RunMetrics): Finding {
   return { ...found, isNoisy: true };
 }
 
-/** Whatever was trained with noise. */
+/** Returns the verdict without regard to whether the run used differential privacy. */
 function findingWithout(run: RunMetrics): Verdict {
   const metrics = mainMetrics(run);
   const measured = shareOf(metrics);

@@ -1,5 +1,5 @@
-// A run as the app shows it: a summary for lists, a record for its page, and patches that bring a record up to date.
-// Counts, names of settings and metrics only; never record text or adapter values. Times are milliseconds since 1970 UTC.
+// The app's view of a run: a summary for lists, a record for the run's page, and patches that update a record. They hold only counts,
+// settings and metrics, never record text or adapter values. Times are in milliseconds since 1970 UTC.
 
 import { z } from 'zod';
 import { toldNoteSchema } from '../words/note-words.ts';
@@ -21,13 +21,18 @@ const timeMs = z.number();
 
 const warningSchema = z.object({ code: z.string(), message: z.string(), note: toldNoteSchema.optional() });
 
-/** Made by the enclave; also the name of the run's folder. */
+/** A run's id, which the enclave generates. It is also the name of the run's folder. */
 export const runIdSchema = z.string().regex(/^[0-9A-Za-z][0-9A-Za-z-]{0,63}$/);
 
 /**
- * preparing, running: the enclave is at it. pausing: it pauses when the round ends. paused: its place is kept.
- * stopped: by a person; can be resumed. interrupted: the process or the computer ended; can be resumed.
- * failed: see `failure`; can be resumed once its cause is gone. finished: has a result.
+ * The state of a run.
+ * - `preparing`, `running`: the enclave is working on it.
+ * - `pausing`: it will pause at the end of the round.
+ * - `paused`: it is waiting at its saved position.
+ * - `stopped`: the user stopped it, and it can be resumed.
+ * - `interrupted`: the process ended or the computer shut down, and it can be resumed.
+ * - `failed`: see `failure`. It can be resumed once the cause is fixed.
+ * - `finished`: it has a result.
  */
 const runStateSchema = z.enum([
   'preparing',
@@ -41,16 +46,19 @@ const runStateSchema = z.enum([
 ]);
 export type RunState = z.infer<typeof runStateSchema>;
 
-/** Why something failed: `code` is of Failure or of the contract; `detail` is a whole English sentence. */
+/** A serialised failure. `code` is a Failure code or one of `contractCodes`, and `detail` is a whole English sentence. */
 export const failureSchema = z.object({
   code: z.string().max(64),
   detail: z.string().max(4000),
-  /** Certificate of the withdrawal that ended it. */
+  /** The id of the withdrawal certificate, if a withdrawal caused the failure. */
   withdrawal: z.string().max(64).exactOptional(),
 });
 export type FailureRecord = z.infer<typeof failureSchema>;
 
-/** The code whose words tell a person why: scripts know the end that a withdrawal brings as `not-permitted`. */
+/**
+ * Returns the code that selects the message for the user. A failure caused by a withdrawal is shown as `people-withdrawn`, although scripts
+ * see it as `not-permitted`.
+ */
 export function causeOf({ code, withdrawal }: FailureRecord): string {
   return withdrawal === undefined ? code : 'people-withdrawn';
 }
@@ -59,18 +67,18 @@ export const runNameSchema = z.string().trim().min(1).max(120);
 
 export const runSummarySchema = z.object({
   id: runIdSchema,
-  /** Null: it is called after its data. */
+  /** The name that the user gave the run. If null, the run is named after its data. */
   name: runNameSchema.nullable(),
   kind: z.enum(['simulate', 'train']),
   state: runStateSchema,
   createdAtMs: timeMs,
-  /** Seconds of work over all starts; null until known. */
+  /** The total working time across all restarts. Null until it is known. */
   seconds: z.number().nullable(),
   finishedAtMs: timeMs.nullable(),
   /** Null until the run is prepared. */
   model: z.string().nullable(),
   dataset: z.string().nullable(),
-  /** Of that dataset, all parts; null until the run is prepared, and in runs of older versions. */
+  /** The dataset's total number of rows. Null until the run is prepared, and in runs from older versions. */
   rows: count.nullable().default(null),
   task: taskSchema.nullable(),
   adapter: adapterKindSchema.nullable(),
@@ -79,26 +87,29 @@ export const runSummarySchema = z.object({
   hospitals: count,
   rounds: count,
   roundsDone: count,
-  /** On test rows; null before the end. */
+  /** The test metrics of each setting. Null until the run has finished. */
   federated: metricsSchema.nullable(),
   localOnly: metricsSchema.nullable(),
   centralised: metricsSchema.nullable(),
-  /** Of `kind: train`. */
+  /** The test metrics of a `train` run. */
   test: metricsSchema.nullable(),
-  /** Share of the most frequent label among the training rows of all hospitals: what guessing reaches. Null without labels. */
+  /** The majority-class baseline: the most common label's share of all hospitals' training rows. Null if the task has no labels. */
   guessing: z.number().nullable(),
-  /** What crossed between the virtual hospitals and their coordinator, both ways. 0 bytes of it left this computer. */
+  /** The bytes exchanged between the virtual hospitals and their coordinator in both directions. None of them left this computer. */
   exchangedBytes: count,
-  /** Noise that hid single people while it learned; null: none did. */
+  /** The differential privacy guarantee. Null if the run did not use differential privacy. */
   hiding: hidingSchema.nullable().default(null),
   isResumed: z.boolean(),
   failure: failureSchema.nullable(),
-  /** A trial on somebody's own file or on a `dataset` that was labelled here, and when it is deleted by itself; null: no trial. */
+  /**
+   * Set for a test run, and null otherwise. `endsAtMs` is when it is deleted automatically. `dataset` is present if it ran on a dataset
+   * labelled in Cloister instead of on the user's own file.
+   */
   trial: z.object({ endsAtMs: timeMs, dataset: z.string().optional() }).nullable().default(null),
 });
 export type RunSummary = z.infer<typeof runSummarySchema>;
 
-/** A measured point of a line: the shared adapter (`hospital` null) or one hospital's own, after `round`. */
+/** One point of a learning curve: the metrics after `round`, of the shared adapter (`hospital` is null) or of one hospital's own. */
 const runPointSchema = z.object({
   setting: settingSchema,
   hospital: z.string().nullable(),
@@ -112,7 +123,7 @@ const roundRowSchema = z.object({
   round: count,
   hospitals: count,
   seconds: z.number(),
-  /** Mean training loss of the hospitals, weighted by examples. */
+  /** The mean training loss of the hospitals, weighted by their numbers of examples. */
   loss: z.number(),
   bytesUp: count,
   bytesDown: count,
@@ -125,18 +136,18 @@ const hospitalNowSchema = z.object({
   step: count,
   steps: count,
   loss: z.number().nullable(),
-  /** Of its training in this round. */
+  /** When the hospital started training in this round. */
   startedAtMs: timeMs.nullable(),
   trainedAtMs: timeMs.nullable(),
   sentAtMs: timeMs.nullable(),
 });
 export type HospitalNow = z.infer<typeof hospitalNowSchema>;
 
-/** They differ while it is open whether an adapter is trained after its head. */
+/** The estimated range of the run's end time. The bounds differ until it is known whether an adapter is trained after the head. */
 const runEndSchema = z.object({ soonestMs: timeMs, latestMs: timeMs });
 export type RunEnd = z.infer<typeof runEndSchema>;
 
-/** What the enclave is doing: small, and replaced whole by every patch. */
+/** The enclave's current activity in a run. It is small, so every patch replaces it completely. */
 const runNowSchema = z.object({
   phase: z.enum([
     'preparing',
@@ -149,26 +160,26 @@ const runNowSchema = z.object({
     'training',
     'saving',
   ]),
-  /** The round under way or just combined; 0 before the first. */
+  /** The round that is in progress or has just been aggregated. It is 0 before the first round. */
   round: count,
   phaseStartedAtMs: timeMs,
   roundStartedAtMs: timeMs.nullable(),
-  /** The last sign of life of the training. */
+  /** When the training last reported progress. */
   lastReportAtMs: timeMs,
-  /** The longest silence since the rounds began: what is usual here. Absent until there was one. */
+  /** The longest gap between reports since the rounds began, which shows what is normal for this run. Absent until there was one. */
   longestSilenceSeconds: z.number().optional(),
-  /** At its present pace; absent until there is one. */
+  /** The estimated end at the current speed. Absent until the speed is known. */
   ends: runEndSchema.optional(),
-  /** Seconds of a recent step; null before the first. */
+  /** The duration of a recent step. Null before the first step. */
   stepSeconds: z.number().nullable(),
-  /** Who is at work, in a phase where one hospital is; else null. */
+  /** The hospital that is working, in phases where a single one is. Null otherwise. */
   hospital: z.string().nullable(),
   isTogether: z.boolean().optional(),
   step: count,
   steps: count,
-  /** While it cross-validates. */
+  /** The progress of cross-validation, while it runs. */
   fold: foldSchema.optional(),
-  /** While texts are read once, or hospitals send hidden states to be trained on; else null. */
+  /** The progress while the run makes its single pass over the texts, or hospitals send hidden states for training. Null otherwise. */
   states: statesSchema.nullable(),
   hospitals: z.array(hospitalNowSchema),
 });
@@ -178,23 +189,23 @@ export const runRecordSchema = z.object({
   summary: runSummarySchema,
   /** Null until the run is prepared. */
   plan: planSchema.nullable(),
-  /** Null when no process is at it. */
+  /** Null if no process is working on the run. */
   now: runNowSchema.nullable(),
   points: z.array(runPointSchema),
   roundRows: z.array(roundRowSchema),
-  /** Of the model that the run is about, on test rows; null before, and without labels. */
+  /** The main model's confusion matrix on the test set. Null until it is tested, and for tasks without labels. */
   confusion: confusionSchema.nullable().default(null),
   warnings: z.array(warningSchema),
   environment: z.record(z.string(), z.union([z.string(), z.number()])).nullable(),
   peakMemoryBytes: count.nullable(),
-  /** Counts up with every change of `points` and `roundRows`: patches say where they attach. */
+  /** Increases with every change to `points` or `roundRows`. A patch names the version that it applies to. */
   version: count,
 });
 export type RunRecord = z.infer<typeof runRecordSchema>;
 
 /**
- * From `fromVersion` to `version`: points and rounds to append, the rest to replace. A record of another version than
- * `fromVersion` must be read anew. `plan` and `confusion` are there once, when they become known.
+ * Updates a record from `fromVersion` to `version`. Points, rounds and warnings are appended, and the other fields are replaced. A record
+ * of any other version must be fetched again. `plan` and `confusion` are sent only once, when they become known.
  */
 export const runPatchSchema = z.object({
   id: runIdSchema,
@@ -210,7 +221,7 @@ export const runPatchSchema = z.object({
 });
 export type RunPatch = z.infer<typeof runPatchSchema>;
 
-/** The record after a patch, or null when the patch does not attach to it. Arrays are extended in place. */
+/** Returns the patched record, or null if the patch is for another run or version. The record's arrays are extended in place. */
 export function applyPatch(record: RunRecord, patch: RunPatch): RunRecord | null {
   if (record.summary.id !== patch.id || record.version !== patch.fromVersion) return null;
   record.points.push(...patch.points);

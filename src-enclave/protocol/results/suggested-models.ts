@@ -1,17 +1,17 @@
-// Models of the hub to begin with where the built-in one, which reads English, is not the right one. What they take was measured by
-// tests/bench/suggested-models.ts (docs/models.md names the machine).
+// The hub models that Cloister suggests when the built-in English model is not suitable. tests/bench/suggested-models.ts measured their
+// resource needs, on the machine that docs/models.md names.
 
 type SuggestedModel = {
-  /** For the words that describe it. */
+  /** The key of the model's description in the message catalogues. */
   readonly id: 'granite-multilingual' | 'granite-english' | 'many-languages' | 'english' | 'answers';
   readonly repo: string;
-  /** What it is for, as `--task` names it. */
+  /** The tasks that the model suits, as `--task` names them. */
   readonly tasks: readonly string[];
   readonly languages: string;
   readonly downloadBytes: number;
-  /** At the peak of a training. */
+  /** The peak memory during training. */
   readonly memoryBytes: number;
-  /** Of one CPU core, for one pass over 1,000 texts of 64 tokens. */
+  /** The CPU time on one core for one epoch over 1,000 texts of 64 tokens. */
   readonly secondsPerThousand: number;
 };
 
@@ -63,7 +63,10 @@ export const suggestedModels: readonly SuggestedModel[] = [
   },
 ];
 
-/** Models that write, the smallest first. `isTried`: Cloister has trained this very model; of the others, miniatures of their family. */
+/**
+ * Generative models, smallest first. `isTried` is true if Cloister has trained that exact model; for the others, only miniature models of
+ * the same family were trained.
+ */
 const writingModels = [
   { repo: 'HuggingFaceTB/SmolLM2-135M-Instruct', parameters: 135e6, isGated: false, isTried: true },
   { repo: 'HuggingFaceTB/SmolLM2-360M-Instruct', parameters: 362e6, isGated: false, isTried: true },
@@ -77,18 +80,21 @@ const writingModels = [
   { repo: 'google/medgemma-27b-text-it', parameters: 27e9, isGated: true, isTried: false },
 ] as const;
 
-/** By `--weights`, the most exact first; with 4 bits, the tables stay at 8. */
+/** The memory per parameter for each `--weights` value, most precise first. With int4, the embedding tables stay at 8 bits. */
 export const bytesPerParameter = [
   ['stored', 4],
   ['int8', 1],
   ['int4', 0.7],
 ] as const;
-/** A step at its largest, and the program. */
+/** The memory needed besides the weights: the peak of a training step, plus the program itself. */
 const besideWeightsBytes = 3e9;
-/** The rest is the system's. */
+/** The fraction of memory that training may use. The rest is left for the operating system. */
 const usableShare = 0.8;
 
-/** Each with the most exact `--weights` that its training is estimated to fit with; null, and the least it needs, where none does. */
+/**
+ * Returns each generative model with the most precise `--weights` at which its training is estimated to fit in memory. If none fits,
+ * `weights` is null and `memoryBytes` is the minimum needed.
+ */
 export function writingModelsFor(totalBytes: number) {
   return writingModels.map((model) => {
     const ways = bytesPerParameter.map(([weights, bytes]) => {

@@ -1,5 +1,5 @@
-// A trial: a first run on somebody's own file, without study, approval or consent. It stays on this computer, is never part of a
-// study, and is deleted by itself.
+// Schemas for a test run (`trial` in the code): a first run on the user's own file, without a study, approval or consent. It stays on this
+// computer, is never part of a study, and is deleted automatically.
 
 import { z } from 'zod';
 import { columnUseSchema, datasetNameSchema } from '../datasets/dataset.ts';
@@ -11,7 +11,7 @@ import { encodings } from '../datasets/source-kinds.ts';
 import { lengthLimitSchema } from '../datasets/text-lengths.ts';
 import { supports } from '../tasks/index.ts';
 
-/** Its result, its adapter, and the copy of the file where there is one. */
+/** The number of days after which a test run's result, adapter and any copy of its file are deleted. */
 export const trialDays = 30;
 
 export const trialEndOf = (startedAtMs: number): number => startedAtMs + trialDays * 24 * 3_600_000;
@@ -19,23 +19,23 @@ export const trialEndOf = (startedAtMs: number): number => startedAtMs + trialDa
 export const isTrialOver = (trial: { readonly endsAtMs: number } | null, nowMs: number): boolean =>
   trial !== null && trial.endsAtMs <= nowMs;
 
-/** More say little more in a first try, and take longer. */
+/** The maximum number of rows in a test run. More rows would take longer and add little to a first attempt. */
 export const mostTrialRows = 2000;
 
-/** With fewer rows in the test, an accuracy says little; more than this share would leave too little to learn from. */
+/** The target size of the test set, below which accuracy is unreliable. `mostTestShare` caps it so that enough rows remain for training. */
 const wantedTestRows = 100;
 const mostTestShare = 0.4;
 
-/** How the rows of a file of about so many are divided. */
+/** Returns how many rows a test run uses and which fraction of them it tests on, given the file's estimated number of rows. */
 export function trialRows(rowsEstimate: number): { readonly rows: number; readonly testShare: number } {
   const rows = Math.min(Math.max(1, rowsEstimate), mostTrialRows);
   return { rows, testShare: Math.min(mostTestShare, Math.max(0.1, wantedTestRows / rows)) };
 }
 
-/** Virtual ones, which share its rows where it is a simulation. */
+/** The number of virtual hospitals in a test run that is a simulation. */
 export const trialHospitals = 2;
 
-/** How the file is read, where that is not to be found out. */
+/** Overrides for reading the file. Null values are detected automatically. */
 export const trialReadingSchema = z.strictObject({
   encoding: z.enum(encodings).nullable().default(null),
   sheet: z.string().min(1).max(300).nullable().default(null),
@@ -44,14 +44,14 @@ export type TrialReading = z.infer<typeof trialReadingSchema>;
 
 const column = z.string().min(1).max(300);
 
-/** What a person confirms before a trial. */
+/** The choices that the user confirms before a test run. */
 const trialChoiceSchema = z.strictObject({
   reading: trialReadingSchema,
   task: taskSchema.refine((task) => supports(task, 'trial')),
   text: column,
   pair: column.nullable(),
   answer: column,
-  /** "I may use this file here." */
+  /** The user's confirmation that they may use this file on this computer. */
   mayUse: z.literal(true),
 });
 export const trialTextsSchema = trialChoiceSchema.omit({ mayUse: true });
@@ -59,19 +59,19 @@ export type TrialChoice = z.infer<typeof trialChoiceSchema>;
 
 export const startTrialSchema = z.object({
   choice: trialChoiceSchema,
-  /** `simulate`: virtual hospitals share its rows. */
+  /** `simulate` distributes the rows among virtual hospitals. */
   kind: z.enum(['train', 'simulate']).default('train'),
   maxTokens: lengthLimitSchema,
-  /** Of training here: as `crossValidates` of its choice. */
+  /** Applies to `train` only. See `crossValidates` in `trainingChoiceSchema`. */
   crossValidates: z.boolean().default(false),
-  /** Noise hides the people in the rows so well; null: none does. */
+  /** The ε for differential privacy, or null to train without it. */
   epsilon: hidingEpsilonSchema.nullable().default(null),
 });
 
-/** A file as it is seen before a trial: identifiers masked, texts cut. */
+/** The preview of a file before a test run, with identifiers redacted and texts truncated. */
 export const trialViewSchema = z.object({
   source: sourceFactsSchema,
-  /** What Cloister would take for text and answer. */
+  /** The task and the column roles that Cloister suggests. */
   task: taskSchema,
   columns: z.record(z.string(), columnUseSchema),
   rows: firstRowsSchema,
@@ -79,19 +79,19 @@ export const trialViewSchema = z.object({
 export type TrialView = z.infer<typeof trialViewSchema>;
 
 export const keptTrialSchema = z.strictObject({
-  /** Of the file; null where a copy lies in the run's folder. */
+  /** The path of the user's file. Null if the run's folder holds a copy. */
   path: z.string().nullable(),
   fileName: z.string(),
   choice: trialChoiceSchema,
-  /** In the part of the rows that is held back to measure with. */
+  /** The fraction of the rows that is held out as the test set. */
   testShare: z.number().min(0.01).max(0.9),
-  /** Of trials of older versions; it stands with the run's other choices. */
+  /** Only test runs from older versions have this field. It is now stored with the run's other choices. */
   maxTokens: z.int().exactOptional(),
 });
 export type KeptTrial = z.infer<typeof keptTrialSchema>;
 
-/** A trial on a version that was labelled here. */
+/** Requests a test run on a dataset version that was labelled in Cloister. */
 export const labelledTrialSchema = z.strictObject({ dataset: datasetNameSchema });
 
-/** What the uses of a dataset name in the place of a study. */
+/** The study id that a dataset's list of uses records for a test run, which has no study. */
 export const trialStudy = 'trial-on-this-computer';

@@ -1,5 +1,5 @@
-// Trying a trained model: on one text, with the words that decided, and on the test rows that it got wrong.
-// Texts pass in two places only, as the contracts say: what was typed, and mistakes that a person asked to read.
+// Schemas and calls for trying out a trained model: predicting one typed text, attributing the prediction to words, and listing its test
+// errors. The only texts that cross a process boundary here are what the user typed and the errors that they asked to read.
 
 import { z } from 'zod';
 import { invoke } from '../contracts/contract.ts';
@@ -14,14 +14,14 @@ import { studyIdSchema } from '../study/study-record.ts';
 const count = z.int().nonnegative();
 const label = z.string();
 
-/** Whose model: that of a run, or of a study that has combined a round. */
+/** Identifies a trained model: that of a run, or that of a study that has completed at least one round. */
 export const triedModelSchema = z.object({
   id: z.union([runIdSchema, studyIdSchema]),
   from: z.enum(['run', 'study']).default('run'),
 });
 export type TriedModel = z.infer<typeof triedModelSchema>;
 
-/** Characters of one text. */
+/** The maximum number of characters in one typed text. */
 export const mostTyped = 20_000;
 const typedCaseSchema = triedModelSchema.extend({
   text: z.string().max(mostTyped),
@@ -30,41 +30,41 @@ const typedCaseSchema = triedModelSchema.extend({
 
 export type ModelFacts = Reading & { readonly task: Task; readonly labels: readonly string[] };
 
-/** What a model makes of one typed case. Probabilities in the order of `labels`, they add up to 1. */
+/** A model's output for one typed input. The probabilities are in the order of `labels` and add up to 1. */
 const tryItSchema = z.object({
   labels: z.array(label),
-  /** The base model with an untrained head, as before round 1. */
+  /** The probabilities from the base model with an untrained head, as before round 1. */
   base: z.array(z.number()),
   adapter: z.array(z.number()),
-  /** The adapter's answer: by its threshold, not always the likeliest. Null for a model that writes. */
+  /** The adapter's predicted label. It follows the threshold, so it is not always the most probable one. Null for a generative model. */
   said: label.nullable(),
-  /** What each writes, for a run that was trained to answer questions; there are no labels then. */
+  /** The responses of the base model and the adapter, for a generative model. There are no labels in that case. */
   answers: z.object({ base: z.string(), adapter: z.string() }).nullable(),
-  /** Of a model that gives several labels: from which probability on each is given. They need not add up to 1 then. */
+  /** The threshold of each label of a multi-label model, whose probabilities need not add up to 1. */
   thresholds: z.array(z.number()).optional(),
-  /** Of a model that finds spans: in UTF-16 units of the text that was typed. */
+  /** The spans that the model found, if it finds spans. Offsets are UTF-16 code units in the typed text. */
   spans: z.array(z.object({ start: count, end: count, label, probability: z.number() })).optional(),
-  /** Where in a long text the answer was decided; empty for one that is read at once. */
+  /** The passage of a long text that decided the prediction. Empty if the text was read as one sequence. */
   passage: z.string(),
   tokens: count,
   isTruncated: z.boolean(),
 });
 export type TryItResult = z.infer<typeof tryItSchema>;
 
-/** Which words of a typed case decided its likeliest answer, against the next likeliest. */
+/** The attribution of a prediction to the input's words, for the most probable label (`answer`) against the runner-up (`against`). */
 const decidingWordsSchema = z.object({
   answer: label,
   against: label,
-  /** Of each text, in their order. `share`: from 1, the word that decided most, through 0 to −1, against the answer. */
+  /** The words of each input text, in order. `share` ranges from 1 (the most decisive word) to −1 (evidence against the prediction). */
   texts: z.array(z.array(z.object({ text: z.string(), share: z.number() }))),
 });
 export type DecidingWords = z.infer<typeof decidingWordsSchema>;
 
 export const mostMistakes = 50;
-/** Longer texts are cut where they are shown. */
+/** The maximum number of characters shown of a misclassified text. */
 export const mostMistakeLetters = 3000;
 
-/** Test rows that the model got wrong, the ones it was surest of first. */
+/** The test rows that the model misclassified, most confident errors first. */
 const mistakesSchema = z.object({
   examples: count,
   wrong: count,
@@ -80,26 +80,26 @@ const mistakesSchema = z.object({
       }),
     )
     .max(mostMistakes),
-  /** Of a model that writes, in place of `rows`: some of its answers beside the expected ones. */
+  /** For a generative model, this replaces `rows` with some of its responses and the reference responses. */
   written: z.array(shownAnswerSchema).max(mostMistakes).readonly().optional(),
 });
 export type Mistakes = z.infer<typeof mistakesSchema>;
 
-/** The page for colleagues of a run or a study: `title` as the app calls it. */
+/** Requests the summary page of a run or study for colleagues. `title` is its name in the app. */
 export const pageRequestSchema = z.object({ title: z.string().min(1).max(300), language: z.enum(resultLanguages) });
 export type PageRequest = z.infer<typeof pageRequestSchema>;
 
-/** Of the report; left out: English. */
+/** Requests the report. The language defaults to English. */
 export const reportRequestSchema = pageRequestSchema.pick({ language: true }).partial();
 
-/** The calls that both contracts hold as they are. */
+/** The calls that the app contract and the enclave contract share unchanged. */
 export const tryingCalls = {
   tryIt: invoke(typedCaseSchema, tryItSchema),
-  /** Null where the words cannot be told apart from the answer. */
+  /** Returns null if the prediction cannot be attributed to individual words. */
   decidingWords: invoke(typedCaseSchema, decidingWordsSchema.nullable()),
-  /** Of the test rows: masked texts of patients pass here, for a person who asked to read them. Logged as a count. */
+  /** Returns errors on the test set, at the user's request. They contain redacted patient text; the audit log records a count. */
   mistakes: invoke(triedModelSchema, mistakesSchema),
-  /** To find so many of 100 cases; null: back to what training chose. The run or study tells its new result by itself. */
+  /** Moves the threshold to a sensitivity of `find` per cent, or resets it if `find` is null. The run or study announces its new result. */
   moveThreshold: invoke(
     triedModelSchema.extend({ find: toFindSchema.nullable() }),
     z.object({ threshold: z.number() }),

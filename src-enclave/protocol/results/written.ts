@@ -1,15 +1,15 @@
-// What is measured of answers that a model wrote, beside the expected ones. Counts and figures only.
+// The metrics that compare generated text with reference responses. They hold only counts and scores, except for `shownAnswerSchema`.
 
 import { z } from 'zod';
 
-/** Of a mean over hospitals a fraction. */
+/** A count. It may be fractional in a mean over hospitals. */
 const count = z.number().nonnegative();
 
-/** What answers have and their inputs do not; `answers`: how many have any of it. */
+/** Counts the numbers, doses and names that occur in responses but not in their inputs. `answers` counts the responses with any of them. */
 export const unsupportedCountsSchema = z.object({ answers: count, numbers: count, doses: count, names: count });
 export type UnsupportedCounts = z.infer<typeof unsupportedCountsSchema>;
 
-/** Where it stands in its answer. */
+/** The position in a response of a number, dose or name that its input does not contain. */
 const unsupportedSchema = z.object({
   kind: z.enum(['number', 'dose', 'name']),
   start: z.int().nonnegative(),
@@ -17,7 +17,7 @@ const unsupportedSchema = z.object({
 });
 export type Unsupported = z.infer<typeof unsupportedSchema>;
 
-/** `valid`: the share of answers that are JSON. `f1`: over the values of all fields. */
+/** `valid` is the fraction of responses that are valid JSON. `f1` is the F1 score over the values of all fields. */
 const jsonScoresSchema = z.object({
   valid: z.number(),
   f1: z.number(),
@@ -25,7 +25,7 @@ const jsonScoresSchema = z.object({
 });
 export type JsonScores = z.infer<typeof jsonScoresSchema>;
 
-/** Means from 0 to 1. */
+/** The mean scores of generated text, each from 0 to 1. */
 export const writtenScoresSchema = z.object({
   exactMatch: z.number(),
   rouge1: z.number(),
@@ -36,10 +36,10 @@ export const writtenScoresSchema = z.object({
 });
 export type WrittenScores = z.infer<typeof writtenScoresSchema>;
 
-/** Test rows that a run lets its model answer, where nobody chose. */
+/** The default number of test rows for which a run generates a response. */
 export const usualAnswers = 50;
 
-/** Record text, masked: for a person who asked to read it, and never in what is stored. */
+/** One example of generated text. It contains redacted record text, so it is shown only on request and never stored. */
 export const shownAnswerSchema = z.object({
   input: z.string(),
   wanted: z.string(),
@@ -48,7 +48,7 @@ export const shownAnswerSchema = z.object({
 });
 export type ShownAnswer = z.infer<typeof shownAnswerSchema>;
 
-/** The answer in parts; `kind` where its input does not have that part. */
+/** Splits a response into segments. A segment has a `kind` if the input does not support it. */
 export function partsOf({
   written,
   unsupported,

@@ -10,7 +10,7 @@ export type SumTerms = Pick<
   'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'aggregation' | 'counts'
 >;
 
-/** `training` stands for the sums of steps, of rounds and of the linear stage. */
+/** The kind of sum. `training` covers the sums of synchronous steps, of rounds and of the linear stage. */
 type SumKind = 'training' | CountTopic;
 
 /** Returns the smallest number of hospitals whose sum may be opened. */
@@ -20,15 +20,15 @@ export function minContributors(terms: SumTerms, sum: SumKind): number {
 }
 
 export type SumRule = {
-  /** The hospital takes part in no sum of fewer hospitals. */
+  /** The minimum number of contributors. The hospital does not take part in a smaller sum. */
   readonly fewest: number;
-  /** No other hospitals may be in the sum. It is absent if the terms let the office invite others. */
+  /** The only hospitals that may be in the sum. Absent if the terms let the study office invite others. */
   readonly only?: readonly string[] | undefined;
 };
 
 export function sumRule(terms: SumTerms, sum: SumKind): SumRule {
   const fewest = minContributors(terms, sum);
-  // A validator that is invited later is in no sum.
+  // A validator that is invited later is never part of a sum.
   if (terms.mayAddHospitals && sum !== 'validation') return { fewest };
   return { fewest, only: sum === 'training' ? terms.hospitals : namedFor(terms, sum) };
 }

@@ -1,27 +1,27 @@
-// What the terms of a study say of counts that leave a hospital: before training, to see whether it is feasible, and of the model on test
-// rows. Terms without this part send none.
+// The part of a study's terms that governs which counts leave a hospital: feasibility counts before training, and the model's results on
+// test rows. Under terms without this part, hospitals send neither.
 
 import { z } from 'zod';
 
-/** Of a study, and of a hospital in it. */
+/** The id of a study, or of a hospital within a study. */
 export const nameInStudySchema = z
   .string()
   .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be lower-case letters, digits and hyphens, at most 63 of them');
 
 export const countTermsSchema = z.strictObject({
-  /** Rows and cases are added up, and training waits until the office lets it begin. */
+  /** True if the hospitals' row and label counts are summed first, and training waits until the study office starts it. */
   feasibility: z.literal(true).optional(),
-  /** `by-hospital`: the office also gets the figures of each hospital that allows it. */
+  /** With `by-hospital`, the study office also gets the individual results of each hospital that allows it. */
   results: z.enum(['pooled', 'by-hospital']).optional(),
-  /** Each hospital also trains on its own rows alone, to compare. */
+  /** True if each hospital also trains a local-only model for comparison. */
   alone: z.literal(true).optional(),
-  /** They train nothing, and test the result on all their rows. */
+  /** The hospitals that do not train, and only test the final model on all their rows. */
   validators: z.array(nameInStudySchema).min(1).max(10_000).optional(),
-  /** Nothing is trained: all hospitals validate this adapter, whose files travel in the place of the initial one. */
+  /** Present if the study trains nothing and all hospitals validate this adapter. Its files are sent in place of the initial adapter. */
   given: z.strictObject({ name: z.string().min(1).max(400), isMasked: z.literal(true).optional() }).optional(),
   /**
-   * Hospitals round small counts, group their scores, and check who is shown by name, before anything leaves. It is absent in the terms of
-   * earlier releases, which send exact counts and the bin of every score.
+   * True if hospitals round small counts, group their scores, and check whose results are shown by name before they send anything. Absent
+   * in terms from earlier releases, under which hospitals send exact counts and the bin of every score.
    */
   hidesSmallCounts: z.literal(true).optional(),
 });
@@ -30,35 +30,41 @@ export type CountTerms = z.infer<typeof countTermsSchema>;
 export const countTopics = ['feasibility', 'results', 'validation'] as const;
 export type CountTopic = (typeof countTopics)[number];
 
-/** A count below this is small: it is not shown of the feasibility or by a hospital's name, and no group of scores has fewer rows. */
+/**
+ * The small-cell threshold. Smaller counts are suppressed in feasibility counts and in a named hospital's results, and no group of scores
+ * has fewer rows.
+ */
 export const smallestCount = 5;
-/** Figures of one hospital by its name rest on at least so many rows. */
+/** The minimum number of rows behind results that are reported under one hospital's name. */
 export const fewestOwnRows = 10;
 export const isSmallCount = (count: number): boolean => count > 0 && count < smallestCount;
-/** From the first hospital that has tested, for the others. */
+/** How long the server waits for the other hospitals after the first one has finished testing. */
 export const resultsWaitSeconds = 86_400;
 
 type Terms = { readonly hospitals: readonly string[]; readonly counts?: CountTerms | undefined };
 
-/** All that get an invitation when the study is made. */
+/** Returns every hospital that is invited when the study is created, including the validators. */
 export const everyoneIn = ({ hospitals, counts }: Terms): readonly string[] => [
   ...hospitals,
   ...(counts?.validators ?? []),
 ];
 
-/** Who adds to a sum, as far as the terms name them. */
+/** Returns the hospitals that the terms name as contributors to a topic's sum. */
 export function namedFor({ hospitals, counts }: Terms, topic: CountTopic): readonly string[] {
   if (topic === 'validation') return counts?.given ? hospitals : (counts?.validators ?? []);
   return counts?.given || counts?.[topic] === undefined ? [] : hospitals;
 }
 
-/** There is no sum to hide in: its figures go by its name. So for the only one, and for a validator that is invited later. */
+/**
+ * True if the hospital's counts are reported under its name because there is no sum to hide them in. That applies to a sole contributor,
+ * and to a validator that is invited later.
+ */
 export function countsAlone(terms: Terms, topic: CountTopic, hospital: string): boolean {
   const named = namedFor(terms, topic);
   return named.length < 2 || (topic === 'validation' && !named.includes(hospital));
 }
 
-/** Returns the number of test rows without which a hospital adds nothing to the figures. */
+/** Returns the minimum number of test rows that a hospital needs in order to contribute to the results. */
 export function minTestRows(terms: Terms, topic: CountTopic, hospital: string): number {
   if (countsAlone(terms, topic, hospital)) return fewestOwnRows;
   return terms.counts?.hidesSmallCounts ? smallestCount : 1;
@@ -72,7 +78,7 @@ type Chosen = {
   readonly validate: string | null;
 };
 
-/** As a part of the terms. `given` has the path of the adapter until the study is made. */
+/** Builds the `counts` part of the terms from the options. `given.name` holds the adapter's path until the study is created. */
 export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
   const { feasibility, compareAlone, validators, validate } = chosen;
   const results = chosen.results ?? (compareAlone || validators !== null || validate !== null ? 'pooled' : null);
@@ -94,7 +100,7 @@ type Study = Terms & {
   readonly recipe: { readonly privacy?: unknown; readonly split?: { readonly keepsModel?: unknown } | undefined };
 };
 
-/** Why these counts do not go with the rest of the terms; null where they do. */
+/** Returns why the `counts` part conflicts with the rest of the terms, or null if it does not. */
 export function countsProblem(terms: Study): string | null {
   const { counts, hospitals, flower, recipe } = terms;
   if (counts === undefined) return null;

@@ -1,46 +1,46 @@
-// What came of adding up the counts of hospitals, as the server tells it: sums and the figures that follow from them.
+// The results of summing the hospitals' counts, as the server reports them: the totals, and the metrics derived from them.
 
 import { z } from 'zod';
 import { metricsSchema } from '../results/metrics.ts';
 import { countTopics } from './count-terms.ts';
 
-/** Null: too few to be shown. */
+/** A count that is null if it is too small to be shown. */
 const shown = z.int().nonnegative().nullable();
 const partSchema = z.object({ rows: shown, byLabel: z.array(shown) });
 
 const feasibilitySchema = z.object({
-  /** With the validation rows. */
+  /** The counts of the training rows, including the validation set. */
   training: partSchema,
   test: partSchema,
-  /** Behind the rows that are trained on. */
+  /** The number of people in the training rows. */
   people: shown,
-  /** A count was small, so the others are rounded too: it would follow from them. */
+  /** True if all counts were rounded because one was small and could otherwise be inferred from the rest. */
   isRounded: z.boolean(),
 });
 export type Feasibility = z.infer<typeof feasibilitySchema>;
 
 const figuresSchema = metricsSchema.partial({ loss: true }).extend({
-  /** Of two labels: DeLong's, of 95%. */
+  /** DeLong's 95% interval for the AUROC of a binary task. */
   aurocInterval: z.object({ low: z.number(), high: z.number() }).optional(),
-  /** How far the AUROC of the scores themselves may lie from `auroc`. It is an estimate if the scores were grouped, and else a bound. */
+  /** How far the AUROC of the unbinned scores may be from `auroc`. It is an estimate if the scores were grouped, and otherwise a bound. */
   aurocError: z.number().optional(),
-  /** Of two labels, by tenths of the finding's probability; tenths with few rows are left out. */
+  /** The calibration of a binary task, in ten bins of the positive label's probability. Bins with few rows are left out. */
   calibration: z.array(z.object({ rows: z.number(), predicted: z.number(), observed: z.number() })).optional(),
 });
 export type Figures = z.infer<typeof figuresSchema>;
 
-/** What is tested on the same rows. */
+/** The models that are tested on the same rows. */
 export const contenders = ['model', 'tuned', 'baseline', 'alone'] as const;
 export type Contender = (typeof contenders)[number];
 
 const pooledSchema = z.object({
-  /** As the office has it. */
+  /** The study's model exactly as the study office receives it. */
   model: figuresSchema,
-  /** With the calibration and thresholds that each hospital has fitted for itself. */
+  /** The study's model with the calibration and thresholds that each hospital fitted for itself. */
   tuned: figuresSchema.optional(),
-  /** Each hospital's word counts; where text is written, the model before training. */
+  /** Each hospital's word-count baseline or, for text generation, the model before training. */
   baseline: figuresSchema.optional(),
-  /** Each hospital's model of its own rows. */
+  /** Each hospital's local-only model. */
   alone: figuresSchema.optional(),
 });
 export type Pooled = z.infer<typeof pooledSchema>;
@@ -49,28 +49,28 @@ const names = z.array(z.string());
 
 export const countViewSchema = z.object({
   topic: z.enum(countTopics),
-  /** `later`: there is no model to test yet. */
+  /** `later` means that there is no model to test yet. */
   state: z.enum(['later', 'open', 'done', 'too-few']),
   fewest: z.int().nonnegative(),
   awaited: names,
-  /** It goes on without them then. */
+  /** When the sum goes ahead without the hospitals that are still awaited. */
   deadline: z.iso.datetime().nullable(),
-  /** Who is in the sum. */
+  /** The hospitals that are in the sum. */
   hospitals: names,
   feasibility: feasibilitySchema.optional(),
-  /** With the feasibility: what the office has decided. */
+  /** For the feasibility counts: the study office's decision on whether to train. */
   training: z.enum(['held', 'begun', 'called-off']).optional(),
   pooled: pooledSchema.optional(),
-  /** For the office alone. */
+  /** The results of individual hospitals, which only the study office receives. */
   byHospital: z.array(z.object({ hospital: z.string(), pooled: pooledSchema })),
 });
 export type CountView = z.infer<typeof countViewSchema>;
 
-/** The first that hospitals or the office wait for. */
+/** Returns the first count that is still waiting for hospitals or for the study office's decision. */
 export const pendingCount = (counts: readonly CountView[] = []): CountView | undefined =>
   counts.find(({ state, training }) => state === 'open' || training === 'held');
 
-/** By a hospital: a validator waits for the model, too. */
+/** Returns the count that a hospital is waiting for. This includes a count that has no model to test yet, which a validator waits for. */
 export const countAwaited = (counts: readonly CountView[]): CountView | undefined =>
   pendingCount(counts) ?? counts.find(({ state }) => state === 'later');
 

@@ -1,6 +1,6 @@
-// The table of disclosures: everything that a hospital can send in a study, with what it reveals and who can read it. The terms, the
-// ethics board's page and the audit log are generated from this table, and the hospital's disclosure gate sends nothing that it lacks
-// (client/hospital/disclosure-gate.ts). An entry follows from the approved terms alone, never from a message of the server.
+// The table of disclosures: everything that a hospital can send in a study, with what it reveals and who can read it. The terms, the ethics
+// board's page and the audit log are generated from it, and the hospital's disclosure gate (client/hospital/disclosure-gate.ts) sends
+// nothing that is not listed. Each entry follows from the approved terms alone, never from a message of the server.
 
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
@@ -54,8 +54,8 @@ export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic'> & {
   /** What a reader can learn from it about patients, if the content does not make that obvious. */
   readonly reveals?: Argument;
   /**
-   * What it needs of a registered dataset. `permission`: the use is permitted, and the dataset has no privacy budget. `charge`: the use is
-   * permitted, and the training that it belongs to is charged to the budget.
+   * The check that a registered dataset must pass first. `permission`: the use is permitted, and the dataset has no privacy budget.
+   * `charge`: the use is permitted, and the training that the disclosure belongs to is charged to the budget.
    */
   readonly needs: 'nothing' | 'permission' | 'charge';
 };
@@ -64,9 +64,9 @@ export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic'> & {
 export type Discloser = {
   readonly hospital?: string | undefined;
   readonly validates?: boolean | undefined;
-  /** True if it trains with differential privacy, by the terms or by its own choice. */
+  /** True if the hospital trains with differential privacy, as required by the terms or by its own choice. */
   readonly hasNoise: boolean;
-  /** False if it has not agreed to show the office its own test results. */
+  /** False if the hospital has not agreed to show its own test results to the study office. */
   readonly showsOwn?: boolean | undefined;
 };
 
@@ -79,14 +79,14 @@ type Entry = Audience &
 
 const clear = (...readers: Disclosure['readers']): Audience => ({ protection: 'clear', readers, minContributors: 1 });
 
-/** A total goes to the server, and what is computed from it to everybody in the study. */
+/** The audience of a secure sum: the server gets the total, and everybody in the study gets what is computed from it. */
 const summed = (minimum: number): Audience => ({
   protection: 'secure-sum',
   readers: parties,
   minContributors: minimum,
 });
 
-/** How model updates are sent. */
+/** Returns the audience of model updates, which depends on whether the study uses secure aggregation. */
 const asUpdate = ({ isSecure: isSummed, terms }: Study): Audience =>
   isSummed ? summed(minContributors(terms, 'training')) : clear('server');
 
@@ -129,7 +129,8 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
   'row-count': (study) => {
     const { mode, hasNoise } = study;
     const content = sentence(mode === 'rounds' ? 'disclosures.rowCountAndProgress' : 'disclosures.rowCount');
-    // With secure aggregation in rounds it is part of the adapter's sum, and in a split study the hidden states show it.
+    // The row count has no entry in rounds with secure aggregation, where it is part of the adapter's sum, or in a split study, where the
+    // hidden states reveal it.
     if (mode === 'steps' && study.isSecure)
       return !hasNoise && { protection: 'sealed', readers: ['hospitals'], minContributors: 1, content };
     // DP-SGD treats the size of the dataset as public.
@@ -145,7 +146,7 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
       return { ...asUpdate(study), content: sentence('disclosures.labelCountsEachRound') };
     const hasLabels = steps?.restarts !== undefined;
     const counted = sentence(hasLabels ? 'disclosures.labelCounts' : 'disclosures.rowTotal');
-    // The linear stage has the totals already.
+    // The linear stage already provides these totals, so they are sent only if it is abandoned.
     const content = study.isSecure && steps?.linear ? ifAbandoned(counted) : counted;
     return (
       study.mode === 'steps' && !study.hasNoise && (hasLabels || study.isSecure) && { ...asUpdate(study), content }
@@ -299,7 +300,7 @@ function stageOf({ kind }: Disclosure): DisclosureParagraph['stage'] {
   return kind === 'feasibility-counts' || kind === 'test-counts' || kind === 'own-test-counts' ? 'counts' : 'leaves';
 }
 
-/** Says what is sent, who can read it, whether ε covers it and what it reveals. */
+/** Describes what is sent, who can read it, whether ε covers it and what it reveals. */
 export function describeDisclosures(terms: StudyTerms, discloser: Discloser): readonly DisclosureParagraph[] {
   const withAudience = disclosuresOf(terms, discloser).map((disclosure) => ({
     ...disclosure,

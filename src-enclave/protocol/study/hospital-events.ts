@@ -1,5 +1,5 @@
-// What a hospital's node says while it takes part in a study, to whoever started it: counts, verdicts and metrics; never
-// records, keys or adapter values.
+// The events and messages that a hospital's study process exchanges with the process that started it. The events hold counts, verdicts and
+// metrics, never records, keys or adapter values.
 
 import { z } from 'zod';
 import { loggedDisclosureSchema } from './disclosures.ts';
@@ -24,7 +24,7 @@ export type ServerProof = z.infer<typeof serverProofSchema>;
 export const hospitalEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connecting'), server: z.string() }),
   z.object({ kind: z.literal('verified'), proof: serverProofSchema, isAgain: z.boolean() }),
-  /** The server's evidence was not accepted, and why; nothing was sent. */
+  /** The server failed attestation, for the given reason. No study data was sent. */
   z.object({ kind: z.literal('refused'), code: z.string(), checks: serverProofSchema.shape.checks }),
   z.object({
     kind: z.literal('offline'),
@@ -45,20 +45,20 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     round,
     step: z.int().positive(),
     steps: z.int().positive(),
-    /** In earlier and later rounds, where these may have other numbers of steps. */
+    /** The numbers of steps in earlier and later rounds, if rounds can differ in length. */
     before: z.int().nonnegative().optional(),
     ahead: z.int().nonnegative().optional(),
-    /** In steps of all hospitals, without noise: the share of this hospital's rows that its gradient is of. */
+    /** In synchronous training without differential privacy: the fraction of this hospital's rows that the step's gradient covers. */
     passes: z.number().nonnegative().optional(),
     ...stepNumbers,
   }),
-  /** In a split study: how many parts of this hospital's hidden states are computed, or have arrived at the server. */
+  /** In a split study: how many parts of this hospital's hidden states have been computed, or have arrived at the server. */
   z.object({
     kind: z.literal('states'),
     doing: z.enum(['compute', 'send']),
     done: z.int().nonnegative(),
     parts: z.int().positive(),
-    /** Of all parts: those that are done, in this process and in earlier ones. */
+    /** The progress in bytes over all parts, including those that earlier processes completed. */
     ...statesSchema.shape,
   }),
   /** In a split study: an optimiser step of the server, on the hidden states of all hospitals. */
@@ -69,12 +69,12 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     steps: z.int().positive(),
     ...stepNumbers,
   }),
-  /** The model after this hospital's own part of a round, on some of its held-out rows. */
+  /** The metrics on this hospital's held-out rows, of the shared model or of its own model after a round (see `isShared`). */
   z.object({
     kind: z.literal('evaluation'),
     round,
     isShared: z.boolean(),
-    /** On which of its held-out rows; those of an older version do not say. */
+    /** The part of the split that was evaluated. Events from older versions do not include it. */
     split: z.enum(['validation', 'test']).default('validation'),
     ...metricsWithConfusion,
   }),
@@ -92,20 +92,22 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     kind: z.literal('warning'),
     code: z.string(),
     message: z.string(),
-    /** Whose contribution did not count. */
+    /** The round in which this hospital's contribution was not counted, if the warning is about that. */
     round: round.optional(),
   }),
-  /** Where things stand, in one truthful sentence. */
+  /** The current status, in one sentence. */
   z.object({ kind: z.literal('status'), message: z.string() }),
-  /** For whom. Told while it lasts, and not kept. */
+  /** Says whom the study is waiting for. It is sent during the wait, and not stored. */
   waitNoteSchema.extend({ kind: z.literal('waiting') }),
   z.object({ kind: z.literal('left') }),
-  /** `folder` has the adapter; null: the server keeps the model. */
+  /** The study has finished. `folder` holds the adapter, and is null if the server keeps the model. */
   z.object({ kind: z.literal('finished'), adapterHash: z.string(), rounds: round, folder: z.string().nullable() }),
-  /** After the study: a step of the same training on this hospital's rows alone. Told while it happens, and not kept. */
+  /** One step of the local-only training that follows the study for comparison. This event is not stored. */
   z.object({ kind: z.literal('alone-step'), step: z.int().positive(), steps: z.int().positive() }),
-  /** What that training gave, beside the study's adapter on the same test rows. Its model is thrown away. */
-  /** `hiding`: noise hid people in the study, and none in the model of this hospital alone. Absent where there was none. */
+  /**
+   * The metrics of the study's adapter and of the local-only model on the same test rows. The local-only model is then discarded. `hiding`
+   * is present if the study used differential privacy, which the local-only model does not.
+   */
   z.object({
     kind: z.literal('compared'),
     together: metricsSchema,
@@ -115,11 +117,11 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
 ]);
 export type HospitalEvent = z.infer<typeof hospitalEventSchema>;
 
-/** An event with when it happened; those of an older version have no time. */
+/** An event with its time. Events from older versions were stored without a time. */
 export const timedEventSchema = z.object({ event: hospitalEventSchema, atMs: z.number() });
 export type TimedEvent = z.infer<typeof timedEventSchema>;
 
-/** What bytes are for, as the enclave says of each message that it has sealed: the relay cannot see it. */
+/** The traffic classes. The enclave tags each encrypted message with one, because the relay cannot see the content. */
 export const sealedClasses = ['handshake', 'adapters', 'activations', 'counts', 'heartbeats'] as const;
 export type SealedClass = (typeof sealedClasses)[number];
 
@@ -135,23 +137,23 @@ export const noBytes: SealedBytes = { handshake: 0, adapters: 0, activations: 0,
 
 const bytesSchema = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 
-/** Between a hospital's enclave process and its relay: the relay sees sealed messages and nothing else. */
+/** The messages from the relay to a hospital's enclave process. The relay sees the study's traffic only in encrypted form. */
 export const toEnclaveSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('opened'), link: z.int(), clockSkewMs: z.number().nullable() }),
   z.object({ kind: z.literal('arrived'), link: z.int(), bytes: bytesSchema }),
   z.object({ kind: z.literal('sent'), link: z.int(), sequence: z.int() }),
   z.object({ kind: z.literal('closed'), link: z.int(), code: z.string(), message: z.string() }),
   z.object({ kind: z.literal('evidence'), link: z.int(), bytes: bytesSchema }),
-  /** What to do, once, at the start. */
+  /** The job to carry out. It is sent once, at the start. */
   z.object({ kind: z.literal('begin'), job: z.unknown() }),
   z.object({ kind: z.literal('check-server') }),
   z.object({ kind: z.literal('turn') }),
   z.object({ kind: z.literal('stop') }),
   z.object({ kind: z.literal('order'), order: officeOrderSchema }),
   z.object({ kind: z.literal('data-granted'), sealed: z.string() }),
-  /** The answer to `round-wanted` and `disclosing`: the process may go ahead. */
+  /** The reply to `round-wanted` and `disclosing` that lets the process go ahead. */
   z.object({ kind: z.literal('round-permitted') }),
-  /** The answer to any question: no, and why. */
+  /** Refuses the pending request and gives the reason. */
   z.object({ kind: z.literal('data-refused'), code: z.string(), message: z.string() }),
   z.object({ kind: z.literal('engine-answered'), call: z.int(), answer: z.unknown() }),
   z.object({ kind: z.literal('engine-failed'), call: z.int(), message: z.string() }),
@@ -159,12 +161,12 @@ export const toEnclaveSchema = z.discriminatedUnion('kind', [
 export type ToEnclave = z.infer<typeof toEnclaveSchema>;
 
 /**
- * What the model that a server keeps said to a question: a piece of text, or how likely each answer is. Before that, perhaps, that
- * so many other hospitals are being answered too.
+ * The reply of a server-held model to a query: a piece of generated text, or the probability of each label. It may be preceded by `busy`,
+ * which says how many other hospitals are being served.
  */
 const serverAnswerSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('busy'), others: z.int().positive() }),
-  /** Only so many tokens of the question were read. */
+  /** The query was truncated to this number of tokens. */
   z.object({ kind: z.literal('cut'), tokens: z.int() }),
   z.object({ kind: z.literal('wrote'), text: z.string() }),
   z.object({ kind: z.literal('classified'), classes: z.array(z.object({ label: z.string(), share: z.number() })) }),
@@ -172,7 +174,7 @@ const serverAnswerSchema = z.discriminatedUnion('kind', [
 export type ServerAnswer = z.infer<typeof serverAnswerSchema>;
 
 export const fromEnclaveSchema = z.discriminatedUnion('kind', [
-  /** For whoever asked; it is kept nowhere. */
+  /** The reply to a query, for the user who asked. It is not stored. */
   z.object({ kind: z.literal('answered'), answer: serverAnswerSchema }),
   z.object({ kind: z.literal('office'), news: officeNewsSchema }),
   z.object({ kind: z.literal('connect'), link: z.int(), server: z.string() }),
@@ -184,21 +186,24 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
     use: z.enum(sealedClasses),
   }),
   z.object({ kind: z.literal('close'), link: z.int() }),
-  /** Of this machine, for the handshake on that link: a confined process reaches no TPM. */
+  /** Requests this machine's attestation evidence for the handshake on a link, because a confined process cannot reach the TPM. */
   z.object({ kind: z.literal('evidence-wanted'), link: z.int(), reportData: bytesSchema }),
   z.object({ kind: z.literal('turn-wanted') }),
   z.object({ kind: z.literal('turn-over') }),
-  /** Of a registered dataset: asked once at the start, and before each round. One question at a time. */
+  /**
+   * Requests access to a registered dataset, once at the start. `round-wanted` follows before each round. Only one request may be pending
+   * at a time.
+   */
   z.object({ kind: z.literal('data-wanted'), publicKey: z.string() }),
-  /** `learning`: what the round takes of people; null where no noise hides them. */
+  /** Asks for permission to train a round. `learning` is what the round charges to the privacy budget, or null without DP-SGD. */
   z.object({ kind: z.literal('round-wanted'), learning: learningSchema.nullable() }),
-  /** Of a lent engine: `src-enclave/engine/remote/messages.ts` says what is asked and answered. */
+  /** A request to an engine that the parent process runs. `src-enclave/engine/remote/messages.ts` defines the requests and replies. */
   z.object({ kind: z.literal('engine-asked'), call: z.int(), request: z.unknown() }),
   z.object({ kind: z.literal('event'), event: hospitalEventSchema, atMs: z.number() }),
   z.object({ kind: z.literal('failed'), code: z.string(), message: z.string() }),
-  /** What it has handed to the relay so far, after each round and at the end: the relay's own count must be the same. */
+  /** The bytes handed to the relay so far, sent after each round and at the end. The relay's own count must match. */
   z.object({ kind: z.literal('counted'), sent: sealedBytesSchema }),
-  /** These disclosures are about to be sent. It is a question: the process waits until they are in the audit log. */
+  /** Announces disclosures that are about to be sent. The process waits for the reply, which comes once they are in the audit log. */
   z.object({
     kind: z.literal('disclosing'),
     sent: sealedBytesSchema,

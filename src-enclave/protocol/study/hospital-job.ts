@@ -1,5 +1,5 @@
-// What a hospital's enclave process is started with: the invitation, what was approved, and where its own data is. Paths and
-// choices only.
+// The jobs that a study process of a hospital or study office is started with: the invitation, the approved terms and the location of the
+// data. They hold paths and choices, but no records.
 
 import { z } from 'zod';
 import { datasetNameSchema } from '../datasets/dataset.ts';
@@ -14,20 +14,20 @@ import { labelMapSchema, studyIdSchema } from './study-record.ts';
 const text = z.string().min(1);
 
 const localDataSchema = z.strictObject({
-  /** A file or folder of rows; null is the embedded sample. */
+  /** The file or folder with the rows. Null selects the built-in sample. */
   data: text.nullable(),
-  /** How it is read, as for a run; left out, it is found out. */
+  /** The options for reading the data, as for a run. If absent, they are detected automatically. */
   encoding: z.enum(encodings).nullable().optional(),
   sheet: text.nullable().optional(),
   hiddenRows: z.enum(hiddenRowsChoices).nullable().optional(),
   ignoreCase: z.boolean().optional(),
   maskIdentifiers: z.boolean().optional(),
-  /** Left out: as the study began here. */
+  /** If absent, the style that this hospital began the study with is kept. */
   maskStyle: maskStyleSchema.optional(),
   mostRows: z.int().positive().nullable().optional(),
-  /** Labels of the study by what the file has in their place. */
+  /** Maps the label values in the file to the study's labels. */
   labelMap: labelMapSchema.optional(),
-  /** A registered dataset instead: the process asks whoever started it for the rows, and again before each round. */
+  /** A registered dataset to use instead of a file. The process asks its parent for access, and for permission before each round. */
   dataset: datasetNameSchema.nullable().default(null),
   task: taskSchema,
   text: text.nullable(),
@@ -43,11 +43,11 @@ const localDataSchema = z.strictObject({
       z.strictObject({ kind: z.literal('ratio'), train: z.number(), validation: z.number(), test: z.number() }),
     ])
     .nullable(),
-  /** As the option of a run. Left out: as when the study began here. */
+  /** The same as a run's option of this name. If absent, the setting that this hospital began the study with is kept. */
   splitsByHash: z.literal(true).optional(),
-  /** Which of the training rows this hospital has: simulations deal out one file. Null: all. */
+  /** The indices of this hospital's training rows, when a simulation distributes one file. Null means all rows. */
   rows: z.array(z.int().nonnegative()).nullable(),
-  /** Fingerprint of what is to be trained on, where whoever dealt the rows has read them. */
+  /** The fingerprint of the expected training inputs, if the process that distributed the rows has read them. */
   inputsSha256: text.optional(),
   seed: z.int().nonnegative(),
 });
@@ -67,73 +67,76 @@ const fileChoices = localDataSchema
   .required();
 type FileChoices = z.infer<typeof fileChoices>;
 
-/** What is said of a file and its rows, by the same names for a run and for a hospital. */
+/** The names of the options that describe a file and its rows, which are the same for a run and for a hospital. */
 export const fileChoiceNames = fileChoices.keyof().options;
 
-/** All of it: what was left out would be read in another way, or unmasked. */
+/** Extracts the file options and requires all of them, because a missing one would change how rows are read or skip redaction. */
 export const fileChoicesOf = (options: FileChoices): FileChoices => fileChoices.strip().parse(options);
 
-/** One, or a second that multiplies the masks. */
+/** The address of one accelerator, and optionally of a second one that multiplies the one-time pads. */
 const acceleratorAddressesSchema = z.array(text).min(1).max(2);
 
 export const hospitalJobSchema = z.strictObject({
   invitation: text,
   officeKey: z.string().nullable(),
-  /** Hash of the terms that a person approved; nothing is read of the data without it. */
+  /** The hash of the terms that the user approved. No data is read without it. */
   approved: z.string(),
-  /** State of this hospital in this study; made if it is not there. */
+  /** The folder for this hospital's state in this study. It is created if it does not exist. */
   folder: text,
   storeRoot: text,
   threads: z.int().positive(),
-  /** What computes; left out, the first engine that passes its self-test. */
+  /** The engine to use. If absent, the first engine that passes its self-test is used. */
   engine: z.enum(['onnx', 'tfjs', 'cuda', 'dml', 'coreml', 'webgpu']).optional(),
-  /** Left out, what suits this computer when the study begins here. */
+  /** If absent, the arithmetic that suits this computer is chosen when the hospital begins the study. */
   arithmetic: arithmeticSchema.optional(),
-  /** Whoever started the process computes for it, and sees its numbers: for simulations, which dealt it its rows. */
+  /** True if the parent process computes for this one and so sees its numbers. It is for simulations, which already have the rows. */
   isEngineLent: z.literal(true).optional(),
-  /** Where accelerators listen that compute the frozen layers and see masked numbers only; left out: this process computes them. */
+  /**
+   * The addresses of accelerators that compute the frozen layers and see only values under one-time pads. If absent, this process computes
+   * those layers itself.
+   */
   accelerators: acceleratorAddressesSchema.optional(),
-  /** Of the base model, on this computer. */
+  /** The weight format of the base model on this computer. */
   weights: weightsSchema,
   data: localDataSchema,
-  /** This hospital hides the people in its data at least so well, whatever the terms ask for. Left out: as they ask. */
+  /** This hospital's own minimum of differential privacy, even if the terms ask for less. If absent, the terms apply. */
   privacy: wantedPrivacySchema.optional(),
-  /** The office may have this hospital's own figures, where the terms say so too. */
+  /** True if the study office may receive this hospital's individual results, provided that the terms allow it too. */
   showsOwn: z.literal(true).optional(),
   padFolder: z.string().nullable(),
-  /** Where the server is now, when it is no longer where the invitation says. */
+  /** The server's current address, if it differs from the one in the invitation. */
   server: z.string().nullable().optional(),
-  /** Asks before it trains, so that several on one computer take turns. */
+  /** True if the process asks before it trains, so that several hospitals on one computer take turns. */
   hasTurns: z.boolean(),
-  /** Rows of the validation part on which the hospital's own model is tried after each round; 0 for none. */
+  /** The number of validation rows on which the hospital's own model is evaluated after each round. 0 turns this off. */
   ownRows: z.int().nonnegative(),
-  /** Whether the shared model is tried on the hospital's own held-out rows after each round. */
+  /** True if the shared model is evaluated on the hospital's own held-out rows after each round. */
   evaluatesShared: z.boolean(),
-  /** Keeps the shared adapter of every round, and where its own first round ended: simulations look at both. */
+  /** True to keep every round's shared adapter and the hospital's own adapter after its first round. Simulations evaluate both. */
   keepsRounds: z.boolean(),
   reattestEveryMs: z.number().positive(),
-  /** Once the study is over: trains the same model on this hospital's rows alone, and compares. Connects to nobody. */
+  /** True to train a local-only model after the study has ended and compare the two. The process makes no connection. */
   isComparing: z.literal(true).optional(),
 });
 export type HospitalJob = z.infer<typeof hospitalJobSchema>;
 
-/** Tells the server that this hospital leaves. Reads neither data nor model. */
+/** A job that tells the server that this hospital is leaving the study. It reads neither data nor model. */
 export const leavingJobSchema = hospitalJobSchema
   .pick({ invitation: true, officeKey: true, folder: true, padFolder: true, server: true, reattestEveryMs: true })
   .extend({
     isLeaving: z.literal(true),
-    /** It keeps its place, and only has the server delete its hidden states. */
+    /** True if the hospital stays in the study and only asks the server to delete its hidden states. */
     takesBack: z.literal(true).optional(),
   });
 export type LeavingJob = z.infer<typeof leavingJobSchema>;
 
-/** Asks the model that the server of a split study keeps. Reads no data. */
+/** A job that queries the model held by the server of a split study. It reads no data. */
 export const askingJobSchema = leavingJobSchema.omit({ isLeaving: true, takesBack: true }).extend({
   isAsking: z.literal(true),
   storeRoot: text,
   threads: z.int().positive(),
   question: text,
-  /** The second text of a task with two; else null. */
+  /** The second text, for a task with two texts. Null otherwise. */
   pair: text.nullable(),
   maxNewTokens: z.int().positive(),
   temperature: z.number().min(0),
@@ -142,34 +145,34 @@ export const askingJobSchema = leavingJobSchema.omit({ isLeaving: true, takesBac
 });
 export type AskingJob = z.infer<typeof askingJobSchema>;
 
-/** The study office: it asks its server how things stand, keeps the results, and gives orders. Reads no data. */
+/** The study office's job: it fetches the study's status from the server, saves the results and sends orders. It reads no data. */
 export const officeJobSchema = z.strictObject({
   isOffice: z.literal(true),
-  /** The folder of the study, with the key of the office. */
+  /** The study's folder, which holds the study office's key. */
   folder: text,
   storeRoot: text,
   threads: z.int().positive(),
-  /** Goes on until the study has ended, through lost connections; else it ends once it has answered. */
+  /** True to run until the study ends, reconnecting as needed. If false, the process exits after it has reported once. */
   follows: z.boolean(),
-  /** Keeps the adapters of complete rounds that are not there yet. */
+  /** True to save the adapters of completed rounds that have not been saved yet. */
   savesResults: z.boolean(),
-  /** Where to; null: `results` in the folder of the study. */
+  /** The folder for the results. Null means `results` in the study's folder. */
   results: text.nullable(),
   order: officeTaskSchema.nullable(),
 });
 export type OfficeJob = z.infer<typeof officeJobSchema>;
 
-/** A study that was agreed to in the app, or left: its folder under the data root has everything else. */
+/** Starts the process for a study that was agreed to, or left, in the app. Everything else is in the study's folder under the data root. */
 export const studyStartSchema = z.strictObject({
   dataRoot: text,
   study: studyIdSchema,
   threads: z.int().positive(),
   accelerators: acceleratorAddressesSchema.optional(),
-  /** Only asks the model that its server keeps. */
+  /** If present, the process only queries the model that the server holds. */
   asks: askingJobSchema.pick({ question: true, pair: true }).optional(),
-  /** Only compares its adapter with what this hospital reaches alone. */
+  /** If true, the process only compares the study's adapter with a local-only model. */
   compares: z.literal(true).optional(),
-  /** Only has its server delete the hidden states of this hospital. */
+  /** If true, the process only asks the server to delete this hospital's hidden states. */
   takesBack: z.literal(true).optional(),
 });
 export type StudyStart = z.infer<typeof studyStartSchema>;

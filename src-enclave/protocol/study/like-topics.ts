@@ -28,7 +28,7 @@ export const likeTopicSchema = z.enum([
 ]);
 export type LikeTopic = z.infer<typeof likeTopicSchema>;
 
-/** Says in which respects a study differs from its run, or that it does not. */
+/** Returns a sentence that lists how a study differs from the run that it is based on, or says that it does not differ. */
 export function likeSentence(differences: readonly LikeTopic[]): Sentence {
   if (differences.length === 0) return sentence('like.same');
   return sentence('like.differs', { topics: clauses(...differences.map((topic) => sentence(`like.topics.${topic}`))) });

@@ -1,5 +1,5 @@
-// A study as the app shows it to the office that runs it: what its process has told. Names, counts and verdicts; no path, no key but
-// the public one.
+// The study office's view of a study in the app, built from what the office's process reports. It holds names, counts and verdicts, but no
+// paths and no private key.
 
 import { z } from 'zod';
 import { officeStudySchema, officeViewSchema } from './office.ts';
@@ -8,31 +8,31 @@ import { failureSchema } from '../results/run-record.ts';
 export const officeIdSchema = z.string().regex(/^[0-9a-f]{16}$/);
 
 export const officeRecordSchema = z.object({
-  /** Of its folder. */
+  /** The id of the study's folder. */
   id: officeIdSchema,
   folderName: z.string(),
-  /** Null: its folder has not been read yet, or cannot be. */
+  /** Null if the study's folder has not been read yet or cannot be read. */
   study: officeStudySchema.nullable(),
-  /** As the server said last; null: it has said nothing yet. */
+  /** The server's latest report. Null until the server has sent one. */
   view: officeViewSchema.nullable(),
-  /** `stopped`: the gate was closed. `over`: the study has ended, and every adapter is here. */
+  /** `stopped`: the app's network connection was switched off. `over`: the study has ended and all its adapters have been saved. */
   state: z.enum(['connecting', 'connected', 'offline', 'stopped', 'failed', 'over']),
   sinceMs: z.number(),
   failure: failureSchema.nullable(),
-  /** Names of those in its folder `send`. */
+  /** The names of the files in the study's `send` folder. */
   files: z.array(z.string()),
-  /** Of its server, where this computer runs that. */
+  /** The state of the study's server if it runs on this computer. Null otherwise. */
   serving: z
     .object({ state: z.enum(['starting', 'listening', 'failed']), failure: failureSchema.nullable() })
     .nullable(),
 });
 export type OfficeRecord = z.infer<typeof officeRecordSchema>;
 
-/** What can be asked for on the page; a newer policy is a file. */
+/** The orders that can be given from the study's page. A newer attestation policy is supplied as a file instead. */
 export const officeWishSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['pause', 'resume', 'end']) }),
   z.strictObject({ kind: z.enum(['without', 'free']), hospital: z.string().max(128) }),
-  /** From now. */
+  /** Sets the deadline to this many minutes from now. */
   z.strictObject({ kind: z.literal('wait'), minutes: z.number().min(0).max(525_600) }),
 ]);
 export type OfficeWish = z.infer<typeof officeWishSchema>;
